@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class PlannerBenchmark {
   private static final int BROKERS = 10;
-  private static final int FACTOR = 3;
+  private static final int REPLICATION_FACTOR = 3;
 
   private PlannerBenchmark() {}
 
@@ -29,14 +29,14 @@ public final class PlannerBenchmark {
     Map<Integer, String> racks = new HashMap<>();
     Map<Integer, Long> room = new HashMap<>();
     for (int id = 0; id < BROKERS; id++) {
-      racks.put(id, "rack-" + id % FACTOR);
+      racks.put(id, "rack-" + id % REPLICATION_FACTOR);
       room.put(id, Long.MAX_VALUE);
     }
     List<Partition> partitions = new ArrayList<>();
     Map<TopicPartition, Long> sizes = new HashMap<>();
     for (int number = 0; number < count; number++) {
       List<Integer> replicas = new ArrayList<>();
-      for (int replica = 0; replica < FACTOR; replica++) {
+      for (int replica = 0; replica < REPLICATION_FACTOR; replica++) {
         replicas.add((number + replica) % (adds ? BROKERS - 1 : BROKERS));
       }
       TopicPartition id = new TopicPartition("topic-" + number / perTopic, number % perTopic);
@@ -48,9 +48,9 @@ public final class PlannerBenchmark {
         new PlacementGoals(new DesiredState(adds ? List.of() : List.of("drain " + last)));
 
     long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() + gcNanos();
-    Plan plan = Planner.plan(
-        new Layout(racks, partitions, Map.of()),
-        new Disks(sizes, room),
+    ReassignmentPlan plan = Planner.planNextBatch(
+        new ClusterLayout(racks, partitions, Map.of()),
+        new DiskUsage(sizes, room),
         goals,
         adds ? Set.of(last) : Set.of(),
         (moves, bytes) -> false);

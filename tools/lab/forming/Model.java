@@ -25,7 +25,7 @@ import java.util.Random;
  * </ul>
  */
 public final class Model {
-  static final int FOLLOWS = 7;
+  static final int VOTE_WHEN_FOLLOWING = 7;
   static final int WAIT = 0, FOLLOWER = 1, CANDIDATE = 2, LEADER = 3;
   static int n, epochs, entries, losses;
   static String lostDisk, newCluster;
@@ -86,23 +86,23 @@ public final class Model {
     return m;
   }
 
-  static int at(int log, int index) {
+  static int entryAt(int log, int index) {
     return log >> 3 * index & 7;
   }
 
-  static int cut(int log, int length) {
+  static int truncateLog(int log, int length) {
     return log & (1 << 3 * length) - 1;
   }
 
-  static int common(int a, int lengthA, int b, int lengthB) {
+  static int commonPrefixLength(int a, int lengthA, int b, int lengthB) {
     int same = 0;
-    while (same < lengthA && same < lengthB && at(a, same) == at(b, same)) {
+    while (same < lengthA && same < lengthB && entryAt(a, same) == entryAt(b, same)) {
       same++;
     }
     return same;
   }
 
-  static final class Next {
+  static final class Successors {
     final List<Model> states = new ArrayList<>();
     final List<String> names = new ArrayList<>();
     String violation;
@@ -113,25 +113,25 @@ public final class Model {
     }
   }
 
-  Next next() {
-    Next next = new Next();
+  Successors computeSuccessors() {
+    Successors next = new Successors();
     for (int i = 0; i < n && next.violation == null; i++) {
       if (lost < losses) {
         loseDisk(next, i);
       }
       if (role[i] == WAIT) {
-        look(next, i);
+        addInitContainerSteps(next, i);
       } else {
-        run(next, i);
+        addVoterSteps(next, i);
       }
     }
     return next;
   }
 
-  void loseDisk(Next next, int i) {
+  void loseDisk(Successors next, int i) {
     Model m = copy();
     m.lost++;
-    m.clear(i);
+    m.resetVoterState(i);
     m.role[i] = WAIT;
     boolean isAnyLeft = false;
     for (int j = 0; j < n; j++) {
@@ -146,7 +146,7 @@ public final class Model {
     next.add("disk of " + i + " is lost", m);
   }
 
-  void clear(int i) {
+  void resetVoterState(int i) {
     marker[i] = 0;
     epoch[i] = 0;
     voted[i] = 0;
@@ -163,10 +163,10 @@ public final class Model {
   }
 
   /** Adds the possible steps of a waiting init container. */
-  void look(Next next, int w) {
+  void addInitContainerSteps(Successors next, int w) {
     if (marker[w] == 1 || newCluster.equals("always")) {
       Model m = copy();
-      m.clear(w);
+      m.resetVoterState(w);
       m.role[w] = FOLLOWER;
       // The init container has exited, so the other voters restart any half-finished check of it.
       for (int j = 0; j < n; j++) {
@@ -186,14 +186,14 @@ public final class Model {
       }
       if (role[i] == LEADER) {
         if (lostDisk.equals("leader")) {
-          allow(next, w, "leader " + i);
+          addFormatPermissionStep(next, w, "leader " + i);
         } else if (lostDisk.equals("lag")) {
           int have = 1;
           for (int v = 0; v < n; v++) {
             have += v != w && v != i && match[i][v] == length[i] ? 1 : 0;
           }
           if (have >= majority) {
-            allow(next, w, "no lag at " + i);
+            addFormatPermissionStep(next, w, "no lag at " + i);
           }
         } else if (!lostDisk.equals("none") && (seen[w] != i + 1 || seenEpoch[w] != epoch[i])) {
           Model m = copy();
@@ -205,7 +205,7 @@ public final class Model {
         } else if (!lostDisk.equals("none")
             && Integer.bitCount(fetched[w] | 1 << i) >= majority
             && (!lostDisk.equals("all") || (fetched[w] | 1 << i) == (all & ~(1 << w)))) {
-          allow(next, w, "progress without it at " + i);
+          addFormatPermissionStep(next, w, "progress without it at " + i);
         }
       } else if (role[i] == WAIT && !newCluster.equals("none")) {
         int others = all & ~(1 << w);
@@ -213,12 +213,12 @@ public final class Model {
         if (first[w] != others) {
           m.first[w] |= 1 << i;
           if (m.first[w] == others && newCluster.equals("single")) {
-            m.permit(w);
+            m.grantFormatPermission(w);
           }
         } else {
           m.second[w] |= 1 << i;
           if (m.second[w] == others) {
-            m.permit(w);
+            m.grantFormatPermission(w);
           }
         }
         next.add(w + " sees empty " + i, m);
@@ -226,19 +226,19 @@ public final class Model {
     }
   }
 
-  void permit(int w) {
-    clear(w);
+  void grantFormatPermission(int w) {
+    resetVoterState(w);
     marker[w] = 1;
   }
 
-  void allow(Next next, int w, String why) {
+  void addFormatPermissionStep(Successors next, int w, String why) {
     Model m = copy();
-    m.permit(w);
+    m.grantFormatPermission(w);
     next.add(w + " may format: " + why, m);
   }
 
   /** Adds the possible steps of a running Kafka voter. */
-  void run(Next next, int i) {
+  void addVoterSteps(Successors next, int i) {
     if (epoch[i] < epochs && role[i] != LEADER) {
       Model m = copy();
       m.role[i] = CANDIDATE;
@@ -249,10 +249,10 @@ public final class Model {
     }
     if (role[i] == CANDIDATE) {
       for (int j = 0; j < n; j++) {
-        vote(next, i, j);
+        addVoteStep(next, i, j);
       }
       if (Integer.bitCount(votes[i]) >= majority && length[i] < entries) {
-        lead(next, i);
+        addBecomeLeaderStep(next, i);
       }
     }
     if (role[i] == LEADER) {
@@ -262,23 +262,23 @@ public final class Model {
         m.length[i]++;
         next.add(i + " appends", m);
       }
-      commit(next, i);
+      addCommitStep(next, i);
       for (int j = 0; j < n; j++) {
-        fetch(next, i, j);
+        addFetchStep(next, i, j);
       }
     }
   }
 
-  void vote(Next next, int i, int j) {
+  void addVoteStep(Successors next, int i, int j) {
     if (j == i || role[j] == WAIT || epoch[j] > epoch[i]) {
       return;
     }
     Model m = copy();
     if (epoch[j] < epoch[i]) {
-      m.follow(j, epoch[i], 0);
+      m.becomeFollower(j, epoch[i], 0);
     }
-    int mine = length[i] == 0 ? 0 : at(log[i], length[i] - 1);
-    int its = length[j] == 0 ? 0 : at(log[j], length[j] - 1);
+    int mine = length[i] == 0 ? 0 : entryAt(log[i], length[i] - 1);
+    int its = length[j] == 0 ? 0 : entryAt(log[j], length[j] - 1);
     boolean isUpToDate = mine > its || mine == its && length[i] >= length[j];
     // Kafka repeats a vote for the same candidate without checking the log again.
     boolean isGranted =
@@ -290,7 +290,7 @@ public final class Model {
     next.add(j + (isGranted ? " votes for " : " refuses ") + i, m);
   }
 
-  void follow(int j, int newEpoch, int vote) {
+  void becomeFollower(int j, int newEpoch, int vote) {
     role[j] = FOLLOWER;
     epoch[j] = newEpoch;
     voted[j] = vote;
@@ -298,7 +298,7 @@ public final class Model {
     Arrays.fill(match[j], 0);
   }
 
-  void lead(Next next, int i) {
+  void addBecomeLeaderStep(Successors next, int i) {
     Model m = copy();
     m.role[i] = LEADER;
     m.votes[i] = 0;
@@ -306,9 +306,9 @@ public final class Model {
     if ((led >> epoch[i] & 1) == 1) {
       next.violation = "two leaders in epoch " + epoch[i];
     }
-    int same = common(log[i], length[i], committedLog, committed);
+    int same = commonPrefixLength(log[i], length[i], committedLog, committed);
     // Invariant: a leader has all records committed in earlier epochs.
-    if (same < committed && at(committedIn, same) < epoch[i]) {
+    if (same < committed && entryAt(committedIn, same) < epoch[i]) {
       next.violation = "leader " + i + " lacks a committed record";
     }
     m.led |= 1 << epoch[i];
@@ -317,21 +317,21 @@ public final class Model {
     m.length[i]++;
   }
 
-  void commit(Next next, int i) {
-    for (int end = length[i]; end > 0 && at(log[i], end - 1) == epoch[i]; end--) {
+  void addCommitStep(Successors next, int i) {
+    for (int end = length[i]; end > 0 && entryAt(log[i], end - 1) == epoch[i]; end--) {
       int have = 1;
       for (int j = 0; j < n; j++) {
         have += j != i && match[i][j] >= end ? 1 : 0;
       }
       if (have >= majority) {
-        int same = common(log[i], end, committedLog, committed);
+        int same = commonPrefixLength(log[i], end, committedLog, committed);
         if (same < Math.min(end, committed)) {
           next.violation = "another record was committed at " + same;
         }
         if (end > committed) {
           Model m = copy();
           m.committed = end;
-          m.committedLog = cut(log[i], end);
+          m.committedLog = truncateLog(log[i], end);
           for (int k = committed; k < end; k++) {
             m.committedIn |= epoch[i] << 3 * k;
           }
@@ -343,7 +343,7 @@ public final class Model {
   }
 
   /** Models a fetch, which acknowledges the follower's log and then delivers the next record. */
-  void fetch(Next next, int i, int j) {
+  void addFetchStep(Successors next, int i, int j) {
     if (j == i
         || role[j] == WAIT
         || epoch[j] > epoch[i]
@@ -352,14 +352,14 @@ public final class Model {
     }
     Model m = copy();
     if (epoch[j] < epoch[i]) {
-      m.follow(j, epoch[i], 0);
+      m.becomeFollower(j, epoch[i], 0);
     }
     m.role[j] = FOLLOWER;
     m.votes[j] = 0;
     // Kafka persists the leader's id and grants no more votes in this epoch.
-    m.voted[j] = FOLLOWS;
-    int same = common(log[i], length[i], log[j], length[j]);
-    m.log[j] = cut(log[j], same);
+    m.voted[j] = VOTE_WHEN_FOLLOWING;
+    int same = commonPrefixLength(log[i], length[i], log[j], length[j]);
+    m.log[j] = truncateLog(log[j], same);
     m.length[j] = same;
     m.match[i][j] = same;
     for (int w = 0; w < n; w++) {
@@ -371,7 +371,7 @@ public final class Model {
       }
     }
     if (same < length[i]) {
-      m.log[j] |= at(log[i], same) << 3 * same;
+      m.log[j] |= entryAt(log[i], same) << 3 * same;
       m.length[j]++;
     }
     next.add(j + " fetches from " + i, m);
@@ -381,7 +381,7 @@ public final class Model {
 
   static int[][] permutations, inverses;
 
-  static void permute(int[] done, int at, List<int[]> out) {
+  static void collectPermutations(int[] done, int at, List<int[]> out) {
     if (at == n) {
       out.add(done.clone());
       return;
@@ -393,12 +393,12 @@ public final class Model {
       }
       if (!isUsed) {
         done[at] = v;
-        permute(done, at + 1, out);
+        collectPermutations(done, at + 1, out);
       }
     }
   }
 
-  static int mask(int bits, int[] to) {
+  static int permuteBits(int bits, int[] to) {
     int out = 0;
     for (int i = 0; i < n; i++) {
       out |= (bits >> i & 1) << to[i];
@@ -407,7 +407,7 @@ public final class Model {
   }
 
   /** Encodes the state with the node numbers permuted. */
-  void pack(int[] to, long[] out) {
+  void encodeState(int[] to, long[] out) {
     Arrays.fill(out, 0);
     int[] from = new int[n];
     for (int i = 0; i < n; i++) {
@@ -428,22 +428,22 @@ public final class Model {
           bits += 3;
           value |= (long) seenEnd[i] << bits;
           bits += 3;
-          value |= (long) mask(fetched[i], to) << bits;
+          value |= (long) permuteBits(fetched[i], to) << bits;
           bits += n;
-          value |= (long) mask(first[i], to) << bits;
+          value |= (long) permuteBits(first[i], to) << bits;
           bits += n;
-          value |= (long) mask(second[i], to) << bits;
+          value |= (long) permuteBits(second[i], to) << bits;
         } else {
           value |= (long) epoch[i] << bits;
           bits += 3;
-          value |= (long) (voted[i] == 0 || voted[i] == FOLLOWS ? voted[i] : to[voted[i] - 1] + 1)
+          value |= (long) (voted[i] == 0 || voted[i] == VOTE_WHEN_FOLLOWING ? voted[i] : to[voted[i] - 1] + 1)
               << bits;
           bits += 3;
           value |= (long) length[i] << bits;
           bits += 3;
           value |= (long) log[i] << bits;
           bits += 3 * entries;
-          value |= (long) mask(votes[i], to) << bits;
+          value |= (long) permuteBits(votes[i], to) << bits;
           bits += n;
           for (int j = 0; j < n; j++) {
             value |= (long) match[i][from[j]] << bits;
@@ -477,7 +477,7 @@ public final class Model {
     boolean isFirst = true;
     long[] keys = new long[n]; // Sort keys that do not depend on node numbering.
     for (int i = 0; i < n; i++) {
-      long vote = voted[i] == 0 || voted[i] == FOLLOWS ? voted[i] : voted[i] == i + 1 ? 1 : 2;
+      long vote = voted[i] == 0 || voted[i] == VOTE_WHEN_FOLLOWING ? voted[i] : voted[i] == i + 1 ? 1 : 2;
       keys[i] = role[i]
           | marker[i] << 2
           | (long) epoch[i] << 3
@@ -499,7 +499,7 @@ public final class Model {
           continue next;
         }
       }
-      pack(to, scratch);
+      encodeState(to, scratch);
       if (isFirst || Arrays.compare(scratch, best) < 0) {
         System.arraycopy(scratch, 0, best, 0, scratch.length);
         isFirst = false;
@@ -508,10 +508,10 @@ public final class Model {
     return hash(best);
   }
 
-  static void unpack(long[] in, int offset, Model m) {
+  static void decodeState(long[] in, int offset, Model m) {
     for (int i = 0; i < n; i++) {
       long v = in[offset + i];
-      m.clear(i);
+      m.resetVoterState(i);
       m.role[i] = (int) v & 3;
       m.marker[i] = (int) (v >> 2) & 1;
       v >>>= 3;
@@ -554,7 +554,7 @@ public final class Model {
   }
 
   /** Returns the initial state. */
-  static Model start() {
+  static Model initialState() {
     Model m = new Model();
     if (newCluster.equals("none")) { // Start with a formed cluster to check only disk losses.
       Arrays.fill(m.role, FOLLOWER);
@@ -563,7 +563,7 @@ public final class Model {
   }
 
   /** Searches breadth first, so that a violation is reported with a shortest trace. */
-  static void explore(long limit) {
+  static void exploreBreadthFirst(long limit) {
     int words = n + 1;
     int capacity = 1 << 20;
     long[] states = new long[words * capacity];
@@ -572,23 +572,23 @@ public final class Model {
     long[] best = new long[words], scratch = new long[words];
     int count = 0;
     long steps = 0;
-    Model start = start();
-    add(set, start.fingerprint(best, scratch));
+    Model start = initialState();
+    addToHashSet(set, start.fingerprint(best, scratch));
     System.arraycopy(best, 0, states, 0, words);
     parents[count++] = -1;
     long began = System.nanoTime();
     for (int at = 0; at < count; at++) {
       Model m = new Model();
-      unpack(states, at * words, m);
-      Next next = m.next();
+      decodeState(states, at * words, m);
+      Successors next = m.computeSuccessors();
       if (next.violation != null) {
         System.out.printf("VIOLATION after %,d states: %s%n", count, next.violation);
-        trace(states, parents, at, words);
+        printTrace(states, parents, at, words);
         return;
       }
       for (Model each : next.states) {
         steps++;
-        if (add(set, each.fingerprint(best, scratch))) {
+        if (addToHashSet(set, each.fingerprint(best, scratch))) {
           if (count == capacity) {
             if ((long) capacity * 2 * words > Integer.MAX_VALUE - 8 || count > limit) {
               System.out.printf(
@@ -603,7 +603,7 @@ public final class Model {
           System.arraycopy(best, 0, states, count * words, words);
           parents[count++] = at;
           if (count * 2L > set.length) {
-            set = grow(set);
+            set = growHashSet(set);
           }
         }
       }
@@ -613,17 +613,17 @@ public final class Model {
         count, steps, (System.nanoTime() - began) / 1_000_000_000);
   }
 
-  static long[] grow(long[] set) {
+  static long[] growHashSet(long[] set) {
     long[] larger = new long[set.length * 2];
     for (long each : set) {
       if (each != 0) {
-        add(larger, each);
+        addToHashSet(larger, each);
       }
     }
     return larger;
   }
 
-  static boolean add(long[] set, long value) {
+  static boolean addToHashSet(long[] set, long value) {
     int at = (int) (value ^ value >>> 32) & set.length - 1;
     while (set[at] != 0) {
       if (set[at] == value) {
@@ -636,15 +636,15 @@ public final class Model {
   }
 
   /** Prints the steps that lead to a violation, with consistent node numbers. */
-  static void trace(long[] states, int[] parents, int end, int words) {
+  static void printTrace(long[] states, int[] parents, int end, int words) {
     List<Integer> path = new ArrayList<>();
     for (int at = end; at >= 0; at = parents[at]) {
       path.add(0, at);
     }
-    Model m = start();
+    Model m = initialState();
     long[] best = new long[words], scratch = new long[words];
     for (int step = 1; step <= path.size(); step++) {
-      Next next = m.next();
+      Successors next = m.computeSuccessors();
       if (step == path.size()) {
         System.out.println("  => " + next.violation);
         return;
@@ -663,16 +663,16 @@ public final class Model {
   }
 
   /** Runs random walks, for clusters too large to explore exhaustively. */
-  static void walk(int seconds) {
+  static void runRandomWalks(int seconds) {
     Random random = new Random(1);
     long end = System.nanoTime() + seconds * 1_000_000_000L;
     long walks = 0, steps = 0, healed = 0, elected = 0;
     while (System.nanoTime() < end) {
-      Model m = start();
+      Model m = initialState();
       List<String> names = new ArrayList<>();
       walks++;
       for (int step = 0; step < 400; step++) {
-        Next next = m.next();
+        Successors next = m.computeSuccessors();
         if (next.violation != null) {
           System.out.printf("VIOLATION in walk %,d: %s%n", walks, next.violation);
           names.forEach(name -> System.out.println("  " + name));
@@ -700,7 +700,7 @@ public final class Model {
   }
 
   /** The default configurations: the real rules first, then weaker variants. */
-  static final String[] ROWS = {
+  static final String[] DEFAULT_CONFIGURATIONS = {
     "3 3 2 2 all double",
     "3 3 2 2 all always",
     "3 3 2 2 leader double",
@@ -712,15 +712,15 @@ public final class Model {
 
   public static void main(String[] a) {
     if (a.length > 0) {
-      run(a);
+      checkConfiguration(a);
       return;
     }
-    for (String row : ROWS) {
-      run(row.split(" "));
+    for (String row : DEFAULT_CONFIGURATIONS) {
+      checkConfiguration(row.split(" "));
     }
   }
 
-  static void run(String[] a) {
+  static void checkConfiguration(String[] a) {
     n = Integer.parseInt(a[0]);
     epochs = Integer.parseInt(a[1]);
     entries = Integer.parseInt(a[2]);
@@ -730,7 +730,7 @@ public final class Model {
     majority = n / 2 + 1;
     all = (1 << n) - 1;
     List<int[]> list = new ArrayList<>();
-    permute(new int[n], 0, list);
+    collectPermutations(new int[n], 0, list);
     permutations = list.toArray(new int[0][]);
     inverses = new int[permutations.length][n];
     for (int k = 0; k < permutations.length; k++) {
@@ -742,9 +742,9 @@ public final class Model {
         "%d voters, %d epochs, %d records, %d lost disks; lost disk: %s, new cluster: %s: ",
         n, epochs, entries, losses, lostDisk, newCluster);
     if (a.length > 7) {
-      walk(Integer.parseInt(a[7]));
+      runRandomWalks(Integer.parseInt(a[7]));
     } else {
-      explore(a.length > 6 ? Long.parseLong(a[6]) : 60_000_000L);
+      exploreBreadthFirst(a.length > 6 ? Long.parseLong(a[6]) : 60_000_000L);
     }
   }
 }

@@ -1,4 +1,4 @@
-# Each document changes a healthy cluster as StateCase describes; messages.txt has the output of status.
+# Each document changes a healthy cluster as SimulatedKubernetes describes; messages.txt has the output of status.
 state: healthy after a slow start
 events:
   - {reason: Unhealthy, message: "Startup probe failed: dial tcp 10.42.3.15:9091: connect: connection refused"}

@@ -27,7 +27,7 @@ public final class FuzzRun {
   private final long began = System.nanoTime();
   private final String name;
   private final Duration timeout;
-  private final Step trial;
+  private final FuzzTarget trial;
   private final InputWriter files;
   private long inputs;
   private long cpuNanos;
@@ -35,7 +35,7 @@ public final class FuzzRun {
 
   /** The code under test. */
   @FunctionalInterface
-  public interface Step {
+  public interface FuzzTarget {
     void accept(byte[] input) throws IOException;
   }
 
@@ -51,17 +51,17 @@ public final class FuzzRun {
    * @param name the name of the fuzz target; failing inputs are saved in
    *     {@code target/fuzz/<name>-failed}
    */
-  public FuzzRun(String name, Step target, InputWriter inputWriter) {
+  public FuzzRun(String name, FuzzTarget target, InputWriter inputWriter) {
     this(name, DEFAULT_TIMEOUT, target, inputWriter);
   }
 
   /** Starts a watchdog for the calling thread, with a custom CPU time limit per input. */
-  public FuzzRun(String name, Duration timeout, Step target, InputWriter inputWriter) {
+  public FuzzRun(String name, Duration timeout, FuzzTarget target, InputWriter inputWriter) {
     this.name = name;
     this.timeout = timeout;
     this.trial = target;
     this.files = inputWriter;
-    Thread watch = new Thread(this::watch, "cpu-limit");
+    Thread watch = new Thread(this::runWatchdog, "cpu-limit");
     watch.setDaemon(true);
     watch.start();
   }
@@ -106,7 +106,7 @@ public final class FuzzRun {
     files.write(input, directory.resolve("files"));
   }
 
-  private void watch() {
+  private void runWatchdog() {
     try {
       byte[] seen = currentInput;
       long loaded = 0;

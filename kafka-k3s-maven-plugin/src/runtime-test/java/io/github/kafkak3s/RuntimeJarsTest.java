@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class RuntimeJarsTest {
 
   @ParameterizedTest
   @EnumSource
-  void containsOnlyItsOwnPackageCompiledForJava11(Program program) throws IOException {
+  void containsOnlyItsOwnPackageCompiledForJava11(BundledProgram program) throws IOException {
     int classes = 0;
     try (JarInputStream jar = open(program)) {
       for (JarEntry entry = jar.getNextJarEntry(); entry != null; entry = jar.getNextJarEntry()) {
@@ -53,13 +53,13 @@ class RuntimeJarsTest {
 
   @ParameterizedTest
   @EnumSource
-  void fitsIntoLastAppliedAnnotation(Program program) {
+  void fitsIntoLastAppliedAnnotation(BundledProgram program) {
     assertTrue(program.jar().base64().length() < MAX_BASE64_LENGTH);
   }
 
   @Test
   void nodeJarDeclaresReadinessAgent() throws IOException {
-    try (JarInputStream jar = open(Program.NODE)) {
+    try (JarInputStream jar = open(BundledProgram.NODE)) {
       assertEquals(
           "io.github.kafkak3s.node.ReadinessAgent",
           jar.getManifest().getMainAttributes().getValue("Premain-Class"));
@@ -89,7 +89,7 @@ class RuntimeJarsTest {
             .run(null, null, null, arguments.toArray(String[]::new)));
   }
 
-  private static JarInputStream open(Program program) throws IOException {
+  private static JarInputStream open(BundledProgram program) throws IOException {
     return new JarInputStream(
         new ByteArrayInputStream(Base64.getDecoder().decode(program.jar().base64())));
   }

@@ -15,13 +15,13 @@ public final class CaseFiles {
    * Whether tests overwrite their expected output ({@code -Dkafka-k3s.update=true}). Review the
    * diff afterwards.
    */
-  public static final boolean UPDATE = Boolean.getBoolean("kafka-k3s.update");
+  public static final boolean UPDATE_EXPECTED_OUTPUT = Boolean.getBoolean("kafka-k3s.update");
 
   private static final Path RESOURCES = Path.of("src/test/resources");
 
   private CaseFiles() {}
 
-  public static Path repository() {
+  public static Path repositoryRoot() {
     return Path.of("..").toAbsolutePath().normalize();
   }
 
@@ -57,7 +57,7 @@ public final class CaseFiles {
   }
 
   /** Replaces the contents of a directory with the given files. */
-  public static void replace(Path directory, Map<String, String> texts) throws IOException {
+  public static void replaceContents(Path directory, Map<String, String> texts) throws IOException {
     for (String stale : readFiles(directory).keySet()) {
       if (!texts.containsKey(stale)) {
         Files.delete(directory.resolve(stale));

@@ -19,19 +19,19 @@ public final class Choices {
    * 256.
    */
   public int nextIntBelow(int bound) {
-    int number = next();
+    int number = nextByte();
     if (bound > 256) {
-      number = number << 8 | next();
+      number = number << 8 | nextByte();
     }
     return number % bound;
   }
 
   /** Picks an item from a non-empty list of at most 65,536 items. */
-  public <T> T of(List<T> list) {
+  public <T> T pick(List<T> list) {
     return list.get(nextIntBelow(list.size()));
   }
 
-  private int next() {
+  private int nextByte() {
     return at < bytes.length ? bytes[at++] & 0xff : 0;
   }
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param jars the jars, in order
  */
 public record Classpath(String name, List<Path> jars) {
-  private static final Path LAB = CaseFiles.repository().resolve("tools/lab");
+  private static final Path LAB = CaseFiles.repositoryRoot().resolve("tools/lab");
 
   /**
    * Reads {@code target/lab/<name>.classpath}. If the file is stale, runs Maven to regenerate it,
@@ -35,9 +35,9 @@ public record Classpath(String name, List<Path> jars) {
     try (FileChannel channel = FileChannel.open(lock, CREATE, WRITE)) {
       channel.lock();
       if (!isUpToDate(file, name)) {
-        resolve(name, file.getParent());
+        resolveWithMaven(name, file.getParent());
       }
-      return new Classpath(name, jars(file));
+      return new Classpath(name, readJarPaths(file));
     }
   }
 
@@ -46,7 +46,7 @@ public record Classpath(String name, List<Path> jars) {
     return Files.isDirectory(LAB.resolve(name));
   }
 
-  private static List<Path> jars(Path file) throws IOException {
+  private static List<Path> readJarPaths(Path file) throws IOException {
     return Arrays.stream(Files.readString(file).trim().split(File.pathSeparator))
         .map(Path::of)
         .toList();
@@ -57,10 +57,10 @@ public record Classpath(String name, List<Path> jars) {
         && Files.getLastModifiedTime(file)
                 .compareTo(Files.getLastModifiedTime(LAB.resolve(name).resolve("pom.xml")))
             > 0
-        && jars(file).stream().allMatch(Files::isRegularFile);
+        && readJarPaths(file).stream().allMatch(Files::isRegularFile);
   }
 
-  private static void resolve(String name, Path directory) throws IOException {
+  private static void resolveWithMaven(String name, Path directory) throws IOException {
     String home = System.getProperty("maven.home", "");
     String command = File.separatorChar == '/' ? "mvn" : "mvn.cmd";
     List<String> words = new ArrayList<>(List.of(
@@ -88,7 +88,7 @@ public record Classpath(String name, List<Path> jars) {
   }
 
   /** Returns the jar or directory that a class was loaded from. */
-  public static Path of(Class<?> type) {
+  public static Path locationOf(Class<?> type) {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * messages, points to something that exists.
  */
 class DocumentationLinksTest {
-  private static final Path ROOT = CaseFiles.repository();
+  private static final Path ROOT = CaseFiles.repositoryRoot();
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
   private static final Pattern INLINE_CODE = Pattern.compile("`[^`\n]*`");
   private static final Pattern RELATIVE_LINK =
@@ -61,7 +61,7 @@ class DocumentationLinksTest {
     }
     List<String> missing = new ArrayList<>();
     for (Path file : files) {
-      missingPages(read(file)).forEach(page -> missing.add(ROOT.relativize(file) + ": " + page));
+      missingPages(readLeniently(file)).forEach(page -> missing.add(ROOT.relativize(file) + ": " + page));
     }
     assertEquals(List.of(), missing);
   }
@@ -150,11 +150,11 @@ class DocumentationLinksTest {
   }
 
   private static String readWithoutCodeBlocks(Path page) throws IOException {
-    return CODE_BLOCK.matcher(read(page)).replaceAll("");
+    return CODE_BLOCK.matcher(readLeniently(page)).replaceAll("");
   }
 
   /** Reads a file leniently, because some resources are binary. */
-  private static String read(Path file) throws IOException {
+  private static String readLeniently(Path file) throws IOException {
     return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\r\n", "\n");
   }
 

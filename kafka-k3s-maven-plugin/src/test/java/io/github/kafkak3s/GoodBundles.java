@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  * {@code script.patch}.
  */
 public final class GoodBundles {
-  private static final Path GROUP = CaseFiles.groupDirectory("lint/bases");
+  private static final Path BASES_DIRECTORY = CaseFiles.groupDirectory("lint/bases");
   private static final String PATCH = ".patch";
 
   private GoodBundles() {}
 
   public static SortedSet<String> names() throws IOException {
     SortedSet<String> names = new TreeSet<>();
-    try (Stream<Path> entries = Files.list(GROUP)) {
+    try (Stream<Path> entries = Files.list(BASES_DIRECTORY)) {
       entries
           .filter(entry -> Files.isDirectory(entry) || entry.toString().endsWith(PATCH))
           .forEach(entry -> names.add(entry.getFileName().toString().replace(PATCH, "")));
@@ -31,9 +31,9 @@ public final class GoodBundles {
   }
 
   public static SortedMap<String, String> readFiles(String name) throws IOException {
-    Path patch = GROUP.resolve(name + PATCH);
+    Path patch = BASES_DIRECTORY.resolve(name + PATCH);
     return Files.exists(patch)
         ? LinePatch.apply(readFiles("environment"), Files.readString(patch))
-        : CaseFiles.readFiles(GROUP.resolve(name));
+        : CaseFiles.readFiles(BASES_DIRECTORY.resolve(name));
   }
 }

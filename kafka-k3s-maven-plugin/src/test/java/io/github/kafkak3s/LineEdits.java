@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  */
 public final class LineEdits {
   /** The marker that starts a test expectation comment at the end of a line. */
-  public static final String MARKER = "# expect:";
+  public static final String EXPECTATION_MARKER = "# expect:";
 
   /**
    * The maximum number of consecutive removed lines that a diff lists in full. Longer runs are
@@ -56,14 +56,14 @@ public final class LineEdits {
     for (int i = oldLines.size() - 1; i >= 0; i--) {
       for (int j = newLines.size() - 1; j >= 0; j--) {
         common[i][j] =
-            isSame(i, j) ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
+            areLinesEqual(i, j) ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
       }
     }
   }
 
   /** Computes the edits between two texts, based on their longest common subsequence of lines. */
-  public static List<String> of(String oldText, String newText) {
-    return new LineEdits(lines(oldText), lines(newText)).edits();
+  public static List<String> diff(String oldText, String newText) {
+    return new LineEdits(lines(oldText), lines(newText)).computeEdits();
   }
 
   public static String apply(String text, List<String> edits) {
@@ -105,7 +105,7 @@ public final class LineEdits {
 
   /** Removes the trailing {@code # expect:} comment from a line. */
   public static String withoutExpectation(String line) {
-    int at = line.indexOf(MARKER);
+    int at = line.indexOf(EXPECTATION_MARKER);
     return at < 0 ? line : line.substring(0, at).stripTrailing();
   }
 
@@ -119,15 +119,15 @@ public final class LineEdits {
     return List.of(text.split("\n", -1));
   }
 
-  private boolean isSame(int i, int j) {
+  private boolean areLinesEqual(int i, int j) {
     return i < old.size() && j < now.size() && old.get(i).equals(now.get(j));
   }
 
-  private List<String> edits() {
+  private List<String> computeEdits() {
     int i = 0;
     int j = 0;
     while (i < old.size() || j < now.size()) {
-      if (isSame(i, j)) {
+      if (areLinesEqual(i, j)) {
         i++;
         j++;
       } else {
@@ -136,10 +136,10 @@ public final class LineEdits {
         while (isRemoved(i, j)) {
           i++;
         }
-        while (j < now.size() && !isSame(i, j) && !isRemoved(i, j)) {
+        while (j < now.size() && !areLinesEqual(i, j) && !isRemoved(i, j)) {
           j++;
         }
-        emit(from, i, now.subList(first, j));
+        emitHunk(from, i, now.subList(first, j));
       }
     }
     return edits;
@@ -147,11 +147,11 @@ public final class LineEdits {
 
   private boolean isRemoved(int i, int j) {
     return i < old.size()
-        && !isSame(i, j)
+        && !areLinesEqual(i, j)
         && (j == now.size() || common[i + 1][j] >= common[i][j + 1]);
   }
 
-  private void emit(int from, int to, List<String> addedLines) {
+  private void emitHunk(int from, int to, List<String> addedLines) {
     int set = 0;
     while (from + set < to
         && set < addedLines.size()
@@ -161,14 +161,14 @@ public final class LineEdits {
     }
     boolean isLong = to - from - set > MAX_LISTED_REMOVALS;
     for (int i = from + set; i < (isLong ? from + set + 1 : to); i++) {
-      emit('-', i);
+      emitWithAnchors('-', i);
     }
     if (isLong) {
       edits.add(REMOVE_COUNT_PREFIX + (to - from - set - 1));
       nextOldLine = to;
     }
     if (nextOldLine < to || from == to && nextOldLine < from) {
-      emit(' ', to - 1);
+      emitWithAnchors(' ', to - 1);
     }
     addedLines.subList(set, addedLines.size()).forEach(line -> edits.add("+" + line));
   }
@@ -193,14 +193,14 @@ public final class LineEdits {
    * Emits an edit for a line, preceded by as many anchor lines as are needed to locate it
    * unambiguously.
    */
-  private void emit(char operator, int line) {
+  private void emitWithAnchors(char operator, int line) {
     int same = old.subList(0, line).lastIndexOf(old.get(line));
     if (same >= nextOldLine) {
       int before = line - 1;
       while (before > same && old.subList(nextOldLine, before).contains(old.get(before))) {
         before--;
       }
-      emit(' ', before);
+      emitWithAnchors(' ', before);
     }
     edits.add(operator + old.get(line));
     nextOldLine = line + 1;

@@ -21,15 +21,15 @@ public final class LinePatch {
   private LinePatch() {}
 
   /** Computes the patch from the old files to the new files. */
-  public static String of(Map<String, String> oldFiles, SortedMap<String, String> newFiles) {
-    return of(oldFiles, Map.of(), newFiles);
+  public static String diff(Map<String, String> oldFiles, SortedMap<String, String> newFiles) {
+    return diff(oldFiles, Map.of(), newFiles);
   }
 
   /**
    * Computes a patch in which a new file may also be expressed as edits to one of the given
    * additional files.
    */
-  public static String of(
+  public static String diff(
       Map<String, String> oldFiles,
       Map<String, String> additionalFiles,
       SortedMap<String, String> newFiles) {
@@ -53,11 +53,11 @@ public final class LinePatch {
 
   private static String diffAgainstMostSimilarFile(
       String name, String text, SortedMap<String, String> candidateFiles) {
-    List<String> fewest = LineEdits.of("", text);
+    List<String> fewest = LineEdits.diff("", text);
     String like = BASE_FILE_SEPARATOR + "nothing";
     for (Map.Entry<String, String> other : candidateFiles.entrySet()) {
-      if (kind(other.getKey()).equals(kind(name))) {
-        List<String> edits = LineEdits.of(other.getValue(), text);
+      if (fileKindOf(other.getKey()).equals(fileKindOf(name))) {
+        List<String> edits = LineEdits.diff(other.getValue(), text);
         if (edits.size() < fewest.size()) {
           fewest = edits;
           like = other.getKey().equals(name) ? "" : BASE_FILE_SEPARATOR + other.getKey();
@@ -71,7 +71,7 @@ public final class LinePatch {
    * Returns the part of a file name that indicates its kind, such as {@code configmap.yaml} for
    * {@code kafka/kafka-configmap.yaml}.
    */
-  private static String kind(String name) {
+  private static String fileKindOf(String name) {
     return name.replaceFirst(".*[-/]\\d*", "");
   }
 

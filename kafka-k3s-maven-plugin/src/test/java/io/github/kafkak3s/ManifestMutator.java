@@ -20,12 +20,12 @@ public final class ManifestMutator {
    * @param rules the rule ids and slugs to use in suppression comments
    */
   public ManifestMutator(Collection<String> donors, List<String> rules) {
-    texts = new TextMutator(List.copyOf(donors), OddValues.VALUES);
-    trees = new TreeMutator(donors.stream().map(Tree::parse).toList(), texts, OddValues.VALUES);
-    comments = comments(rules);
+    texts = new TextMutator(List.copyOf(donors), EdgeCaseValues.VALUES);
+    trees = new TreeMutator(donors.stream().map(MutableYamlTree::parse).toList(), texts, EdgeCaseValues.VALUES);
+    comments = buildSuppressionComments(rules);
   }
 
-  private static List<String> comments(List<String> rules) {
+  private static List<String> buildSuppressionComments(List<String> rules) {
     List<String> comments = new ArrayList<>();
     for (String rule : rules) {
       comments.add(rule + " because");
@@ -49,10 +49,10 @@ public final class ManifestMutator {
     if (way < 2) {
       return texts.mutate(text, choices);
     }
-    Tree documents = Tree.parse(text);
+    MutableYamlTree documents = MutableYamlTree.parse(text);
     trees.mutate(documents, choices);
     return switch (way) {
-      case 2 -> documents.forJson().toJson();
+      case 2 -> documents.withValidJsonScalars().toJson();
       case 3 -> texts.mutate(documents.toBlockYaml(), choices);
       case 4 -> insertSuppressionComments(documents.toBlockYaml(), choices);
       default -> documents.toBlockYaml();
@@ -65,7 +65,7 @@ public final class ManifestMutator {
     int count = 1 + choices.nextIntBelow(4);
     for (int i = 0; i < count && !lines.isEmpty(); i++) {
       int at = choices.nextIntBelow(lines.size());
-      String comment = "# kafka-k3s:ignore " + choices.of(comments);
+      String comment = "# kafka-k3s:ignore " + choices.pick(comments);
       if (choices.nextIntBelow(2) == 0) {
         lines.set(at, lines.get(at) + " " + comment);
       } else {

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 @AnalyzeClasses(packages = "io.github.kafkak3s", importOptions = DoNotIncludeTests.class)
 class PackageDependenciesTest {
-  private static final String ROOT = "io.github.kafkak3s.";
+  private static final String ROOT_PACKAGE_PREFIX = "io.github.kafkak3s.";
   private static final Pattern ROW = Pattern.compile("\\| `([a-z]+)` \\|.*\\| ([^|]+) \\|");
 
   /** A row of the table: a top-level package and the packages that it may use. */
@@ -33,7 +33,7 @@ class PackageDependenciesTest {
   @ArchTest
   static final ArchRule onlyMojoUsesMaven = noClasses()
       .that()
-      .resideOutsideOfPackages(ROOT + "mojo..", ROOT + "kafka_k3s_maven_plugin..")
+      .resideOutsideOfPackages(ROOT_PACKAGE_PREFIX + "mojo..", ROOT_PACKAGE_PREFIX + "kafka_k3s_maven_plugin..")
       .should()
       .dependOnClassesThat()
       .resideInAnyPackage("org.apache.maven..", "org.codehaus.plexus..");
@@ -41,7 +41,7 @@ class PackageDependenciesTest {
   @ArchTest
   static final ArchRule onlyRenderersUseKubernetesModel = noClasses()
       .that()
-      .resideOutsideOfPackages(ROOT + "compiler.render..", ROOT + "compiler.legacy..")
+      .resideOutsideOfPackages(ROOT_PACKAGE_PREFIX + "compiler.render..", ROOT_PACKAGE_PREFIX + "compiler.legacy..")
       .should()
       .dependOnClassesThat()
       .resideInAPackage("io.fabric8..");
@@ -49,7 +49,7 @@ class PackageDependenciesTest {
   @ArchTest
   static final ArchRule onlyCertificatesPackageUsesBouncyCastle = noClasses()
       .that()
-      .resideOutsideOfPackage(ROOT + "core.certificates..")
+      .resideOutsideOfPackage(ROOT_PACKAGE_PREFIX + "core.certificates..")
       .should()
       .dependOnClassesThat()
       .resideInAPackage("org.bouncycastle..");
@@ -57,7 +57,7 @@ class PackageDependenciesTest {
   @ArchTest
   static final ArchRule onlyYamlPackageUsesSnakeYaml = noClasses()
       .that()
-      .resideOutsideOfPackage(ROOT + "core.yaml..")
+      .resideOutsideOfPackage(ROOT_PACKAGE_PREFIX + "core.yaml..")
       .should()
       .dependOnClassesThat()
       .resideInAPackage("org.yaml.snakeyaml..");
@@ -66,12 +66,12 @@ class PackageDependenciesTest {
   static final ArchRule onlyRuntimeAndChildProcessesUseKafka = noClasses()
       .that()
       .resideOutsideOfPackages(
-          ROOT + "brokers.local.child..",
-          ROOT + "provision..",
-          ROOT + "backup..",
-          ROOT + "node..",
-          ROOT + "inspect..",
-          ROOT + "forward..")
+          ROOT_PACKAGE_PREFIX + "brokers.local.child..",
+          ROOT_PACKAGE_PREFIX + "provision..",
+          ROOT_PACKAGE_PREFIX + "backup..",
+          ROOT_PACKAGE_PREFIX + "node..",
+          ROOT_PACKAGE_PREFIX + "inspect..",
+          ROOT_PACKAGE_PREFIX + "forward..")
       .should()
       .dependOnClassesThat()
       .resideInAnyPackage("org.apache.kafka..", "kafka..");
@@ -79,12 +79,12 @@ class PackageDependenciesTest {
   @ArchTest
   static final ArchRule childProcessesDoNotUsePluginClasses = noClasses()
       .that()
-      .resideInAPackage(ROOT + "brokers.local.child..")
+      .resideInAPackage(ROOT_PACKAGE_PREFIX + "brokers.local.child..")
       .should()
       .dependOnClassesThat()
       .resideOutsideOfPackages(
-          ROOT + "brokers.local.child..",
-          ROOT + "node..",
+          ROOT_PACKAGE_PREFIX + "brokers.local.child..",
+          ROOT_PACKAGE_PREFIX + "node..",
           "org.apache.kafka..",
           "java..",
           "javax..");
@@ -92,29 +92,29 @@ class PackageDependenciesTest {
   @ArchTest
   static final ArchRule provisionerUsesOnlyKafkaClients = noClasses()
       .that()
-      .resideInAPackage(ROOT + "provision..")
+      .resideInAPackage(ROOT_PACKAGE_PREFIX + "provision..")
       .should()
       .dependOnClassesThat()
-      .resideOutsideOfPackages(ROOT + "provision..", "org.apache.kafka..", "java..");
+      .resideOutsideOfPackages(ROOT_PACKAGE_PREFIX + "provision..", "org.apache.kafka..", "java..");
 
   @ArchTest
   static final ArchRule backupProgramUsesOnlyKafkaClients = noClasses()
       .that()
-      .resideInAPackage(ROOT + "backup..")
+      .resideInAPackage(ROOT_PACKAGE_PREFIX + "backup..")
       .should()
       .dependOnClassesThat()
-      .resideOutsideOfPackages(ROOT + "backup..", "org.apache.kafka..", "java..");
+      .resideOutsideOfPackages(ROOT_PACKAGE_PREFIX + "backup..", "org.apache.kafka..", "java..");
 
   @ArchTest
   static final ArchRule programsInKafkaPodsUseOnlyKafkaLibraries = noClasses()
       .that()
-      .resideInAnyPackage(ROOT + "node..", ROOT + "inspect..", ROOT + "forward..")
+      .resideInAnyPackage(ROOT_PACKAGE_PREFIX + "node..", ROOT_PACKAGE_PREFIX + "inspect..", ROOT_PACKAGE_PREFIX + "forward..")
       .should()
       .dependOnClassesThat()
       .resideOutsideOfPackages(
-          ROOT + "node..",
-          ROOT + "inspect..",
-          ROOT + "forward..",
+          ROOT_PACKAGE_PREFIX + "node..",
+          ROOT_PACKAGE_PREFIX + "inspect..",
+          ROOT_PACKAGE_PREFIX + "forward..",
           "org.apache.kafka..",
           "org.slf4j..", // SLF4J is allowed because Kafka's client library depends on it.
           "java..",
@@ -130,50 +130,50 @@ class PackageDependenciesTest {
       .haveSimpleName("LintMojo")
       .should()
       .transitivelyDependOnClassesThat()
-      .resideInAPackage(ROOT + "brokers..");
+      .resideInAPackage(ROOT_PACKAGE_PREFIX + "brokers..");
 
   @ArchTest
   static final ArchRule renderersDoNotDependOnOlderDefaults = noClasses()
       .that()
-      .resideInAPackage(ROOT + "compiler.render..")
+      .resideInAPackage(ROOT_PACKAGE_PREFIX + "compiler.render..")
       .and()
       .doNotHaveSimpleName("DefaultsAnnotation")
       .should()
-      .dependOnClassesThat(resideInAPackage(ROOT + "compiler.legacy..")
-          .or(name(ROOT + "compiler.cluster.Defaults$Level").forSubtype()));
+      .dependOnClassesThat(resideInAPackage(ROOT_PACKAGE_PREFIX + "compiler.legacy..")
+          .or(name(ROOT_PACKAGE_PREFIX + "compiler.cluster.Defaults$Level").forSubtype()));
 
   @ArchTest
   static final ArchRule manifestsSubpackagesHaveNoCycles =
-      slices().matching(ROOT + "manifests.(*)").should().beFreeOfCycles();
+      slices().matching(ROOT_PACKAGE_PREFIX + "manifests.(*)").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule manifestsSubpackagesDoNotUseParentPackage = noClasses()
       .that()
-      .resideInAPackage(ROOT + "manifests.*")
+      .resideInAPackage(ROOT_PACKAGE_PREFIX + "manifests.*")
       .should()
       .dependOnClassesThat()
-      .resideInAPackage(ROOT + "manifests");
+      .resideInAPackage(ROOT_PACKAGE_PREFIX + "manifests");
 
   @ArchTest
   static void dependenciesMatchContributingGuide(JavaClasses classes) throws IOException {
-    architecture().check(classes);
+    buildLayerRule().check(classes);
   }
 
-  private static List<Layer> readTable() throws IOException {
-    return Files.readAllLines(CaseFiles.repository().resolve("CONTRIBUTING.md")).stream()
+  private static List<Layer> readDependencyTable() throws IOException {
+    return Files.readAllLines(CaseFiles.repositoryRoot().resolve("CONTRIBUTING.md")).stream()
         .map(ROW::matcher)
         .filter(Matcher::matches)
         .map(row -> new Layer(row.group(1), row.group(2)))
         .toList();
   }
 
-  private static ArchRule architecture() throws IOException {
+  private static ArchRule buildLayerRule() throws IOException {
     LayeredArchitecture layers = layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
-        .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT + "kafka_k3s_maven_plugin..");
-    List<Layer> table = readTable();
+        .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT_PACKAGE_PREFIX + "kafka_k3s_maven_plugin..");
+    List<Layer> table = readDependencyTable();
     for (Layer layer : table) {
-      layers = layers.layer(layer.name()).definedBy(ROOT + layer.name() + "..");
+      layers = layers.layer(layer.name()).definedBy(ROOT_PACKAGE_PREFIX + layer.name() + "..");
     }
     for (Layer layer : table) {
       layers = layer.mayUse().equals("–")

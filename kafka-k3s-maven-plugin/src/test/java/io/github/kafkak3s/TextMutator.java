@@ -33,48 +33,48 @@ public final class TextMutator {
     List<String> lines = new ArrayList<>(text.lines().toList());
     int edits = 1 + choices.nextIntBelow(MAX_EDITS);
     for (int i = 0; i < edits && !lines.isEmpty(); i++) {
-      edit(lines, choices);
+      applyRandomEdit(lines, choices);
     }
     return String.join("\n", lines) + "\n";
   }
 
-  private void edit(List<String> lines, Choices choices) {
+  private void applyRandomEdit(List<String> lines, Choices choices) {
     int at = choices.nextIntBelow(lines.size());
     String line = lines.get(at);
     switch (choices.nextIntBelow(11)) {
-      case 0, 1, 2 -> lines.set(at, key(line) + " " + choices.of(words));
-      case 3 -> lines.set(at, key(line) + value(choices.of(lines)));
+      case 0, 1, 2 -> lines.set(at, key(line) + " " + choices.pick(words));
+      case 3 -> lines.set(at, key(line) + value(choices.pick(lines)));
       case 4 -> indentedBlockAt(lines, at).clear();
-      case 5 -> insert(lines, at, List.copyOf(indentedBlockAt(lines, at)));
+      case 5 -> insertBlock(lines, at, List.copyOf(indentedBlockAt(lines, at)));
       case 6 -> {
         List<String> block = List.copyOf(indentedBlockAt(lines, at));
         indentedBlockAt(lines, at).clear();
-        insert(lines, choices.nextIntBelow(lines.size() + 1), block);
+        insertBlock(lines, choices.nextIntBelow(lines.size() + 1), block);
       }
       case 7 -> {
-        List<String> donor = choices.of(donors);
-        insert(lines, at, indentedBlockAt(donor, choices.nextIntBelow(donor.size())));
+        List<String> donor = choices.pick(donors);
+        insertBlock(lines, at, indentedBlockAt(donor, choices.nextIntBelow(donor.size())));
       }
       case 8 -> {
         String deeper = "\n" + " ".repeat(indentation(line) + 2);
-        String value = deeper + choices.of(List.of("-", "a:")) + value(line);
+        String value = deeper + choices.pick(List.of("-", "a:")) + value(line);
         lines.set(at, key(line) + value);
         // Split the result so that each list element is a single line again.
         List<String> parts = lines.get(at).lines().toList();
         indentedBlockAt(lines, at).clear();
         lines.addAll(at, parts);
       }
-      case 9 -> lines.set(at, value(key(line)) + key(choices.of(choices.of(donors))) + value(line));
+      case 9 -> lines.set(at, value(key(line)) + key(choices.pick(choices.pick(donors))) + value(line));
       default -> {
         int from = choices.nextIntBelow(line.length() + 1);
         int to = Math.min(line.length(), from + choices.nextIntBelow(8));
-        lines.set(at, line.substring(0, from) + choices.of(words) + line.substring(to));
+        lines.set(at, line.substring(0, from) + choices.pick(words) + line.substring(to));
       }
     }
   }
 
   /** Inserts a block, re-indented to match the line at that position. */
-  private static void insert(List<String> lines, int lineIndex, List<String> block) {
+  private static void insertBlock(List<String> lines, int lineIndex, List<String> block) {
     if (block.isEmpty() || lines.size() + block.size() > MAX_LINES) {
       return;
     }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s;
 
-import io.github.kafkak3s.Tree.Kind;
+import io.github.kafkak3s.MutableYamlTree.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class TreeMutator {
   private static final int MAX_FRAGMENT_SIZE = 60;
   private static final List<Integer> REPEAT_COUNTS = List.of(2, 20, 300);
 
-  private static final List<String> CHARACTERS = List.of(
+  private static final List<String> SPECIAL_CHARACTERS = List.of(
       "\0",
       "\n",
       "\t",
@@ -58,12 +58,12 @@ public final class TreeMutator {
 
   private final TextMutator texts;
   private final List<String> words;
-  private final TreeMap<String, List<Tree>> byKey = new TreeMap<>();
-  private final TreeMap<String, List<Tree>> below = new TreeMap<>();
+  private final TreeMap<String, List<MutableYamlTree>> byKey = new TreeMap<>();
+  private final TreeMap<String, List<MutableYamlTree>> below = new TreeMap<>();
 
   /** The position of a value in its parent map or list. */
-  private record Position(Tree parent, int index) {
-    Tree value() {
+  private record Position(MutableYamlTree parent, int index) {
+    MutableYamlTree value() {
       return parent.children.get(index);
     }
   }
@@ -75,15 +75,15 @@ public final class TreeMutator {
    * @param textMutator the mutator for multi-line strings
    * @param replacementValues the replacement values
    */
-  TreeMutator(List<Tree> donors, TextMutator textMutator, List<String> replacementValues) {
+  TreeMutator(List<MutableYamlTree> donors, TextMutator textMutator, List<String> replacementValues) {
     this.texts = textMutator;
     this.words = List.copyOf(replacementValues);
     Set<String> seen = new HashSet<>();
     donors.forEach(donor -> indexDonorFragments("", donor, seen));
   }
 
-  private void indexDonorFragments(String parentKey, Tree parent, Set<String> seen) {
-    for (Tree child : parent.children) {
+  private void indexDonorFragments(String parentKey, MutableYamlTree parent, Set<String> seen) {
+    for (MutableYamlTree child : parent.children) {
       String childPlace = child.key.isEmpty() ? parentKey : child.key;
       if (child.size() <= MAX_FRAGMENT_SIZE
           && seen.add(parentKey + " " + child.key + child.toJson())) {
@@ -96,72 +96,72 @@ public final class TreeMutator {
     }
   }
 
-  void mutate(Tree documents, Choices choices) {
+  void mutate(MutableYamlTree documents, Choices choices) {
     int edits = 1 + choices.nextIntBelow(MAX_EDITS);
     for (int i = 0; i < edits; i++) {
       List<Position> spots = new ArrayList<>();
-      collect(documents, spots);
+      collectPositions(documents, spots);
       if (!spots.isEmpty() && spots.size() < MAX_VALUES) {
-        edit(spots, spots.get(choices.nextIntBelow(spots.size())), choices);
+        applyRandomEdit(spots, spots.get(choices.nextIntBelow(spots.size())), choices);
       }
     }
   }
 
-  private static void collect(Tree parent, List<Position> spots) {
+  private static void collectPositions(MutableYamlTree parent, List<Position> spots) {
     for (int i = 0; i < parent.children.size(); i++) {
       spots.add(new Position(parent, i));
-      collect(parent.children.get(i), spots);
+      collectPositions(parent.children.get(i), spots);
     }
   }
 
-  private void edit(List<Position> spots, Position spot, Choices choices) {
-    Tree value = spot.value();
-    List<Tree> siblings = spot.parent.children;
+  private void applyRandomEdit(List<Position> spots, Position spot, Choices choices) {
+    MutableYamlTree value = spot.value();
+    List<MutableYamlTree> siblings = spot.parent.children;
     switch (choices.nextIntBelow(20)) {
-      case 0, 1 -> value.replaceWith(Tree.word(choices.of(words)));
+      case 0, 1 -> value.replaceWith(MutableYamlTree.rawScalar(choices.pick(words)));
       case 2, 3 -> {
-        List<Tree> same = byKey.getOrDefault(value.key, List.of());
+        List<MutableYamlTree> same = byKey.getOrDefault(value.key, List.of());
         value.replaceWith(
-            same.isEmpty() ? Tree.word(choices.of(words)) : choices.of(same).copy());
+            same.isEmpty() ? MutableYamlTree.rawScalar(choices.pick(words)) : choices.pick(same).copy());
       }
       case 4, 5, 6 -> {
-        List<Tree> there = below.getOrDefault(value.key, List.of());
+        List<MutableYamlTree> there = below.getOrDefault(value.key, List.of());
         if (value.isCollection() && !there.isEmpty()) {
-          value.children.add(choices.of(there).copy());
+          value.children.add(choices.pick(there).copy());
         } else {
-          value.replaceWith(Tree.text(choices.of(spots).value().text));
+          value.replaceWith(MutableYamlTree.stringScalar(choices.pick(spots).value().text));
         }
       }
       case 7, 8 -> siblings.remove(spot.index);
       case 9 -> siblings.add(spot.index, value.copy());
       case 10 -> {
-        Tree copy = value.copy();
-        copy.key = choices.of(List.of("", "name", "value", "a"));
-        Tree around = new Tree(copy.key.isEmpty() ? Kind.LIST : Kind.MAP);
+        MutableYamlTree copy = value.copy();
+        copy.key = choices.pick(List.of("", "name", "value", "a"));
+        MutableYamlTree around = new MutableYamlTree(copy.key.isEmpty() ? Kind.LIST : Kind.MAP);
         around.children.add(copy);
         value.replaceWith(around);
       }
       case 11 -> {
         if (!value.children.isEmpty()) {
-          value.replaceWith(choices.of(value.children));
+          value.replaceWith(choices.pick(value.children));
         }
       }
-      case 12, 13 -> value.replaceWith(choices.of(spots).value().copy());
+      case 12, 13 -> value.replaceWith(choices.pick(spots).value().copy());
       case 14 -> {
         boolean isOdd = choices.nextIntBelow(2) == 0;
-        value.key = isOdd ? oddKey(choices) : choices.of(List.copyOf(byKey.keySet()));
+        value.key = isOdd ? pickUnusualKey(choices) : choices.pick(List.copyOf(byKey.keySet()));
       }
       case 15 -> {
         // The alias may end up before its anchor. That is invalid YAML, which is useful for testing
         // the error handling.
-        Tree other = choices.of(spots).value();
+        MutableYamlTree other = choices.pick(spots).value();
         value.anchor = "n";
         if (choices.nextIntBelow(2) == 0 && other.kind == Kind.MAP) {
-          Tree merged = Tree.word("*n");
+          MutableYamlTree merged = MutableYamlTree.rawScalar("*n");
           merged.key = "<<";
           other.children.add(merged);
         } else if (other != value) {
-          other.replaceWith(Tree.word("*n"));
+          other.replaceWith(MutableYamlTree.rawScalar("*n"));
         }
       }
       case 16, 17 -> {
@@ -170,40 +170,40 @@ public final class TreeMutator {
         } else if (!value.isCollection()) {
           int from = choices.nextIntBelow(value.text.length() + 1);
           int to = Math.min(value.text.length(), from + choices.nextIntBelow(4));
-          value.replaceWith(Tree.text(
-              value.text.substring(0, from) + choices.of(CHARACTERS) + value.text.substring(to)));
+          value.replaceWith(MutableYamlTree.stringScalar(
+              value.text.substring(0, from) + choices.pick(SPECIAL_CHARACTERS) + value.text.substring(to)));
         }
       }
       case 18 -> {
-        Tree target = choices.of(spots).value();
-        Tree moved = siblings.remove(spot.index);
+        MutableYamlTree target = choices.pick(spots).value();
+        MutableYamlTree moved = siblings.remove(spot.index);
         (target.isCollection() ? target : spot.parent).children.add(moved);
       }
       default -> enlarge(spot, choices);
     }
   }
 
-  private String oddKey(Choices choices) {
-    String word = choices.of(words);
+  private String pickUnusualKey(Choices choices) {
+    String word = choices.pick(words);
     return word.isEmpty() || word.startsWith("&") || word.startsWith("|") ? "\"\"" : word;
   }
 
   private static void enlarge(Position spot, Choices choices) {
-    int times = choices.of(REPEAT_COUNTS);
-    Tree value = spot.value();
+    int times = choices.pick(REPEAT_COUNTS);
+    MutableYamlTree value = spot.value();
     int size = value.size();
     switch (choices.nextIntBelow(3)) {
       case 0 -> {
         for (int i = 0; i < times && i * size < MAX_VALUES; i++) {
-          Tree copy = value.copy();
+          MutableYamlTree copy = value.copy();
           copy.key += copy.key.isEmpty() ? "" : Integer.toString(i);
           spot.parent.children.add(copy);
         }
       }
       case 1 -> {
         for (int i = 0; i < times; i++) {
-          Tree around = new Tree(Kind.LIST);
-          Tree inner = new Tree(Kind.LIST);
+          MutableYamlTree around = new MutableYamlTree(Kind.LIST);
+          MutableYamlTree inner = new MutableYamlTree(Kind.LIST);
           inner.replaceWith(value);
           around.children.add(inner);
           value.replaceWith(around);

@@ -14,21 +14,21 @@ class ImportFuzz {
   private static FuzzRun run;
 
   @BeforeAll
-  static void begin() throws IOException {
+  static void startFuzzRun() throws IOException {
     ImportFuzzTarget imports = new ImportFuzzTarget(Files.createTempDirectory("kafka-k3s-fuzz"));
     // Allow 30 seconds per input, because an input can contain several clusters, and each cluster
     // is compiled once for every imported value.
-    run = new FuzzRun("imports", Duration.ofSeconds(30), imports::importManifests, imports::write);
+    run = new FuzzRun("imports", Duration.ofSeconds(30), imports::importManifests, imports::writeManifests);
   }
 
   @AfterAll
-  static void end() {
+  static void printFuzzSummary() {
     run.printSummary();
   }
 
-  @MethodSource("io.github.kafkak3s.Seeds#bytes")
+  @MethodSource("io.github.kafkak3s.FuzzSeeds#bytes")
   @FuzzTest
-  void manifests(byte[] bytes) throws IOException {
+  void fuzzManifestImport(byte[] bytes) throws IOException {
     run.runInput(bytes);
   }
 }

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Choices;
-import io.github.kafkak3s.OddValues;
+import io.github.kafkak3s.EdgeCaseValues;
 import io.github.kafkak3s.TextMutator;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlReader;
-import io.github.kafkak3s.operations.importer.ForeignCluster;
+import io.github.kafkak3s.operations.importer.ImportedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,14 +40,14 @@ final class ImportFuzzTarget {
       strimzi.add(
           Files.readString(CaseFiles.groupDirectory("import").resolve(name).resolve("kafka.yaml")));
     }
-    mutator = new TextMutator(strimzi, OddValues.VALUES);
+    mutator = new TextMutator(strimzi, EdgeCaseValues.VALUES);
   }
 
   /** Imports the manifests generated from a fuzz input and checks the result. */
   void importManifests(byte[] bytes) throws IOException {
     Path input = parent.resolve("manifests");
-    write(bytes, input);
-    check(input);
+    writeManifests(bytes, input);
+    assertImportProducesValidYaml(input);
     try (Stream<Path> files = Files.walk(input)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
@@ -58,28 +58,28 @@ final class ImportFuzzTarget {
   /**
    * Writes the manifests generated from a fuzz input. Half of all inputs produce Strimzi resources.
    */
-  void write(byte[] bytes, Path directory) throws IOException {
+  void writeManifests(byte[] bytes, Path directory) throws IOException {
     Choices choices = new Choices(bytes);
     if (choices.nextIntBelow(2) == 0) {
-      manifests.write(bytes, directory);
+      manifests.writeManifests(bytes, directory);
       return;
     }
     Files.createDirectories(directory);
-    String text = mutator.mutate(choices.of(strimzi), choices);
-    Files.write(directory.resolve("kafka.yaml"), ManifestInputs.bytes(text, choices));
+    String text = mutator.mutate(choices.pick(strimzi), choices);
+    Files.write(directory.resolve("kafka.yaml"), ManifestInputGenerator.encodeWithOccasionalCorruption(text, choices));
   }
 
-  private static void check(Path manifests) throws IOException {
+  private static void assertImportProducesValidYaml(Path manifests) throws IOException {
     ProjectPaths paths = new ProjectPaths(manifests.getParent(), manifests.getParent());
     ImportTask task = new ImportTask(
         new SystemStreamLog(),
         paths,
         manifests.resolveSibling("made-of-" + manifests.getFileName()));
-    for (ForeignCluster cluster : task.read(manifests).clusters()) {
+    for (ImportedCluster cluster : task.readClusters(manifests).clusters()) {
       String text = task.generateKafkaYaml(cluster, manifests);
       Findings faults = new Findings();
       assertTrue(
-          YamlReader.readOne("kafka.yaml", text, YamlLimits.LANGUAGE, faults).isPresent()
+          YamlReader.readSingleDocument("kafka.yaml", text, YamlLimits.KAFKA_YAML, faults).isPresent()
               && !faults.hasErrors(),
           () -> manifests + " " + faults.sorted() + "\n" + text);
       assertTrue(text.chars().allMatch(c -> c == '\n' || !Character.isISOControl(c)), text);

@@ -12,19 +12,19 @@ class KafkaFileFuzz {
   private static FuzzRun run;
 
   @BeforeAll
-  static void begin() throws IOException {
+  static void startFuzzRun() throws IOException {
     LintFuzzTarget lint = new LintFuzzTarget();
     run = new FuzzRun("kafka-yaml", lint::lintFuzzedKafkaFile, lint::writeKafkaFile);
   }
 
   @AfterAll
-  static void end() {
+  static void printFuzzSummary() {
     run.printSummary();
   }
 
-  @MethodSource("io.github.kafkak3s.Seeds#bytes")
+  @MethodSource("io.github.kafkak3s.FuzzSeeds#bytes")
   @FuzzTest
-  void kafkaFile(byte[] bytes) throws IOException {
+  void fuzzKafkaYamlLint(byte[] bytes) throws IOException {
     run.runInput(bytes);
   }
 }

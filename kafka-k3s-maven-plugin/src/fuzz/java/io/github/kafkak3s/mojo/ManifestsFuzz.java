@@ -12,19 +12,19 @@ class ManifestsFuzz {
   private static FuzzRun run;
 
   @BeforeAll
-  static void begin() throws IOException {
+  static void startFuzzRun() throws IOException {
     LintFuzzTarget lint = new LintFuzzTarget();
-    run = new FuzzRun("manifests", lint::lintFuzzedManifests, lint::write);
+    run = new FuzzRun("manifests", lint::lintFuzzedManifests, lint::writeManifests);
   }
 
   @AfterAll
-  static void end() {
+  static void printFuzzSummary() {
     run.printSummary();
   }
 
-  @MethodSource("io.github.kafkak3s.Seeds#bytes")
+  @MethodSource("io.github.kafkak3s.FuzzSeeds#bytes")
   @FuzzTest
-  void manifests(byte[] bytes) throws IOException {
+  void fuzzManifestLint(byte[] bytes) throws IOException {
     run.runInput(bytes);
   }
 }

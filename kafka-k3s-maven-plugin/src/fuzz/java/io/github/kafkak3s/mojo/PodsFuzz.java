@@ -13,19 +13,19 @@ class PodsFuzz {
   private static FuzzRun run;
 
   @BeforeAll
-  static void begin() throws IOException {
+  static void startFuzzRun() throws IOException {
     PodsFuzzTarget pods = new PodsFuzzTarget(Files.createTempDirectory("kafka-k3s-fuzz"));
-    run = new FuzzRun("pods", pods::prepare, pods::write);
+    run = new FuzzRun("pods", pods::preparePods, pods::writeManifests);
   }
 
   @AfterAll
-  static void end() {
+  static void printFuzzSummary() {
     run.printSummary();
   }
 
-  @MethodSource("io.github.kafkak3s.Seeds#bytes")
+  @MethodSource("io.github.kafkak3s.FuzzSeeds#bytes")
   @FuzzTest
-  void pods(byte[] bytes) throws IOException {
+  void fuzzLocalPodPreparation(byte[] bytes) throws IOException {
     run.runInput(bytes);
   }
 }

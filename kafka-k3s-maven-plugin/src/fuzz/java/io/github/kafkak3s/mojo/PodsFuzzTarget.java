@@ -31,7 +31,7 @@ final class PodsFuzzTarget {
   private static final int MAX_PODS = 12;
 
   private final OptionCatalogues catalogues = new OptionCatalogues();
-  private final ManifestInputs inputs = new ManifestInputs();
+  private final ManifestInputGenerator inputs = new ManifestInputGenerator();
   private final Path parent;
 
   /**
@@ -44,33 +44,33 @@ final class PodsFuzzTarget {
   }
 
   /** Prepares the pods of each cluster. */
-  void prepare(byte[] bytes) throws IOException {
-    ManifestInput input = inputs.of(bytes);
+  void preparePods(byte[] bytes) throws IOException {
+    ManifestInput input = inputs.generate(bytes);
     Path manifests = Files.createDirectories(parent.resolve("manifests"));
-    LintFuzzTarget.write(input, manifests);
+    LintFuzzTarget.writeManifests(input, manifests);
     Findings ignored = new Findings();
-    for (ManifestSource source : ManifestSource.find(manifests, "", ignored)) {
-      ManifestSet set = source.read(ignored);
+    for (ManifestSource source : ManifestSource.findBundles(manifests, "", ignored)) {
+      ManifestSet set = source.readManifests(ignored);
       ManifestModel bundle = ManifestModel.of(set, input.context(), catalogues);
       for (KafkaCluster cluster : bundle.clusters()) {
         if (cluster.nodes().size() <= MAX_PODS) {
-          prepare(bundle, cluster, input.output());
+          prepareClusterPods(bundle, cluster, input.output());
         }
       }
     }
-    delete(manifests);
+    deleteDirectory(manifests);
     assertEquals(
         List.of(), listWorkingDirectory(), "no files are left outside the working directory");
   }
 
-  private void prepare(ManifestModel bundle, KafkaCluster cluster, int choice) throws IOException {
+  private void prepareClusterPods(ManifestModel bundle, KafkaCluster cluster, int choice) throws IOException {
     Path directory = parent.resolve("run");
     LocalSettings settings = new LocalSettings(
         directory,
         choice % 4 == 0 ? Addressing.OWN_PORTS : Addressing.OWN_ADDRESSES,
         Optional.empty(),
         choice % 8 == 0);
-    KafkaJars jars = new KafkaJars(cluster.release(), List.of(), parent, Optional.empty());
+    KafkaJars jars = new KafkaJars(cluster.oldestRelease(), List.of(), parent, Optional.empty());
     try (LocalCluster local = LocalCluster.prepare(bundle, cluster, jars, settings)) {
       assertFalse(local.pods().isEmpty());
     } catch (LocalException e) {
@@ -78,12 +78,12 @@ final class PodsFuzzTarget {
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
-    delete(directory);
+    deleteDirectory(directory);
   }
 
   /** Writes the files generated from a fuzz input. */
-  void write(byte[] bytes, Path directory) throws IOException {
-    LintFuzzTarget.write(inputs.of(bytes), directory);
+  void writeManifests(byte[] bytes, Path directory) throws IOException {
+    LintFuzzTarget.writeManifests(inputs.generate(bytes), directory);
   }
 
   private List<String> listWorkingDirectory() throws IOException {
@@ -92,7 +92,7 @@ final class PodsFuzzTarget {
     }
   }
 
-  private static void delete(Path directory) throws IOException {
+  private static void deleteDirectory(Path directory) throws IOException {
     if (Files.exists(directory)) {
 
       try (Stream<Path> entries = Files.walk(directory)) {

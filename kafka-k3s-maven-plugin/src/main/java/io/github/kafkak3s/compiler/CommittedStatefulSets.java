@@ -1,10 +1,10 @@
 package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.Defaults;
-import io.github.kafkak3s.compiler.cluster.Defaults.Provisioner;
-import io.github.kafkak3s.compiler.cluster.FormedQuorum;
+import io.github.kafkak3s.compiler.cluster.Defaults.ProvisionerVersion;
+import io.github.kafkak3s.compiler.cluster.CommittedQuorumState;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.legacy.ReleasedJars;
 import io.github.kafkak3s.compiler.render.DefaultsAnnotation;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
@@ -15,7 +15,7 @@ import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlTrees;
-import io.github.kafkak3s.manifests.bundle.Ownership;
+import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,22 +31,22 @@ import java.util.TreeMap;
  * @param texts the StatefulSet manifests by file name, without the generated-file header
  * @param provisioner the manifest of the provisioner's Job or Deployment; empty if there is neither
  * @param configMaps the ConfigMap manifests of the pools and the provisioner
- * @param hasFirstPolicy whether the bundle has the first version of the admission policy
+ * @param hasLegacyAdmissionPolicy whether the bundle has the first version of the admission policy
  * @param quorum the KRaft quorum that the pods are configured with
- * @param accepted the breaking changes that users have accepted
+ * @param acceptedRuleIds the breaking changes that users have accepted
  */
 record CommittedStatefulSets(
     Map<String, String> texts,
     String provisioner,
     List<String> configMaps,
-    boolean hasFirstPolicy,
-    FormedQuorum quorum,
-    String accepted) {
-  private static final String PROVISION_JOB = "-provision-job.yaml";
-  private static final String PROVISION_DEPLOYMENT = "-provision-deployment.yaml";
-  private static final String STATEFUL_SET = "-statefulset.yaml";
-  private static final String CONFIG_MAP = "-configmap.yaml";
-  private static final String HEADER = Ownership.HEADER + "\n";
+    boolean hasLegacyAdmissionPolicy,
+    CommittedQuorumState quorum,
+    String acceptedRuleIds) {
+  private static final String PROVISION_JOB_SUFFIX = "-provision-job.yaml";
+  private static final String PROVISION_DEPLOYMENT_SUFFIX = "-provision-deployment.yaml";
+  private static final String STATEFUL_SET_SUFFIX = "-statefulset.yaml";
+  private static final String CONFIG_MAP_SUFFIX = "-configmap.yaml";
+  private static final String HEADER = GeneratedFileMarkers.HEADER + "\n";
   private static final Comparator<Defaults> OLDEST_FIRST =
       Comparator.comparing(Defaults::level).thenComparing(Defaults::initialLevel);
 
@@ -81,27 +81,27 @@ record CommittedStatefulSets(
     List<String> configMaps = new ArrayList<>();
     String cluster = file.name();
     String provisioner = committed
-        .readGeneratedFile(directory, cluster + PROVISION_DEPLOYMENT)
-        .or(() -> committed.readGeneratedFile(directory, cluster + PROVISION_JOB))
+        .readGeneratedFile(directory, cluster + PROVISION_DEPLOYMENT_SUFFIX)
+        .or(() -> committed.readGeneratedFile(directory, cluster + PROVISION_JOB_SUFFIX))
         .map(CommittedStatefulSets::withoutHeader)
         .orElse("");
     committed
-        .readGeneratedFile(directory, cluster + "-provision" + CONFIG_MAP)
+        .readGeneratedFile(directory, cluster + "-provision" + CONFIG_MAP_SUFFIX)
         .ifPresent(configMaps::add);
     committed
-        .readGeneratedFile(directory, cluster + "-provision-program" + CONFIG_MAP)
+        .readGeneratedFile(directory, cluster + "-provision-program" + CONFIG_MAP_SUFFIX)
         .ifPresent(configMaps::add);
     for (String pool : file.spec().value(KafkaSpec.NODE_POOLS).keySet()) {
       String object = Pool.objectName(cluster, pool);
-      String name = object + STATEFUL_SET;
+      String name = object + STATEFUL_SET_SUFFIX;
       committed
           .readGeneratedFile(directory, name)
           .ifPresent(text -> texts.put(name, withoutHeader(text)));
-      committed.readGeneratedFile(directory, object + CONFIG_MAP).ifPresent(configMaps::add);
+      committed.readGeneratedFile(directory, object + CONFIG_MAP_SUFFIX).ifPresent(configMaps::add);
     }
-    List<String> allConfigMaps = committed.filesEndingWith(directory, CONFIG_MAP);
-    FormedQuorum quorum =
-        CommittedQuorum.read(configMaps, allConfigMaps, texts.values(), committed.isRenewed());
+    List<String> allConfigMaps = committed.readFilesEndingWith(directory, CONFIG_MAP_SUFFIX);
+    CommittedQuorumState quorum =
+        CommittedQuorumReader.read(configMaps, allConfigMaps, texts.values(), committed.adoptsCurrentDefaults());
     String namespace = file.metadata().effectiveNamespace();
     boolean isOther = quorum.isScaledUp()
         && texts.values().stream().noneMatch(text -> namespaceOf(text).equals(namespace));
@@ -115,8 +115,8 @@ record CommittedStatefulSets(
             .readGeneratedFile(directory, cluster + "-validatingadmissionpolicy.yaml")
             .filter(text -> !text.contains("\n  finalizers:\n"))
             .isPresent(),
-        isOther ? FormedQuorum.NONE : quorum,
-        committed.accepted(file.directory(), directory));
+        isOther ? CommittedQuorumState.NONE : quorum,
+        committed.acceptedRuleIds(file.directory(), directory));
   }
 
   private static String withoutHeader(String text) {
@@ -129,28 +129,28 @@ record CommittedStatefulSets(
    */
   Optional<Defaults> defaults() {
     return texts.values().stream()
-        .map(DefaultsAnnotation::read)
+        .map(DefaultsAnnotation::parseDefaults)
         .min(OLDEST_FIRST)
         .map(defaults ->
-            withReleasedJars(defaults.withQuorum(quorum).withFirstPolicy(hasFirstPolicy)));
+            withReleasedJars(defaults.withQuorum(quorum).withLegacyAdmissionPolicy(hasLegacyAdmissionPolicy)));
   }
 
   private Defaults withReleasedJars(Defaults defaults) {
-    Map<Program, Program.Jar> jars = ReleasedJars.find(configMaps, defaults.level());
+    Map<BundledProgram, BundledProgram.Jar> jars = ReleasedJars.findInConfigMaps(configMaps, defaults.level());
     boolean wasDeployment =
         !defaults.hasProvisionJob() || provisioner.contains("\nkind: Deployment\n");
     if (!wasDeployment) {
-      return defaults.withProvisionerAndJars(Provisioner.JOB, jars);
+      return defaults.withProvisionerAndJars(ProvisionerVersion.JOB, jars);
     }
     return defaults.withProvisionerAndJars(
-        jars.containsKey(Program.PROVISION) ? Provisioner.INIT_CONTAINER : Provisioner.CURRENT,
+        jars.containsKey(BundledProgram.PROVISION) ? ProvisionerVersion.INIT_CONTAINER : ProvisionerVersion.CURRENT,
         jars);
   }
 
   /** Returns whether the compiled files add or change a StatefulSet. */
   boolean areChangedBy(Map<String, String> compiled) {
     return compiled.entrySet().stream()
-        .filter(file -> file.getKey().endsWith(STATEFUL_SET))
+        .filter(file -> file.getKey().endsWith(STATEFUL_SET_SUFFIX))
         .anyMatch(file -> !file.getValue().equals(texts.get(file.getKey())));
   }
 
@@ -174,14 +174,14 @@ record CommittedStatefulSets(
   }
 
   private static String namespaceOf(String text) {
-    return read(text).map(set -> set.textAt("metadata", "namespace")).orElse("");
+    return parseFirstDocument(text).map(set -> set.textAt("metadata", "namespace")).orElse("");
   }
 
   private static Object parsePodTemplate(String text) {
-    return read(text).map(set -> set.at("spec", "template")).map(YamlTrees::of).orElse(null);
+    return parseFirstDocument(text).map(set -> set.at("spec", "template")).map(YamlTrees::toSortedTree).orElse(null);
   }
 
-  private static Optional<YamlNode> read(String text) {
+  private static Optional<YamlNode> parseFirstDocument(String text) {
     List<YamlNode> documents = YamlReader.readAll("", text, YamlLimits.MANIFESTS, new Findings());
     return documents.stream().findFirst();
   }

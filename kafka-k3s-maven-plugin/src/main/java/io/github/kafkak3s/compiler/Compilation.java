@@ -17,10 +17,10 @@ import java.util.Map;
  * @param environments the environment names; empty if the file declares none
  * @param images the content of images.txt, which lists the fully qualified images of all bundles,
  *     sorted, one per line
- * @param copies the source file of each extra manifest, by its path in the output directory, such
+ * @param extraManifestSources the source file of each extra manifest, by its path in the output directory, such
  *     as {@code kafka/console.yaml}
  * @param notes informational messages that are not findings
- * @param overlaps a message for each group of environments that cannot share a Kubernetes cluster,
+ * @param environmentConflicts a message for each group of environments that cannot share a Kubernetes cluster,
  *     keyed by their bundle directories
  */
 public record Compilation(
@@ -29,16 +29,16 @@ public record Compilation(
     Map<String, KafkaFile> files,
     List<String> environments,
     String images,
-    Map<String, String> copies,
+    Map<String, String> extraManifestSources,
     List<String> notes,
-    Map<List<String>, String> overlaps) {
+    Map<List<String>, String> environmentConflicts) {
   public Compilation {
     bundles = List.copyOf(bundles);
     files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
     environments = List.copyOf(environments);
-    copies = Map.copyOf(copies);
+    extraManifestSources = Map.copyOf(extraManifestSources);
     notes = List.copyOf(notes);
-    overlaps = Collections.unmodifiableMap(new LinkedHashMap<>(overlaps));
+    environmentConflicts = Collections.unmodifiableMap(new LinkedHashMap<>(environmentConflicts));
   }
 
   /**
@@ -54,8 +54,8 @@ public record Compilation(
         Map.of(environment, files.get(environment)),
         environments,
         images,
-        copies,
+        extraManifestSources,
         notes,
-        overlaps);
+        environmentConflicts);
   }
 }

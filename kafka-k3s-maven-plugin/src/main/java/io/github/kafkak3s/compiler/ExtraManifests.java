@@ -14,7 +14,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.core.yaml.YamlTrees;
-import io.github.kafkak3s.manifests.bundle.Ownership;
+import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ final class ExtraManifests {
    * @param names the project-relative path of each file, by file name
    * @param trees all parsed YAML documents
    */
-  record Selection(Map<String, String> texts, Map<String, String> names, List<Object> trees) {}
+  record MatchedManifests(Map<String, String> texts, Map<String, String> names, List<Object> trees) {}
 
   private record Manifest(String name, String text, List<YamlNode> documents) {}
 
@@ -69,9 +69,9 @@ final class ExtraManifests {
    * Returns the manifests that match a cluster's patterns. Problems are added to the rendering's
    * findings.
    */
-  Selection select(Rendering rendering) {
+  MatchedManifests select(RenderedCluster rendering) {
     List<Located<String>> patterns = rendering.file().spec().value(KafkaSpec.EXTRA_MANIFESTS);
-    Selection selection = new Selection(new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
+    MatchedManifests selection = new MatchedManifests(new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
     if (patterns.isEmpty() || rendering.cluster().isEmpty()) {
       return selection;
     }
@@ -87,21 +87,21 @@ final class ExtraManifests {
     for (Located<String> pattern : patterns) {
       for (Path path : findMatchingFiles(pattern, findings)) {
         if (seen.add(path)) {
-          add(path, pattern.place(), names, objects, selection, findings);
+          addManifestFile(path, pattern.place(), names, objects, selection, findings);
         }
       }
     }
     return selection;
   }
 
-  private void add(
+  private void addManifestFile(
       Path path,
       Place pattern,
       Set<String> names,
       Set<String> objects,
-      Selection selection,
+      MatchedManifests selection,
       Findings findings) {
-    Optional<Manifest> manifest = read.computeIfAbsent(path, p -> read(p, findings));
+    Optional<Manifest> manifest = read.computeIfAbsent(path, p -> readManifest(p, findings));
     if (manifest.isEmpty()) {
       return;
     }
@@ -120,7 +120,7 @@ final class ExtraManifests {
     selection.texts().put(fileName, manifest.get().text());
     selection.names().put(fileName, manifest.get().name());
     for (YamlNode document : manifest.get().documents()) {
-      Object tree = YamlTrees.of(document);
+      Object tree = YamlTrees.toSortedTree(document);
       selection.trees().add(tree);
       for (Map<?, ?> object : objectsOf((Map<?, ?>) tree)) {
         if (!objects.add(kustomizeId(object))) {
@@ -211,7 +211,7 @@ final class ExtraManifests {
     });
   }
 
-  private Optional<Manifest> read(Path path, Findings findings) {
+  private Optional<Manifest> readManifest(Path path, Findings findings) {
     Path shown = path.startsWith(base) ? base.relativize(path) : path;
     String name = shown.toString().replace(path.getFileSystem().getSeparator(), "/");
     Findings own = new Findings();
@@ -219,7 +219,7 @@ final class ExtraManifests {
     Optional<String> text = YamlSource.read(path, name, YamlLimits.MANIFESTS, own);
     List<YamlNode> documents =
         text.map(t -> YamlReader.readAll(name, t, YamlLimits.MANIFESTS, own)).orElse(List.of());
-    if (text.filter(t -> t.startsWith(Ownership.HEADER)).isPresent()) {
+    if (text.filter(t -> t.startsWith(GeneratedFileMarkers.HEADER)).isPresent()) {
       own.add(
           PATCH_FAILED,
           Place.ofFile(name),

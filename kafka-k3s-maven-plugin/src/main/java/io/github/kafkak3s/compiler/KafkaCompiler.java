@@ -28,7 +28,7 @@ import java.util.Optional;
  * </pre>
  */
 public final class KafkaCompiler {
-  private static final int MIN_PARALLEL = 64;
+  private static final int MIN_ENVIRONMENTS_FOR_PARALLELISM = 64;
 
   private KafkaCompiler() {}
 
@@ -52,7 +52,7 @@ public final class KafkaCompiler {
    */
   public static Optional<Compilation> compile(
       Path base, Path file, Optional<CommittedBundles> committed, Findings findings) {
-    return YamlSource.read(file, nameOf(base, file), YamlLimits.LANGUAGE, findings)
+    return YamlSource.read(file, displayNameOf(base, file), YamlLimits.KAFKA_YAML, findings)
         .flatMap(text -> compile(base, file, text, committed, findings));
   }
 
@@ -69,25 +69,25 @@ public final class KafkaCompiler {
   public static Optional<Compilation> compile(
       Path base, Path file, String text, Optional<CommittedBundles> committed, Findings findings) {
     int before = findings.errorCount();
-    String name = nameOf(base, file);
+    String name = displayNameOf(base, file);
     Optional<List<KafkaFile>> read = KafkaFileReader.read(name, text, findings);
     if (read.isEmpty()) {
       return Optional.empty();
     }
     List<KafkaFile> clusters = read.get();
-    KeptDefaults defaults = new KeptDefaults(committed, clusters);
+    DefaultsSelector defaults = new DefaultsSelector(committed, clusters);
     ExtraManifests extras = new ExtraManifests(base, file.getParent());
-    Environments environments = new Environments(name, clusters);
+    CompilationBuilder environments = new CompilationBuilder(name, clusters);
     OrderedParallel.mapInOrder(
         clusters,
-        MIN_PARALLEL,
+        MIN_ENVIRONMENTS_FOR_PARALLELISM,
         defaults::render,
-        rendering -> environments.add(rendering, extras.select(rendering)));
+        rendering -> environments.addCluster(rendering, extras.select(rendering)));
     Compilation compilation = environments.toCompilation(text, findings);
     return findings.errorCount() > before ? Optional.empty() : Optional.of(compilation);
   }
 
-  private static String nameOf(Path base, Path file) {
+  private static String displayNameOf(Path base, Path file) {
     // Keep the absolute path of a file on another Windows drive, which has no relative path.
     boolean reachable = Objects.equals(base.getRoot(), file.getRoot());
     String name = (reachable ? base.relativize(file) : file).toString();

@@ -14,16 +14,16 @@ import java.util.regex.Pattern;
  * works on files with merge conflicts.
  */
 final class PlacementReader {
-  private static final Pattern BROKER = Pattern.compile(
+  private static final Pattern BROKER_POD_AND_NODE_ID = Pattern.compile(
       " {2}(\\S+)\\.properties: \\|\n {4}process\\.roles=broker\\S*\n {4}node\\.id=(\\d{1,9})\n");
 
-  private static final Pattern BROKER_LINE =
+  private static final Pattern BROKER_CHANGE_LINE =
       Pattern.compile("(?m)^ {4}(added|drain|removed) (\\d{1,9})$");
 
   private static final Pattern TOPIC_LINE = Pattern.compile(
       "(?m)^ {4}(?:topic|shrink) (\\S++)(?! absent)(?: partitions=\\d+)?(?: (?:replicas|from)=(\\d{1,9}))?");
 
-  private static final Pattern INTERNAL_FACTOR = Pattern.compile(
+  private static final Pattern INTERNAL_REPLICATION_FACTOR_LINE = Pattern.compile(
       " {4}((?:offsets\\.topic|transaction\\.state\\.log|share\\.coordinator\\.state\\.topic)"
           + "\\.replication\\.factor)=(\\d{1,9})\\n");
 
@@ -46,14 +46,14 @@ final class PlacementReader {
     for (String map : configMaps) {
       int jar = map.indexOf("\nbinaryData:\n");
       String data = jar < 0 ? map : map.substring(0, jar + 1);
-      for (Matcher broker = BROKER.matcher(data); broker.find(); ) {
+      for (Matcher broker = BROKER_POD_AND_NODE_ID.matcher(data); broker.find(); ) {
         brokers.put(broker.group(1), Integer.valueOf(broker.group(2)));
       }
-      for (Matcher line = BROKER_LINE.matcher(data); line.find(); ) {
+      for (Matcher line = BROKER_CHANGE_LINE.matcher(data); line.find(); ) {
         Set<Integer> ids = line.group(1).equals("removed") ? removed : addedOrDraining;
         ids.add(Integer.valueOf(line.group(2)));
       }
-      for (Matcher line = INTERNAL_FACTOR.matcher(data); line.find(); ) {
+      for (Matcher line = INTERNAL_REPLICATION_FACTOR_LINE.matcher(data); line.find(); ) {
         internalFactors.merge(line.group(1), Integer.valueOf(line.group(2)), Math::max);
       }
       for (Matcher line = TOPIC_LINE.matcher(data); line.find(); ) {

@@ -2,7 +2,7 @@ package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.spec.Field;
-import io.github.kafkak3s.compiler.spec.Fields;
+import io.github.kafkak3s.compiler.spec.SpecSection;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
@@ -26,9 +26,9 @@ import java.util.Map;
  * this class, which {@code EveryFieldTest} enforces.
  */
 public record SourceMap(KafkaFile file) {
-  private static final String OPTION_NAME = "[a-z][a-z0-9-]*(\\.[a-z0-9-]+)+";
-  private static final String CONTAINER = "containers/";
-  private static final String POD = "/spec/template/spec/";
+  private static final String PROPERTY_NAME_REGEX = "[a-z][a-z0-9-]*(\\.[a-z0-9-]+)+";
+  private static final String CONTAINERS_PREFIX = "containers/";
+  private static final String POD_SPEC_POINTER = "/spec/template/spec/";
 
   /** The kafka.yaml field that each computed Kafka property is derived from. */
   private static final Map<String, String> FIELDS_BY_OPTION = Map.ofEntries(
@@ -53,7 +53,7 @@ public record SourceMap(KafkaFile file) {
    * @param text the value; for a multi-line block, the relevant line, such as
    *     {@code num.partitions=3}
    */
-  public record Value(String kind, String name, String pointer, String text) {}
+  public record GeneratedValue(String kind, String name, String pointer, String text) {}
 
   /**
    * Returns the location in kafka.yaml that the user must edit to fix a finding.
@@ -63,7 +63,7 @@ public record SourceMap(KafkaFile file) {
    *     name
    * @param value the generated value that the finding points to
    */
-  public Place of(String field, String property, Value value) {
+  public Place locate(String field, String property, GeneratedValue value) {
     Place patch = findPatchLocation(value);
     if (patch != null) {
       return patch;
@@ -82,7 +82,7 @@ public record SourceMap(KafkaFile file) {
     if (belongsToBackup(value)) {
       return nearestKeyLocation("spec", "backup");
     }
-    if (value.pointer().startsWith(POD)) {
+    if (value.pointer().startsWith(POD_SPEC_POINTER)) {
       Located<Object> passed =
           podFields(value).get(JsonPointer.tokens(value.pointer()).get(3));
       if (passed != null) {
@@ -93,7 +93,7 @@ public record SourceMap(KafkaFile file) {
       case "StatefulSet" -> poolFieldLocation(poolNameOf(value.name(), ""), value);
       case "ConfigMap" ->
         value.name().contains("-provision")
-            ? topicsOrUsersPlace(value.text())
+            ? topicOrUserLocation(value.text())
             : configMapValueLocation(poolNameOf(value.name(), "-config"), property, value);
       case "Kustomization" ->
         value.pointer().startsWith("/images")
@@ -101,7 +101,7 @@ public record SourceMap(KafkaFile file) {
             : nearestKeyLocation("spec", "extraManifests");
       case "Deployment" ->
         value.name().endsWith("-provision")
-            ? topicsOrUsersPlace()
+            ? topicsOrUsersLocation()
             : nearestKeyLocation(
                 "spec", "metrics", value.pointer().endsWith("/image") ? "exporter" : "");
       case "PodMonitor", "PrometheusRule" -> nearestKeyLocation("spec", "metrics");
@@ -111,24 +111,24 @@ public record SourceMap(KafkaFile file) {
       case "Certificate" -> nearestKeyLocation("spec", "tls");
       case "Service" -> nearestKeyLocation("spec", "listeners");
       case "Namespace" -> nearestKeyLocation("spec", "namespace");
-      case "Job" -> topicsOrUsersPlace();
+      case "Job" -> topicsOrUsersLocation();
       default -> nearestKeyLocation("spec");
     };
   }
 
   /** Returns the pod spec fields that kafka.yaml passes through to an object's pods. */
-  private Map<String, Located<Object>> podFields(Value value) {
+  private Map<String, Located<Object>> podFields(GeneratedValue value) {
     if (value.kind().equals("StatefulSet")) {
       Located<PoolSpec> pool =
           file.spec().value(KafkaSpec.NODE_POOLS).get(poolNameOf(value.name(), ""));
       return pool == null ? Map.of() : pool.value().podFields();
     }
     return belongsToExporter(value)
-        ? file.spec().optionalValue(KafkaSpec.METRICS).map(Fields::podFields).orElse(Map.of())
+        ? file.spec().optionalValue(KafkaSpec.METRICS).map(SpecSection::podFields).orElse(Map.of())
         : PodSpecFields.provisionerSchedulingFields(file.spec());
   }
 
-  private boolean belongsToBackup(Value value) {
+  private boolean belongsToBackup(GeneratedValue value) {
     return isSetInSpec(KafkaSpec.BACKUP)
         && (value.kind().equals("CronJob") || value.name().equals(file.name() + "-backup"));
   }
@@ -137,11 +137,11 @@ public record SourceMap(KafkaFile file) {
     return file.spec().find(field).isPresent();
   }
 
-  private boolean belongsToExporter(Value value) {
+  private boolean belongsToExporter(GeneratedValue value) {
     return value.name().equals(file.name() + "-exporter");
   }
 
-  private Place topicsOrUsersPlace() {
+  private Place topicsOrUsersLocation() {
     return nearestKeyLocation(
         "spec", file.spec().value(KafkaSpec.TOPICS).isEmpty() ? "users" : "topics");
   }
@@ -150,7 +150,7 @@ public record SourceMap(KafkaFile file) {
    * Returns the source location of the topic or user that is named in a line of the provisioner's
    * state file, such as {@code topic orders partitions=12}.
    */
-  private Place topicsOrUsersPlace(String line) {
+  private Place topicOrUserLocation(String line) {
     String[] words = line.split("[ =]", 3);
     if (words[0].equals("drain") || words[0].equals("throttle")) {
       return nearestKeyLocation(
@@ -158,7 +158,7 @@ public record SourceMap(KafkaFile file) {
     }
     return words.length > 1 && words[0].matches("topic|user|allow|deny")
         ? nearestKeyLocation("spec", words[0].equals("topic") ? "topics" : "users", words[1])
-        : topicsOrUsersPlace();
+        : topicsOrUsersLocation();
   }
 
   private Place imageLocation() {
@@ -169,9 +169,9 @@ public record SourceMap(KafkaFile file) {
   }
 
   /** Returns the location of the last patch operation that wrote the value, or null. */
-  private Place findPatchLocation(Value value) {
+  private Place findPatchLocation(GeneratedValue value) {
     Place found = null;
-    for (PatchSpec patch : Located.values(file.spec().value(KafkaSpec.PATCHES))) {
+    for (PatchSpec patch : Located.withoutLocations(file.spec().value(KafkaSpec.PATCHES))) {
       boolean isHere =
           patch.value(PatchSpec.TARGET).value(PatchSpec.Target.KIND).equals(value.kind())
               && matchesPatchTarget(
@@ -196,7 +196,7 @@ public record SourceMap(KafkaFile file) {
             && name.substring(targetName.length()).matches("-[0-9a-f]{10}");
   }
 
-  private Place metadataLocation(Value value) {
+  private Place metadataLocation(GeneratedValue value) {
     String pool = poolNameOf(value.name(), "");
     boolean isNamedAfterPool = !pool.isEmpty() && !pool.equals(file.name());
     if (value.pointer().startsWith("/metadata/name") && !value.pointer().contains("space")) {
@@ -215,7 +215,7 @@ public record SourceMap(KafkaFile file) {
     return "";
   }
 
-  private Place poolFieldLocation(String pool, Value value) {
+  private Place poolFieldLocation(String pool, GeneratedValue value) {
     List<String> steps = JsonPointer.tokens(value.pointer());
     String field = String.join("/", steps.subList(Math.min(1, steps.size()), steps.size()));
     if (field.startsWith("replicas")) {
@@ -241,7 +241,7 @@ public record SourceMap(KafkaFile file) {
         : poolFieldLocation(pool);
   }
 
-  private Place podFieldLocation(String pool, String field, Value value) {
+  private Place podFieldLocation(String pool, String field, GeneratedValue value) {
     if (field.endsWith("/image")) {
       return imageLocation();
     }
@@ -257,19 +257,19 @@ public record SourceMap(KafkaFile file) {
     if (field.startsWith("affinity")) {
       return poolFieldLocation(pool, "spread");
     }
-    if (field.startsWith(CONTAINER)) {
+    if (field.startsWith(CONTAINERS_PREFIX)) {
       return containerFieldLocation(
-          pool, field.substring(field.indexOf('/', CONTAINER.length()) + 1), value);
+          pool, field.substring(field.indexOf('/', CONTAINERS_PREFIX.length()) + 1), value);
     }
     if (field.startsWith("securityContext")) {
       return poolFieldLocation(pool, "runAsUser");
     }
-    return field.equals(PoolSpec.GRACE.name())
+    return field.equals(PoolSpec.TERMINATION_GRACE_PERIOD.name())
         ? poolFieldLocation(pool, field)
         : poolFieldLocation(pool);
   }
 
-  private Place containerFieldLocation(String pool, String field, Value value) {
+  private Place containerFieldLocation(String pool, String field, GeneratedValue value) {
     if (field.startsWith("ports")) {
       return nearestKeyLocation("spec", "listeners");
     }
@@ -284,7 +284,7 @@ public record SourceMap(KafkaFile file) {
         : poolFieldLocation(pool);
   }
 
-  private Place configMapValueLocation(String pool, String property, Value value) {
+  private Place configMapValueLocation(String pool, String property, GeneratedValue value) {
     if (pool.isEmpty()) {
       return nearestKeyLocation("spec");
     }
@@ -296,7 +296,7 @@ public record SourceMap(KafkaFile file) {
     String text = value.text();
     int end = text.indexOf('=');
     String option =
-        property.matches(OPTION_NAME) ? property : end < 0 ? text : text.substring(0, end);
+        property.matches(PROPERTY_NAME_REGEX) ? property : end < 0 ? text : text.substring(0, end);
     return propertyLocation(pool, option.strip());
   }
 

@@ -27,7 +27,7 @@ final class BrokerAddresses {
    * The local address that is advertised to clients. It is an IP address because {@code localhost}
    * could also resolve to IPv6, which the proxy does not listen on.
    */
-  static final String HOST = "127.0.0.1";
+  static final String ADVERTISED_HOST = "127.0.0.1";
 
   /**
    * The last Fetch version whose response omits the new leader's address (KIP-951). Capping Fetch
@@ -51,7 +51,7 @@ final class BrokerAddresses {
   private final Map<Integer, Integer> ports = new HashMap<>();
 
   /** Registers the local port of a broker. Must be called before any response is rewritten. */
-  void put(int nodeId, int port) {
+  void registerLocalPort(int nodeId, int port) {
     ports.put(nodeId, port);
   }
 
@@ -73,7 +73,7 @@ final class BrokerAddresses {
     ResponseHeaderData header = new ResponseHeaderData(in, headerVersion);
     ApiMessage body = key.messageType.newResponse();
     body.read(in, version);
-    rewrite(body);
+    rewriteAddresses(body);
     ObjectSerializationCache cache = new ObjectSerializationCache();
     int size = header.size(cache, headerVersion) + body.size(cache, version);
     ByteBufferAccessor out = new ByteBufferAccessor(ByteBuffer.allocate(size));
@@ -82,7 +82,7 @@ final class BrokerAddresses {
     return out.buffer().array();
   }
 
-  private void rewrite(ApiMessage body) {
+  private void rewriteAddresses(ApiMessage body) {
     if (body instanceof MetadataResponseData metadata) {
       metadata
           .brokers()
@@ -117,7 +117,7 @@ final class BrokerAddresses {
 
   private void replaceAddress(int nodeId, Consumer<String> host, IntConsumer port) {
     if (ports.containsKey(nodeId)) {
-      host.accept(HOST);
+      host.accept(ADVERTISED_HOST);
       port.accept(ports.get(nodeId));
     }
   }

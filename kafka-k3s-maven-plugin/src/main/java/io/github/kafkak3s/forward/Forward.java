@@ -30,13 +30,13 @@ public final class Forward {
   public static void main(String[] args) throws IOException {
     List<String> all = Arrays.asList(args);
     int separator = all.indexOf("--");
-    BrokerConnection connection = BrokerConnection.of(Path.of(args[0]));
+    BrokerConnector connection = BrokerConnector.fromPropertiesFile(Path.of(args[0]));
     BrokerAddresses addresses = new BrokerAddresses();
     List<ForwardedBroker> brokers = new ArrayList<>();
     int port = Integer.parseInt(args[1]);
     for (String text : all.subList(2, separator)) {
       String[] broker = text.split(",");
-      addresses.put(Integer.parseInt(broker[0]), port);
+      addresses.registerLocalPort(Integer.parseInt(broker[0]), port);
       PortForward forward = new PortForward(
           all.subList(separator + 1, all.size()), broker[1], Integer.parseInt(broker[3]));
       brokers.add(new ForwardedBroker(port, forward, broker[2], connection, addresses));
@@ -44,7 +44,7 @@ public final class Forward {
     }
     // Listen only after all ports are registered, because any response can list all brokers.
     for (ForwardedBroker broker : brokers) {
-      if (!broker.open()) {
+      if (!broker.startListening()) {
         closeAndExit(brokers, 1);
       }
     }

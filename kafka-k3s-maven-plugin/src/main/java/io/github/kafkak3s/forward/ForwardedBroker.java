@@ -22,7 +22,7 @@ record ForwardedBroker(
     int port,
     PortForward forward,
     String host,
-    BrokerConnection connection,
+    BrokerConnector connection,
     BrokerAddresses addresses) {
   private static final int BUFFER_SIZE = 64 * 1024;
 
@@ -33,29 +33,29 @@ record ForwardedBroker(
   private static final int MAX_PENDING_REQUESTS = 100_000;
 
   /** A pending request whose response must be rewritten. */
-  private record Request(short key, short version) {}
+  private record RequestToRewrite(short key, short version) {}
 
   /** Copies one message in one direction of a connection. */
-  private interface Direction {
-    void pass(DataInputStream from, DataOutputStream to) throws IOException;
+  private interface MessageCopier {
+    void copyMessage(DataInputStream from, DataOutputStream to) throws IOException;
   }
 
   /** Starts accepting connections. Returns false if the port is already in use. */
-  boolean open() throws IOException {
+  boolean startListening() throws IOException {
     ServerSocket server;
     try {
-      server = new ServerSocket(port, 50, InetAddress.getByName(BrokerAddresses.HOST));
+      server = new ServerSocket(port, 50, InetAddress.getByName(BrokerAddresses.ADVERTISED_HOST));
     } catch (BindException e) {
       System.out.println("port " + port
           + " of this machine is in use: choose another one with kafka-k3s.forward.port");
       return false;
     }
     forward.start();
-    start(() -> {
+    startDaemonThread(() -> {
       while (true) {
         try {
           Socket client = server.accept();
-          start(() -> connect(client));
+          startDaemonThread(() -> proxyConnection(client));
         } catch (IOException e) {
           System.out.println("port " + port + ": " + e.getMessage());
         }
@@ -64,7 +64,7 @@ record ForwardedBroker(
     return true;
   }
 
-  private static void start(Runnable task) {
+  private static void startDaemonThread(Runnable task) {
     Thread thread = new Thread(task);
     thread.setDaemon(true);
     thread.start();
@@ -74,27 +74,27 @@ record ForwardedBroker(
    * Proxies a client connection. If the broker is unreachable, closes the connection so that the
    * client retries.
    */
-  private void connect(Socket client) {
+  private void proxyConnection(Socket client) {
     try {
-      Socket broker = connection.open(forward.port(), host);
+      Socket broker = connection.connect(forward.localPort(), host);
       client.setTcpNoDelay(true);
       broker.setTcpNoDelay(true);
-      NavigableMap<Integer, Request> open = new ConcurrentSkipListMap<>();
-      start(() -> pass(broker, client, (from, to) -> forwardResponse(from, to, open)));
-      pass(client, broker, (from, to) -> forwardRequest(from, to, open));
+      NavigableMap<Integer, RequestToRewrite> open = new ConcurrentSkipListMap<>();
+      startDaemonThread(() -> relayUntilClosed(broker, client, (from, to) -> forwardResponse(from, to, open)));
+      relayUntilClosed(client, broker, (from, to) -> forwardRequest(from, to, open));
     } catch (IOException e) {
-      forward.report(e);
-      close(client);
+      forward.reportUnreachable(e);
+      closeQuietly(client);
     }
   }
 
-  private static void pass(Socket from, Socket to, Direction direction) {
+  private static void relayUntilClosed(Socket from, Socket to, MessageCopier direction) {
     try (DataInputStream in =
             new DataInputStream(new BufferedInputStream(from.getInputStream(), BUFFER_SIZE));
         DataOutputStream out =
             new DataOutputStream(new BufferedOutputStream(to.getOutputStream(), BUFFER_SIZE))) {
       while (true) {
-        direction.pass(in, out);
+        direction.copyMessage(in, out);
         if (in.available() == 0) {
           out.flush();
         }
@@ -102,40 +102,40 @@ record ForwardedBroker(
     } catch (IOException e) {
       // The client or the broker closed the connection, which is not an error.
     } finally {
-      close(from);
-      close(to);
+      closeQuietly(from);
+      closeQuietly(to);
     }
   }
 
   /** Forwards one request. A request starts with its size, API key, version and correlation id. */
   private static void forwardRequest(
-      DataInputStream from, DataOutputStream to, NavigableMap<Integer, Request> pendingRequests)
+      DataInputStream from, DataOutputStream to, NavigableMap<Integer, RequestToRewrite> pendingRequests)
       throws IOException {
     int size = from.readInt();
     short key = from.readShort();
     short version = from.readShort();
     int correlation = from.readInt();
     if (BrokerAddresses.needsRewrite(key)) {
-      pendingRequests.put(correlation, new Request(key, version));
+      pendingRequests.put(correlation, new RequestToRewrite(key, version));
       pendingRequests.headMap(correlation - MAX_PENDING_REQUESTS).clear();
     }
     to.writeInt(size);
     to.writeShort(key);
     to.writeShort(version);
     to.writeInt(correlation);
-    copy(from, to, size - 2 * Short.BYTES - Integer.BYTES);
+    copyBytes(from, to, size - 2 * Short.BYTES - Integer.BYTES);
   }
 
   private void forwardResponse(
-      DataInputStream from, DataOutputStream to, Map<Integer, Request> pendingRequests)
+      DataInputStream from, DataOutputStream to, Map<Integer, RequestToRewrite> pendingRequests)
       throws IOException {
     int size = from.readInt();
     from.mark(Integer.BYTES);
-    Request request = pendingRequests.remove(from.readInt());
+    RequestToRewrite request = pendingRequests.remove(from.readInt());
     from.reset();
     if (request == null) {
       to.writeInt(size);
-      copy(from, to, size);
+      copyBytes(from, to, size);
     } else {
       byte[] response = addresses.rewrite(from.readNBytes(size), request.key, request.version);
       to.writeInt(response.length);
@@ -143,7 +143,7 @@ record ForwardedBroker(
     }
   }
 
-  private static void copy(DataInputStream from, DataOutputStream to, int size) throws IOException {
+  private static void copyBytes(DataInputStream from, DataOutputStream to, int size) throws IOException {
     byte[] buffer = new byte[Math.min(Math.max(size, 0), BUFFER_SIZE)];
     for (int left = size; left > 0; ) {
       int count = Math.min(left, buffer.length);
@@ -153,7 +153,7 @@ record ForwardedBroker(
     }
   }
 
-  private static void close(Socket socket) {
+  private static void closeQuietly(Socket socket) {
     try {
       socket.close();
     } catch (IOException e) {

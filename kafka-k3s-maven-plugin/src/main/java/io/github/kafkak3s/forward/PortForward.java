@@ -45,13 +45,13 @@ final class PortForward {
   }
 
   void start() {
-    Thread thread = new Thread(this::forward, pod);
+    Thread thread = new Thread(this::runKubectlUntilClosed, pod);
     thread.setDaemon(true);
     thread.start();
   }
 
   /** Returns the local port that kubectl currently forwards to the pod. */
-  int port() throws IOException {
+  int localPort() throws IOException {
     if (port == 0) {
       throw new IOException(
           lastMessage.isEmpty() ? "kubectl port-forward is starting" : lastMessage);
@@ -77,7 +77,7 @@ final class PortForward {
   }
 
   /** Prints why the broker is unreachable, unless the previous message was identical. */
-  void report(IOException failure) {
+  void reportUnreachable(IOException failure) {
     printIfChanged(String.valueOf(failure.getMessage()));
   }
 
@@ -88,12 +88,12 @@ final class PortForward {
     }
   }
 
-  private void forward() {
+  private void runKubectlUntilClosed() {
     while (!isClosed) {
       try {
         process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
-        read(process);
+        monitorKubectlOutput(process);
       } catch (IOException | UncheckedIOException e) {
         printIfChanged(e.getMessage());
       }
@@ -107,7 +107,7 @@ final class PortForward {
     }
   }
 
-  private void read(Process kubectl) throws IOException {
+  private void monitorKubectlOutput(Process kubectl) throws IOException {
     try (BufferedReader lines = kubectl.inputReader(StandardCharsets.UTF_8)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         Matcher forwards = FORWARDING_LINE.matcher(line);

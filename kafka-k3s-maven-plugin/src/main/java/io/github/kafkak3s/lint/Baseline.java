@@ -44,7 +44,7 @@ public final class Baseline {
     this.file = file;
   }
 
-  public static Baseline none() {
+  public static Baseline empty() {
     return new Baseline("");
   }
 
@@ -87,7 +87,7 @@ public final class Baseline {
    * Returns the new baseline text, with one execution's entries replaced by the given findings.
    * Entries of other executions are kept.
    */
-  static String renderText(String previousText, String executionId, Collection<Finding> findings) {
+  static String renderUpdatedText(String previousText, String executionId, Collection<Finding> findings) {
     TreeSet<String> entries = new TreeSet<>();
     for (String line : previousText.split("\n", -1)) {
       Matcher entry = LINE.matcher(line);
@@ -120,16 +120,16 @@ public final class Baseline {
    * Returns whether the baseline contains a finding's key, and marks the entry as used. Entries
    * recorded under the ID of a replaced rule also match.
    */
-  boolean covers(String key) {
+  boolean matchAndMarkUsed(String key) {
     if (isEmpty()) {
       return false;
     }
     String id = key.substring(0, key.indexOf('\n'));
-    List<String> ids = new ArrayList<>(RuleTable.predecessors(id));
+    List<String> ids = new ArrayList<>(RuleTable.replacedRuleIds(id));
     ids.add(id);
     boolean isKnown = false;
     for (String each : ids) {
-      String fingerprint = Fingerprint.of(each + key.substring(id.length()));
+      String fingerprint = Fingerprint.hash(each + key.substring(id.length()));
       if (known.contains(fingerprint)) {
         met.add(fingerprint);
         isKnown = true;

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +19,7 @@ final class ClusterMembership {
       KafkaCluster cluster = bundle.clusters().get(i);
       for (Workload workload : cluster.workloads()) {
         clusters.putIfAbsent(workload.object(), i);
-        for (Reference reference : Reference.of(workload)) {
+        for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
           Optional<K8sObject> part =
               bundle.set().find(reference.kind(), workload.object().namespace(), reference.name());
           if (part.isPresent()) {
@@ -31,7 +31,7 @@ final class ClusterMembership {
   }
 
   /** Returns the index of the cluster that uses an object, or -1 if unknown. */
-  int clusterOf(Optional<K8sObject> object) {
+  int clusterIndexOf(Optional<K8sObject> object) {
     return object.isPresent() ? clusters.getOrDefault(object.get(), -1) : -1;
   }
 }

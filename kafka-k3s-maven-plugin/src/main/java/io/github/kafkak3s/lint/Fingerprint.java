@@ -15,7 +15,7 @@ import java.util.Optional;
  * rule, the object, the path within the object and the value at that path.
  */
 final class Fingerprint {
-  private static final int BYTES = 16;
+  private static final int HASH_BYTES = 16;
 
   private Fingerprint() {}
 
@@ -24,14 +24,14 @@ final class Fingerprint {
    * that object, and the hash of the given key.
    */
   static Finding.Identity identity(ObjectFinding objectFinding, String key) {
-    ObjectFinding named = objectFinding.isInOwnFile() ? objectFinding : objectFinding.canonical();
-    return new Finding.Identity(objectIdOf(named), relativePointerOf(named), of(key));
+    ObjectFinding named = objectFinding.isInObjectSourceFile() ? objectFinding : objectFinding.canonical();
+    return new Finding.Identity(objectIdOf(named), relativePointerOf(named), hash(key));
   }
 
   /** Hashes a key to 32 hexadecimal digits. */
-  static String of(String key) {
+  static String hash(String key) {
     byte[] checksum = Checksum.of(key.getBytes(StandardCharsets.UTF_8));
-    return HexFormat.of().formatHex(checksum, 0, BYTES);
+    return HexFormat.of().formatHex(checksum, 0, HASH_BYTES);
   }
 
   /**

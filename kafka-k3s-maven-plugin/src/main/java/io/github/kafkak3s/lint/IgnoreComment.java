@@ -38,7 +38,7 @@ record IgnoreComment(String file, int line, int column, int targetLine, String t
         }
       }
       from = at;
-      int hash = hashBefore(text, start, at);
+      int hash = indexOfPrecedingHashSign(text, start, at);
       if (hash < start || hash > start && !Character.isWhitespace(text.charAt(hash - 1))) {
         at = text.indexOf(MARKER, at + 1);
         continue;
@@ -61,7 +61,7 @@ record IgnoreComment(String file, int line, int column, int targetLine, String t
    * Returns the index of the {@code #} that directly precedes index {@code at}, ignoring
    * whitespace. Returns {@code start - 1} if there is no such character.
    */
-  private static int hashBefore(String text, int start, int at) {
+  private static int indexOfPrecedingHashSign(String text, int start, int at) {
     int hash = at - 1;
     while (hash >= start && Character.isWhitespace(text.charAt(hash))) {
       hash--;

@@ -17,12 +17,12 @@ public record LintInput(ManifestModel bundle, List<Finding> parseErrors) {
    * Returns whether all objects of a kind are known. If so, an object that is not in the bundle
    * definitely does not exist.
    */
-  public boolean hasAll(String kind) {
+  public boolean hasAllObjectsOfKind(String kind) {
     for (Finding fault : parseErrors) {
       if (fault.rule().equals(ManifestRules.NOT_A_MANIFEST)) {
         return false;
       }
     }
-    return bundle.set().hasAll(kind);
+    return bundle.set().hasAllObjectsOfKind(kind);
   }
 }

@@ -50,7 +50,7 @@ public record LintReport(
     proofs = List.copyOf(proofs);
   }
 
-  public LintReport errors() {
+  public LintReport withErrorsOnly() {
     List<Finding> errors =
         findings.stream().filter(each -> each.severity() == Severity.ERROR).toList();
     return new LintReport(
@@ -69,13 +69,13 @@ public record LintReport(
    * Returns a copy in which the given function has been applied to each finding. The function must
    * not change the severity.
    */
-  public LintReport withEachFinding(UnaryOperator<Finding> rewrite) {
+  public LintReport mapFindings(UnaryOperator<Finding> rewrite) {
     List<Finding> rewritten = findings.stream().map(rewrite).toList();
     return new LintReport(
         rewritten, counts, rootCauseCount, suppressed, baselined, rules, files, isFailure, proofs);
   }
 
-  public int total() {
+  public int totalFindings() {
     return counts.values().stream().mapToInt(Integer::intValue).sum();
   }
 

@@ -4,7 +4,7 @@ import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.InputRules;
 import io.github.kafkak3s.core.diagnostics.Place;
-import io.github.kafkak3s.core.diagnostics.Related;
+import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.lint.proof.Proof;
@@ -45,7 +45,7 @@ public final class LintRun {
   private final Baseline baseline;
   private final boolean keepsAll;
   private final Suppressions outside;
-  private final Decisions decisions = new Decisions();
+  private final RuleOverrides decisions = new RuleOverrides();
   private final Map<String, Integer> fingerprints = new HashMap<>();
   private final Map<Severity, List<Finding>> kept = new EnumMap<>(Severity.class);
   private final Map<Severity, Integer> counts = new EnumMap<>(Severity.class);
@@ -76,10 +76,10 @@ public final class LintRun {
    * @param keepsAll whether to keep every finding, which is necessary for writing a baseline
    */
   public LintRun(
-      Collection<ListedRule> rules, LocalDate today, Baseline baseline, boolean keepsAll) {
+      Collection<RegisteredRule> rules, LocalDate today, Baseline baseline, boolean keepsAll) {
     List<Rule> declared = new ArrayList<>();
     Map<String, GeneratedOutputPolicy> compiled = new HashMap<>();
-    for (ListedRule rule : rules) {
+    for (RegisteredRule rule : rules) {
       declared.add(rule.rule());
       compiled.put(rule.rule().id(), rule.generatedOutputPolicy());
     }
@@ -97,7 +97,7 @@ public final class LintRun {
    *
    * @param texts the file contents, keyed by file name
    */
-  public void addComments(Map<String, String> texts) {
+  public void addSuppressionComments(Map<String, String> texts) {
     outside.addComments(texts);
   }
 
@@ -122,7 +122,7 @@ public final class LintRun {
    * Sets the advice for environment-specific findings. A bundle's environment is named after its
    * directory.
    */
-  public void setAdvice(EnvironmentAdvice newAdvice) {
+  public void setEnvironmentAdvice(EnvironmentAdvice newAdvice) {
     advice = newAdvice;
   }
 
@@ -133,7 +133,7 @@ public final class LintRun {
   public void addProofs(BundleFindings bundleFindings) {
     if (proofs.size() < MAX_PROOFS) {
       proofs.addAll(
-          Proof.of(bundleFindings.input().bundle(), new StartBlockers(bundleFindings)::of));
+          Proof.of(bundleFindings.input().bundle(), new StartBlockers(bundleFindings)::describeBlockingErrors));
     }
   }
 
@@ -143,7 +143,7 @@ public final class LintRun {
    * @return the findings, to be passed to {@link #add(BundleFindings, LintSettings)} in bundle
    *     order
    */
-  public BundleFindings check(LintInput input, Origin origin) {
+  public BundleFindings checkBundle(LintInput input, Origin origin) {
     Suppressions suppressions = new Suppressions(today);
     suppressions.addAll(input.bundle().set());
     List<ObjectFinding> findings = new ArrayList<>();
@@ -151,19 +151,19 @@ public final class LintRun {
     List<ObjectFinding> superseded = new ArrayList<>();
     for (ObjectFinding each : linter.check(input, superseded)) {
       ObjectFinding found = traceToSource(each, origin);
-      if (suppressions.covers(found)) {
+      if (suppressions.matchAndMarkUsed(found)) {
         suppressedThere.add(found);
       } else {
         findings.add(onlyCounts ? found : found.withFingerprintKey());
       }
     }
     superseded.replaceAll(each -> traceToSource(each, origin).withFingerprintKey());
-    superseded.forEach(suppressions::covers);
-    List<Finding> faults = suppressions.invalidOrUnusedSuppressions();
+    superseded.forEach(suppressions::matchAndMarkUsed);
+    List<Finding> faults = suppressions.invalidOrUnusedSuppressionFindings();
     if (!faults.isEmpty()) {
       ObjectIndex objects = new ObjectIndex(input.bundle().set());
       for (Finding fault : faults) {
-        findings.add(traceToSource(objects.locate(fault, "", null), origin).withFingerprintKey());
+        findings.add(traceToSource(objects.toObjectFinding(fault, "", null), origin).withFingerprintKey());
       }
     }
     return new BundleFindings(input, findings, suppressedThere, superseded);
@@ -173,19 +173,19 @@ public final class LintRun {
   public void add(BundleFindings bundleFindings, LintSettings settings) {
     ManifestModel bundle = bundleFindings.input().bundle();
     files += bundle.set().texts().size();
-    countCauses();
+    countRootCauses();
     // Forget the finding keys of earlier bundles. A key includes its bundle's directory, so those
     // keys cannot occur again.
     fingerprints.clear();
     for (ObjectFinding each : bundleFindings.suppressed()) {
       // The finding is already suppressed, but this call is still needed to mark any matching
       // suppression comment outside the bundle as used.
-      outside.covers(each);
+      outside.matchAndMarkUsed(each);
       suppressed++;
     }
     for (ObjectFinding each : bundleFindings.superseded()) {
-      outside.covers(each);
-      baseline.covers(each.key());
+      outside.matchAndMarkUsed(each);
+      baseline.matchAndMarkUsed(each.key());
     }
     String directory = bundle.set().directory();
     for (ObjectFinding each : bundleFindings.findings()) {
@@ -194,13 +194,13 @@ public final class LintRun {
             .computeIfAbsent(ruleAndLocationKey(each.finding()), any -> new AffectedEnvironments())
             .add(directory.substring(directory.lastIndexOf('/') + 1));
       }
-      if (outside.covers(each)) {
+      if (outside.matchAndMarkUsed(each)) {
         suppressed++;
       } else if (!isDuplicate(each, bundle)) {
         add(each, settings);
       }
     }
-    countCauses();
+    countRootCauses();
   }
 
   private static String ruleAndLocationKey(Finding finding) {
@@ -216,7 +216,7 @@ public final class LintRun {
    * Counts the root causes among a bundle's errors. An error whose cause was suppressed counts as a
    * root cause.
    */
-  private void countCauses() {
+  private void countRootCauses() {
     Set<String> ids = new HashSet<>();
     for (Finding error : uncounted) {
       ids.add(error.rule().id());
@@ -240,7 +240,7 @@ public final class LintRun {
     String directory = bundle.set().directory();
     // Treat a directory without workloads as shared, because several bundles may include it.
     boolean isShared = bundle.workloads().isEmpty()
-        || bundle.set().sharedFiles().containsKey(file)
+        || bundle.set().importedFiles().containsKey(file)
         || !directory.isEmpty() && !file.startsWith(directory + "/");
     return (isTraced || isShared)
         && !traced.add(
@@ -253,9 +253,9 @@ public final class LintRun {
     if (origin == Origin.HAND_WRITTEN || objectFinding.object().isEmpty()) {
       return objectFinding;
     }
-    GeneratedOutputPolicy compiled = inKafkaYaml(objectFinding.finding());
+    GeneratedOutputPolicy compiled = generatedOutputPolicyOf(objectFinding.finding());
     String pointer = Fingerprint.relativePointerOf(objectFinding);
-    Optional<Origin.Source> source = origin.of(new Origin.Value(
+    Optional<Origin.Source> source = origin.sourceOf(new Origin.Value(
         compiled.field(),
         objectFinding.valueName(),
         objectFinding.object().get(),
@@ -265,15 +265,15 @@ public final class LintRun {
     if (source.isEmpty()) {
       return objectFinding;
     }
-    List<Related> related = new ArrayList<>();
-    related.add(new Related(objectFinding.place(), "what it compiles to", true));
+    List<RelatedLocation> related = new ArrayList<>();
+    related.add(new RelatedLocation(objectFinding.place(), "what it compiles to", true));
     related.addAll(objectFinding.finding().related());
     Finding finding = objectFinding.finding().withLocations(source.get().place(), related);
     boolean hasOwnHelp = source.get().isKafkaYaml() && !compiled.help().isEmpty();
-    return objectFinding.with(hasOwnHelp ? finding.withHelp(compiled.help()) : finding);
+    return objectFinding.withFinding(hasOwnHelp ? finding.withHelp(compiled.help()) : finding);
   }
 
-  private GeneratedOutputPolicy inKafkaYaml(Finding finding) {
+  private GeneratedOutputPolicy generatedOutputPolicyOf(Finding finding) {
     return inKafkaYaml.getOrDefault(finding.rule().id(), GeneratedOutputPolicy.DEFAULT);
   }
 
@@ -286,7 +286,7 @@ public final class LintRun {
 
   private void add(ObjectFinding objectFinding, LintSettings settings) {
     Finding finding = objectFinding.finding();
-    Optional<LintSettings.Decision> decision = decisions.findOverride(finding.rule(), settings);
+    Optional<LintSettings.SeverityOverride> decision = decisions.findAndMarkUsed(finding.rule(), settings);
     if (decision.isPresent()) {
       if (decision.get().severity().isEmpty()) {
         suppressed++;
@@ -295,7 +295,7 @@ public final class LintRun {
       finding = finding.withSeverity(decision.get().severity().get());
     }
     String key = onlyCounts ? "" : withOccurrenceNumber(objectFinding.key());
-    if (canBeBaselined(finding) && baseline.covers(key)) {
+    if (canBeBaselined(finding) && baseline.matchAndMarkUsed(key)) {
       baselined++;
       return;
     }
@@ -305,10 +305,10 @@ public final class LintRun {
     if (severity == Severity.INFO
         && decision.isEmpty()
         && (settings.ignoredInfos().contains(finding.rule().id())
-            || settings.isCompiled() && inKafkaYaml(finding).isIgnored())) {
+            || settings.isCompiled() && generatedOutputPolicyOf(finding).isIgnored())) {
       return;
     }
-    isFailure |= settings.fails(severity);
+    isFailure |= settings.failsBuild(severity);
     counts.put(severity, counts.getOrDefault(severity, 0) + 1);
     if (severity == Severity.ERROR) {
       uncounted.add(finding);
@@ -356,7 +356,7 @@ public final class LintRun {
         .flatMap(List::stream)
         .filter(LintRun::canBeBaselined)
         .toList();
-    return Baseline.renderText(previousText, executionId, findings);
+    return Baseline.renderUpdatedText(previousText, executionId, findings);
   }
 
   /**
@@ -374,7 +374,7 @@ public final class LintRun {
    * bundles may need them.
    */
   public LintReport finishPartialRun() {
-    countCauses();
+    countRootCauses();
     List<Finding> worst = new ArrayList<>();
     for (List<Finding> same : kept.values()) {
       worst.addAll(same.subList(0, Math.min(same.size(), MAX_FINDINGS - worst.size())));
@@ -392,9 +392,9 @@ public final class LintRun {
    * @param settings the settings to apply to the added findings
    */
   public LintReport finish(LintSettings settings) {
-    addAll(outside.invalidOrUnusedSuppressions(), settings);
+    addAll(outside.invalidOrUnusedSuppressionFindings(), settings);
     addAll(baseline.staleEntryFindings(), settings);
-    addAll(decisions.invalidOrUnusedOverrides(), settings);
+    addAll(decisions.invalidOrUnusedOverrideFindings(), settings);
     return finishPartialRun();
   }
 

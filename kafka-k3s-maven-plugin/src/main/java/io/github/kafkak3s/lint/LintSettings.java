@@ -19,7 +19,7 @@ import java.util.TreeMap;
  *     choices that the compiler makes on purpose are also hidden
  */
 public record LintSettings(
-    Map<String, Decision> rules,
+    Map<String, SeverityOverride> rules,
     Optional<Severity> failOn,
     Set<String> ignoredInfos,
     boolean isCompiled) {
@@ -34,7 +34,7 @@ public record LintSettings(
    * @param reason the user's justification
    * @param place the location of the override
    */
-  public record Decision(Optional<Severity> severity, String reason, Place place) {}
+  public record SeverityOverride(Optional<Severity> severity, String reason, Place place) {}
 
   public LintSettings {
     rules = Collections.unmodifiableMap(new TreeMap<>(rules));
@@ -42,18 +42,18 @@ public record LintSettings(
   }
 
   /** Creates settings that report all info findings. */
-  public LintSettings(Map<String, Decision> rules, Optional<Severity> failOn) {
+  public LintSettings(Map<String, SeverityOverride> rules, Optional<Severity> failOn) {
     this(rules, failOn, Set.of(), false);
   }
 
   /** Returns a copy with a different failure threshold. */
-  public LintSettings failingOn(Optional<Severity> threshold) {
+  public LintSettings withFailOn(Optional<Severity> threshold) {
     return new LintSettings(rules, threshold, ignoredInfos, isCompiled);
   }
 
   /** Returns whether any override sets a rule's severity to error. */
   public boolean raisesAnyRuleToError() {
-    for (Decision decision : rules.values()) {
+    for (SeverityOverride decision : rules.values()) {
       if (decision.severity().equals(Optional.of(Severity.ERROR))) {
         return true;
       }
@@ -62,7 +62,7 @@ public record LintSettings(
   }
 
   /** Returns whether a finding of this severity fails the build. */
-  public boolean fails(Severity severity) {
+  public boolean failsBuild(Severity severity) {
     return failOn.isPresent() && severity.compareTo(failOn.get()) <= 0;
   }
 }

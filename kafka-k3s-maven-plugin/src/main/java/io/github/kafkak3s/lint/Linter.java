@@ -2,7 +2,7 @@ package io.github.kafkak3s.lint;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Related;
+import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
@@ -28,7 +28,7 @@ import java.util.function.Function;
  * causes.
  */
 final class Linter {
-  private static final int MAX_RELATED = 20;
+  private static final int MAX_RELATED_LOCATIONS = 20;
 
   private static final Comparator<ObjectFinding> BY_FINDING =
       Comparator.comparing(ObjectFinding::finding);
@@ -38,16 +38,16 @@ final class Linter {
       Comparator.comparing(Finding::severity).thenComparing(Finding::impact));
 
   /** The rules, ordered so that each comes before the rules it supersedes. */
-  private final List<ListedRule> rules;
+  private final List<RegisteredRule> rules;
 
   private final OptionCatalogues catalogues = new OptionCatalogues();
 
-  Linter(Collection<? extends ListedRule> rules) {
-    Map<String, ListedRule> byId = new LinkedHashMap<>();
+  Linter(Collection<? extends RegisteredRule> rules) {
+    Map<String, RegisteredRule> byId = new LinkedHashMap<>();
     rules.forEach(rule -> byId.put(rule.rule().id(), rule));
-    Deque<ListedRule> ordered = new ArrayDeque<>();
+    Deque<RegisteredRule> ordered = new ArrayDeque<>();
     while (!byId.isEmpty()) {
-      addWithSuperseded(byId.keySet().iterator().next(), byId, ordered);
+      addBeforeSupersededRules(byId.keySet().iterator().next(), byId, ordered);
     }
     this.rules = List.copyOf(ordered);
   }
@@ -56,12 +56,12 @@ final class Linter {
    * Adds a rule to the front of the ordered list, so that it comes before the rules that it
    * supersedes.
    */
-  private static void addWithSuperseded(
-      String id, Map<String, ListedRule> remainingRules, Deque<ListedRule> ordered) {
-    ListedRule rule = remainingRules.remove(id);
+  private static void addBeforeSupersededRules(
+      String id, Map<String, RegisteredRule> remainingRules, Deque<RegisteredRule> ordered) {
+    RegisteredRule rule = remainingRules.remove(id);
     if (rule != null) {
       rule.supersededRules()
-          .forEach(other -> addWithSuperseded(other.ruleId(), remainingRules, ordered));
+          .forEach(other -> addBeforeSupersededRules(other.ruleId(), remainingRules, ordered));
       ordered.addFirst(rule);
     }
   }
@@ -74,22 +74,22 @@ final class Linter {
   List<ObjectFinding> check(LintInput input, Collection<? super ObjectFinding> superseded) {
     UnrelatedWorkloads others = new UnrelatedWorkloads(input.bundle());
     ObjectIndex objects = new ObjectIndex(input.bundle().set());
-    VariableNames names = new VariableNames(input.bundle());
+    HelpVariableRewriter names = new HelpVariableRewriter(input.bundle());
     Map<String, List<ObjectFinding>> byRule = new LinkedHashMap<>();
     for (Finding fault : input.parseErrors()) {
-      findingsOfRule(fault.rule(), byRule).add(objects.locate(fault, "", null));
+      findingsOfRule(fault.rule(), byRule).add(objects.toObjectFinding(fault, "", null));
     }
     Map<Class<?>, Object> analyses = new HashMap<>();
-    for (ListedRule rule : rules) {
+    for (RegisteredRule rule : rules) {
       Reporter reporter = new Reporter(rule, input, analyses);
       rule.check().check(input.bundle(), reporter);
       if (!reporter.builders().isEmpty()) {
         findingsOfRule(rule.rule(), byRule)
-            .addAll(locateFindings(reporter.builders(), objects, others, names));
+            .addAll(buildObjectFindings(reporter.builders(), objects, others, names));
       }
     }
     removeSuperseded(input, byRule, superseded);
-    for (ListedRule rule : rules) {
+    for (RegisteredRule rule : rules) {
       List<ObjectFinding> findings = byRule.get(rule.rule().id());
       if (findings != null && findings.size() > 1 && !rule.isPerValue()) {
         byRule.put(rule.rule().id(), mergePerObject(findings));
@@ -111,11 +111,11 @@ final class Linter {
    */
   private List<ObjectFinding> markKustomizeFindings(LintInput input, List<ObjectFinding> findings) {
     Set<String> ids = new HashSet<>();
-    findings.stream().filter(ObjectFinding::isInOwnFile).forEach(each -> ids.add(each.ruleId()));
-    List<ListedRule> again =
+    findings.stream().filter(ObjectFinding::isInObjectSourceFile).forEach(each -> ids.add(each.ruleId()));
+    List<RegisteredRule> again =
         rules.stream().filter(rule -> ids.contains(rule.rule().id())).toList();
     ManifestModel built = input.bundle();
-    ManifestModel files = ManifestModel.of(built.set().asWritten(), built.context(), catalogues);
+    ManifestModel files = ManifestModel.of(built.set().withoutKustomizeChanges(), built.context(), catalogues);
     Set<String> known = new HashSet<>();
     new Linter(again)
         .check(new LintInput(files, input.parseErrors()), new ArrayList<>())
@@ -125,7 +125,7 @@ final class Linter {
     List<ObjectFinding> named = new ArrayList<>();
     for (ObjectFinding each : findings) {
       named.add(
-          each.isInOwnFile()
+          each.isInObjectSourceFile()
                   && !FileNames.isKustomization(each.place().file())
                   && !known.contains(each.keyIgnoringRenames())
               ? each.withKustomizationNote(builder)
@@ -141,7 +141,7 @@ final class Linter {
   private static ObjectFinding adjustForSingleNode(ObjectFinding objectFinding) {
     Finding finding = objectFinding.finding();
     return finding.impact() == Impact.UNAVAILABLE && finding.severity() == Severity.WARNING
-        ? objectFinding.with(finding.withImpact(Impact.IN_PRODUCTION))
+        ? objectFinding.withFinding(finding.withImpact(Impact.IN_PRODUCTION))
         : objectFinding;
   }
 
@@ -150,17 +150,17 @@ final class Linter {
     return byRule.computeIfAbsent(rule.id(), id -> new ArrayList<>());
   }
 
-  private static List<ObjectFinding> locateFindings(
+  private static List<ObjectFinding> buildObjectFindings(
       List<Reporter.FindingBuilder> builders,
       ObjectIndex objects,
       UnrelatedWorkloads unrelatedWorkloads,
-      VariableNames names) {
+      HelpVariableRewriter names) {
     Set<ObjectFinding> distinct = new LinkedHashSet<>();
     for (Reporter.FindingBuilder each : builders) {
       ObjectFinding found = objects
-          .locate(each.finding(names), each.about(), each.object(), unrelatedWorkloads::contains)
+          .toObjectFinding(each.build(names), each.valueName(), each.object(), unrelatedWorkloads::contains)
           .withHost(each.host());
-      if (each.isAboutKafka() || unrelatedWorkloads.concernsKafka(found)) {
+      if (each.isMarkedAsAffectingKafka() || unrelatedWorkloads.concernsKafka(found)) {
         distinct.add(found);
       }
     }
@@ -177,7 +177,7 @@ final class Linter {
       LintInput input,
       Map<String, List<ObjectFinding>> byRule,
       Collection<? super ObjectFinding> superseded) {
-    for (ListedRule rule : rules) {
+    for (RegisteredRule rule : rules) {
       List<ObjectFinding> findings = byRule.getOrDefault(rule.rule().id(), List.of());
       for (Precedence precedence : rule.supersededRules()) {
         List<ObjectFinding> others = byRule.getOrDefault(precedence.ruleId(), List.of());
@@ -205,7 +205,7 @@ final class Linter {
       case SERVICE -> ObjectFinding::serviceKey;
       case CLUSTER -> {
         ClusterMembership parts = new ClusterMembership(input.bundle());
-        yield found -> parts.clusterOf(found.object());
+        yield found -> parts.clusterIndexOf(found.object());
       }
     };
     Map<Object, List<ObjectFinding>> near = new HashMap<>();
@@ -216,7 +216,7 @@ final class Linter {
     Set<ObjectFinding> met = new HashSet<>();
     for (ObjectFinding found : findings) {
       for (ObjectFinding other : near.getOrDefault(key.apply(found), List.of())) {
-        if (scope != Precedence.Scope.VALUE || other.mayShareValue(found)) {
+        if (scope != Precedence.Scope.VALUE || other.mayReferToSameValue(found)) {
           met.add(found);
           break;
         }
@@ -248,14 +248,14 @@ final class Linter {
       first = BY_FINDING.compare(found.canonical(), first) < 0 ? found.canonical() : first;
       worst = WORST_FIRST.compare(found, worst) < 0 ? found : worst;
     }
-    List<Related> related = new ArrayList<>(worst.finding().related());
+    List<RelatedLocation> related = new ArrayList<>(worst.finding().related());
     for (ObjectFinding other : findings) {
-      if (other != worst && related.size() < MAX_RELATED) {
-        related.add(new Related(other.finding().place(), other.finding().message()));
+      if (other != worst && related.size() < MAX_RELATED_LOCATIONS) {
+        related.add(new RelatedLocation(other.finding().place(), other.finding().message()));
       }
     }
     Finding finding = worst.finding();
-    return worst.with(finding.withLocations(finding.place(), related)).identifiedBy(first);
+    return worst.withFinding(finding.withLocations(finding.place(), related)).withCanonicalFinding(first);
   }
 
   /**
@@ -265,7 +265,7 @@ final class Linter {
   private List<ObjectFinding> linkToCauses(Map<String, List<ObjectFinding>> byRule) {
     byRule.values().removeIf(List::isEmpty);
     Map<String, String> causes = new HashMap<>();
-    for (ListedRule rule : rules) {
+    for (RegisteredRule rule : rules) {
       for (String cause : rule.causes()) {
         if (byRule.containsKey(cause)) {
           causes.putIfAbsent(rule.rule().id(), cause);
@@ -277,7 +277,7 @@ final class Linter {
       for (ObjectFinding found : findings) {
         String said = found.finding().cause();
         String cause = byRule.containsKey(said) ? said : causes.getOrDefault(found.ruleId(), "");
-        all.add(cause.equals(said) ? found : found.with(found.finding().causedBy(cause)));
+        all.add(cause.equals(said) ? found : found.withFinding(found.finding().causedBy(cause)));
       }
     }
     return all;

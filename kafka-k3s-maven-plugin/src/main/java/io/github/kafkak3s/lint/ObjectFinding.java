@@ -41,7 +41,7 @@ record ObjectFinding(
     this(finding, about, "", object, written, finding.place(), Optional.empty(), "");
   }
 
-  ObjectFinding with(Finding newFinding) {
+  ObjectFinding withFinding(Finding newFinding) {
     return new ObjectFinding(
         newFinding, valueName, host, object, sourceObject, place, canonicalFinding, key);
   }
@@ -72,7 +72,7 @@ record ObjectFinding(
    * Returns a copy of this finding that is matched against suppressions and baselines as if it were
    * the given finding.
    */
-  ObjectFinding identifiedBy(ObjectFinding other) {
+  ObjectFinding withCanonicalFinding(ObjectFinding other) {
     boolean isFirst = place.equals(other.place) && valueName.equals(other.valueName);
     return new ObjectFinding(
         finding,
@@ -86,16 +86,16 @@ record ObjectFinding(
   }
 
   /** Returns whether the finding is located in the object's own file and not in a patch. */
-  boolean isInOwnFile() {
+  boolean isInObjectSourceFile() {
     return sourceObject.isPresent()
         && object.isPresent()
-        && sourceObject.get().equals(object.get().written())
+        && sourceObject.get().equals(object.get().beforeKustomize())
         && sourceObject.get().file().equals(place.file());
   }
 
   /** Returns a copy whose message states that it applies to the output of a kustomization. */
   ObjectFinding withKustomizationNote(String kustomization) {
-    return with(finding.withMessage(finding.message() + KUSTOMIZATION_NOTE_PREFIX + kustomization));
+    return withFinding(finding.withMessage(finding.message() + KUSTOMIZATION_NOTE_PREFIX + kustomization));
   }
 
   /**
@@ -107,7 +107,7 @@ record ObjectFinding(
     String message = end < 0 ? finding.message() : finding.message().substring(0, end);
     if (object.isPresent()) {
       K8sObject now = object.get();
-      K8sObject before = now.written();
+      K8sObject before = now.beforeKustomize();
       message = restoreOriginalName(message, "", now.name(), "", before.name());
       message = restoreOriginalName(message, "", now.namespace(), "/", before.namespace());
       message = restoreOriginalName(message, ".", now.namespace(), "", before.namespace());
@@ -129,7 +129,7 @@ record ObjectFinding(
   }
 
   /** Returns whether two findings may refer to the same named value and host. */
-  boolean mayShareValue(ObjectFinding other) {
+  boolean mayReferToSameValue(ObjectFinding other) {
     return mayBeEqual(valueName, other.valueName) && mayBeEqual(host, other.host);
   }
 

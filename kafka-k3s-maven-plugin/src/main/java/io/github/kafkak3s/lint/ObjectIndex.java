@@ -57,19 +57,19 @@ final class ObjectIndex {
       if (isGenerated(object)) {
         addPatchedValues(object.node(), object);
       } else {
-        add(object);
+        indexObject(object);
       }
     }
     for (K8sObject kustomization : manifests.kustomizations()) {
-      add(kustomization);
+      indexObject(kustomization);
     }
     // Index each value that a Kustomize overlay sets under the object that the overlay patches.
-    if (!manifests.kustomized().changed().isEmpty()) {
+    if (!manifests.kustomizeOutcome().changedObjects().isEmpty()) {
       for (K8sObject kustomization : manifests.kustomizations()) {
         kustomizations.put(kustomization.file(), kustomization);
       }
       for (K8sObject object : manifests.objects()) {
-        if (manifests.kustomized().changed().contains(object) && !isGenerated(object)) {
+        if (manifests.kustomizeOutcome().changedObjects().contains(object) && !isGenerated(object)) {
           addPatchedValues(object.node(), object);
         }
       }
@@ -79,16 +79,16 @@ final class ObjectIndex {
   /**
    * Returns an empty Secret that substitutes for a Secret that a kustomization could not generate.
    */
-  private static K8sObject asSecret(K8sObject kustomization) {
+  private static K8sObject placeholderSecretFor(K8sObject kustomization) {
     YamlScalar text = kustomization.node().emptyText();
-    return new K8sObject(text.emptyMap().with(text.with("kind"), text.with("Secret")));
+    return new K8sObject(text.emptyMap().withEntry(text.withText("kind"), text.withText("Secret")));
   }
 
   private static boolean isGenerated(K8sObject object) {
     return FileNames.isKustomization(object.file());
   }
 
-  private void add(K8sObject object) {
+  private void indexObject(K8sObject object) {
     byFile
         .computeIfAbsent(object.file(), file -> new TreeMap<>())
         .put(Position.of(object.place()), object);
@@ -96,9 +96,9 @@ final class ObjectIndex {
 
   /** Recursively indexes the keys and values of an object that are defined in other files. */
   private void addPatchedValues(YamlNode node, K8sObject object) {
-    add(node.place(), locationBeforePatch(node), object);
+    indexPatchedValue(node.place(), locationBeforePatch(node), object);
     for (YamlMap.Entry entry : node.entriesAt()) {
-      add(entry.keyPlace(), entry.originalKey().place(), object);
+      indexPatchedValue(entry.keyPlace(), entry.originalKey().place(), object);
       addPatchedValues(entry.value(), object);
     }
     for (YamlNode item : node.itemsAt()) {
@@ -121,7 +121,7 @@ final class ObjectIndex {
     return node.place();
   }
 
-  private void add(Place place, Place originalPlace, K8sObject object) {
+  private void indexPatchedValue(Place place, Place originalPlace, K8sObject object) {
     if (!place.file().equals(object.file())
         || !place.equals(originalPlace)
         || isGenerated(object)) {
@@ -138,15 +138,15 @@ final class ObjectIndex {
    * @param checkedObject the object that the rule checked, or null. It identifies the right object
    *     if one patch applies to several objects
    */
-  ObjectFinding locate(Finding finding, String valueName, K8sObject checkedObject) {
-    return locate(finding, valueName, checkedObject, object -> false);
+  ObjectFinding toObjectFinding(Finding finding, String valueName, K8sObject checkedObject) {
+    return toObjectFinding(finding, valueName, checkedObject, object -> false);
   }
 
   /**
    * Returns a finding together with the objects that contain its location. If several objects
    * qualify, prefers those that are related to Kafka.
    */
-  ObjectFinding locate(
+  ObjectFinding toObjectFinding(
       Finding finding,
       String valueName,
       K8sObject checkedObject,
@@ -157,16 +157,16 @@ final class ObjectIndex {
     K8sObject kustomization = kustomizations.get(finding.place().file());
     if (finding.place().pointer().startsWith("/secretGenerator/")) {
       // Treat the location as a Secret, so that source excerpts mask its values.
-      kustomization = part == null ? object.map(ObjectIndex::asSecret).orElse(null) : null;
+      kustomization = part == null ? object.map(ObjectIndex::placeholderSecretFor).orElse(null) : null;
     }
     ObjectFinding found = new ObjectFinding(
         finding,
         valueName,
         object,
-        kustomization == null ? object.map(K8sObject::written) : Optional.of(kustomization));
+        kustomization == null ? object.map(K8sObject::beforeKustomize) : Optional.of(kustomization));
     return part == null || part.originalPlace().equals(part.place())
         ? found
-        : found.identifiedBy(locate(
+        : found.withCanonicalFinding(toObjectFinding(
             finding.withLocations(part.originalPlace(), List.of()), valueName, part.object()));
   }
 

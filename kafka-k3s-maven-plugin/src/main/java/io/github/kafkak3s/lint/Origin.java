@@ -41,5 +41,5 @@ public interface Origin {
    * Returns the source that a value was generated from, or empty if the user edits the value
    * directly.
    */
-  Optional<Source> of(Value value);
+  Optional<Source> sourceOf(Value value);
 }

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** Detects placeholder values, such as {@code changeme}, in credentials and host names. */
 public final class Placeholder {
-  private static final Set<String> WORDS = Set.of("""
+  private static final Set<String> PLACEHOLDER_VALUES = Set.of("""
       changeme changeit changethis replaceme replacethis password passw0rd passwd mypassword secret \
       mysecret placeholder example dummy todo tbd fixme \
       """.split(" "));
@@ -24,7 +24,7 @@ public final class Placeholder {
       return true;
     }
     String letters = word.replace("-", "").replace("_", "").replace("!", "");
-    return WORDS.contains(letters)
+    return PLACEHOLDER_VALUES.contains(letters)
         || letters.length() >= 3 && letters.chars().allMatch(c -> c == 'x');
   }
 }

@@ -4,7 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Fix;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Place;
-import io.github.kafkak3s.core.diagnostics.Related;
+import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -17,14 +17,14 @@ import java.util.function.Function;
 
 /** Collects the findings of one rule in one bundle. */
 public final class Reporter {
-  private final ListedRule asked;
+  private final RegisteredRule asked;
   private final LintInput subject;
   private final Map<Class<?>, Object> analyses;
   private final List<FindingBuilder> builders = new ArrayList<>();
 
   private K8sObject object;
 
-  Reporter(ListedRule asked, LintInput subject, Map<Class<?>, Object> analyses) {
+  Reporter(RegisteredRule asked, LintInput subject, Map<Class<?>, Object> analyses) {
     this.analyses = analyses;
     this.asked = asked;
     this.subject = subject;
@@ -52,8 +52,8 @@ public final class Reporter {
    * Returns whether all objects of a kind are known. If not, a remote resource, a Helm chart or an
    * unreadable file may define more objects.
    */
-  public boolean hasAll(String kind) {
-    return subject.hasAll(kind);
+  public boolean hasAllObjectsOfKind(String kind) {
+    return subject.hasAllObjectsOfKind(kind);
   }
 
   /**
@@ -77,7 +77,7 @@ public final class Reporter {
   /** A builder for the details of one finding. */
   public final class FindingBuilder {
     private final K8sObject checked = object;
-    private final List<Related> related = new ArrayList<>();
+    private final List<RelatedLocation> related = new ArrayList<>();
     private Finding finding;
     private String help = "";
     private String about = "";
@@ -131,7 +131,7 @@ public final class Reporter {
     }
 
     public FindingBuilder related(Place location, String text) {
-      related.add(new Related(location, text));
+      related.add(new RelatedLocation(location, text));
       return this;
     }
 
@@ -171,7 +171,7 @@ public final class Reporter {
       return this;
     }
 
-    Finding finding(VariableNames names) {
+    Finding build(HelpVariableRewriter names) {
       return finding.withLocations(finding.place(), related).withHelp(names.rewriteHelp(help));
     }
 
@@ -180,7 +180,7 @@ public final class Reporter {
       return checked;
     }
 
-    String about() {
+    String valueName() {
       return about;
     }
 
@@ -188,7 +188,7 @@ public final class Reporter {
       return host;
     }
 
-    boolean isAboutKafka() {
+    boolean isMarkedAsAffectingKafka() {
       return affectsKafka;
     }
   }

@@ -16,15 +16,15 @@ public final class RulePages {
 
   private RulePages() {}
 
-  public static Optional<String> text(Rule rule) {
+  public static Optional<String> readPage(Rule rule) {
     return RuleTable.find(rule.id()).map(row -> RuleTable.readPageBody(row.rule()));
   }
 
   /** Returns a page by its file name, such as {@code replace-a-disk.md}. */
-  public static Optional<String> text(String file) {
+  public static Optional<String> readPage(String file) {
     for (RuleTable.Row row : RuleTable.rows()) {
       if (row.rule().pageFileName().equals(file)) {
-        return text(row.rule());
+        return readPage(row.rule());
       }
     }
     try (InputStream page = RulePages.class.getResourceAsStream(DIRECTORY + file)) {

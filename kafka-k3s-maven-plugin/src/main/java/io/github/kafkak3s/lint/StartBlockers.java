@@ -3,12 +3,12 @@ package io.github.kafkak3s.lint;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.manifests.ZooKeeper;
+import io.github.kafkak3s.manifests.ZooKeeperDetector;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.objects.Deployer;
+import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ final class StartBlockers {
    * start (KK5001)}. Returns an empty string if no error prevents the cluster from starting,
    * replicating and serving clients.
    */
-  String of(KafkaCluster cluster) {
+  String describeBlockingErrors(KafkaCluster cluster) {
     Set<String> ids = new TreeSet<>();
     for (ObjectFinding each : found.findings()) {
       if (each.finding().impact() == Impact.NOT_APPLIED) {
@@ -68,7 +68,7 @@ final class StartBlockers {
     // Kafka stops when its ZooKeeper stops. If ZooKeeper runs as several workloads, a majority may
     // survive the failure of one workload.
     List<Workload> zooKeeper =
-        ZooKeeper.findWorkloadsUsedBy(found.input().bundle(), cluster.nodes());
+        ZooKeeperDetector.findWorkloadsUsedBy(found.input().bundle(), cluster.nodes());
     for (ObjectFinding each : found.findings()) {
       Finding finding = each.finding();
       if (each.object().isPresent()
@@ -89,24 +89,24 @@ final class StartBlockers {
   }
 
   private boolean dependsOn(Workload workload, K8sObject object, Impact impact) {
-    if (!Deployer.of(object).isEmpty()) {
+    if (!GitOpsDeployer.findAllIn(object).isEmpty()) {
       return found.input().bundle().set().deployers().stream()
           .anyMatch(deployer -> deployer.object().equals(object));
     }
-    if (object.is("NetworkPolicy")) {
+    if (object.hasKind("NetworkPolicy")) {
       // A NetworkPolicy that the API server rejects does not block any traffic.
       return impact != Impact.REJECTED
           && found.input().bundle().policiesOf(workload).stream()
               .anyMatch(policy -> policy.object().equals(object));
     }
-    boolean isCertificate = object.is("Certificate");
+    boolean isCertificate = object.hasKind("Certificate");
     String kind = isCertificate ? "Secret" : object.kind();
     String name = isCertificate ? object.node().textAt("spec", "secretName") : object.name();
-    for (Reference reference : Reference.of(workload)) {
+    for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
       if (!reference.isOptional()
           && kind.equals(reference.kind())
           && name.equals(reference.name())
-          && K8sObject.maybeSameNamespace(object.namespace(), workload.object().namespace())) {
+          && K8sObject.mayBeSameNamespace(object.namespace(), workload.object().namespace())) {
         return true;
       }
     }

@@ -31,7 +31,7 @@ final class Suppressions {
   private final LocalDate today;
   private final Findings faults = new Findings();
   private final List<Entry> entries = new ArrayList<>();
-  private final Map<Key, List<Entry>> bySubject = new HashMap<>();
+  private final Map<RuleInScope, List<Entry>> bySubject = new HashMap<>();
   private final Set<String> shared = new HashSet<>();
   private final Set<Place> expired = new HashSet<>();
 
@@ -39,7 +39,7 @@ final class Suppressions {
    * A rule ID and the scope in which the rule is suppressed. The scope is either a {@link Line} or
    * the YAML node of an object.
    */
-  private record Key(String ruleId, Object scope) {}
+  private record RuleInScope(String ruleId, Object scope) {}
 
   private record Line(String file, int number) {
     static Line of(Place place) {
@@ -66,15 +66,15 @@ final class Suppressions {
   /** Adds the suppressions of a bundle. */
   void addAll(ManifestSet set) {
     addComments(set.texts());
-    addComments(set.sharedFiles());
+    addComments(set.importedFiles());
     // Never report a suppression in a shared file as unused, because another bundle may need it.
-    shared.addAll(set.sharedFiles().keySet());
+    shared.addAll(set.importedFiles().keySet());
     if (set.workloads().isEmpty()) {
       shared.addAll(set.texts().keySet());
     }
     // Files that no kustomization lists are not linted, so their suppressions must not be reported
     // as unused.
-    set.kustomized().unlisted().forEach(object -> shared.add(object.file()));
+    set.kustomizeOutcome().unlistedObjects().forEach(object -> shared.add(object.file()));
     for (K8sObject object : set.objectsIncludingUnlisted()) {
       addAnnotation(object);
     }
@@ -123,7 +123,7 @@ final class Suppressions {
       entry.used = row.get().isRetired();
       entries.add(entry);
       scopes.forEach(subject -> bySubject
-          .computeIfAbsent(new Key(ruleId, subject), key -> new ArrayList<>())
+          .computeIfAbsent(new RuleInScope(ruleId, subject), key -> new ArrayList<>())
           .add(entry));
     }
   }
@@ -158,7 +158,7 @@ final class Suppressions {
   }
 
   /** Returns whether a finding is suppressed, and marks the matching suppressions as used. */
-  boolean covers(ObjectFinding found) {
+  boolean matchAndMarkUsed(ObjectFinding found) {
     if (bySubject.isEmpty()) {
       return false;
     }
@@ -173,7 +173,7 @@ final class Suppressions {
     found.object().ifPresent(object -> subjects.add(object.node()));
     boolean covered = false;
     for (Object subject : subjects) {
-      List<Entry> about = bySubject.getOrDefault(new Key(found.ruleId(), subject), List.of());
+      List<Entry> about = bySubject.getOrDefault(new RuleInScope(found.ruleId(), subject), List.of());
       about.forEach(entry -> entry.used = true);
       covered |= !about.isEmpty();
     }
@@ -201,7 +201,7 @@ final class Suppressions {
    * Returns findings for invalid and unused suppressions. Call this method after all findings have
    * been processed.
    */
-  List<Finding> invalidOrUnusedSuppressions() {
+  List<Finding> invalidOrUnusedSuppressionFindings() {
     for (Entry entry : entries) {
       if (!entry.used && !shared.contains(entry.suppression.place().file())) {
         faults.add(

@@ -7,7 +7,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 public interface TemplateRule extends LintRule {
   @Override
   default void check(ManifestModel bundle, Reporter reporter) {
-    for (KafkaNode node : bundle.firstNodes()) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
       check(node, reporter.forObject(node.workload().object()));
     }
   }

@@ -4,15 +4,15 @@ import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaTool;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.ZooKeeper;
+import io.github.kafkak3s.manifests.ZooKeeperDetector;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.NetworkPolicy;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
@@ -51,11 +51,11 @@ final class UnrelatedWorkloads {
       List<ResolvedHost> hosts = hostsThatKafkaConnectsTo();
       Set<K8sObject> ofKafka = new HashSet<>();
       for (Workload workload : bundle.workloads()) {
-        addObjects(workload, belongsToKafka(workload, hosts) ? ofKafka : objects);
+        addWorkloadAndRelatedObjects(workload, belongsToKafka(workload, hosts) ? ofKafka : objects);
       }
       objects.removeAll(ofKafka);
-      ZooKeeper.findWorkloadsUsedBy(bundle, bundle.firstNodes())
-          .forEach(each -> addObjects(each, ofZooKeeper));
+      ZooKeeperDetector.findWorkloadsUsedBy(bundle, bundle.firstNodePerWorkload())
+          .forEach(each -> addWorkloadAndRelatedObjects(each, ofZooKeeper));
     }
   }
 
@@ -74,8 +74,8 @@ final class UnrelatedWorkloads {
 
   private List<ResolvedHost> hostsThatKafkaConnectsTo() {
     List<ResolvedHost> hosts = new ArrayList<>();
-    for (KafkaNode node : bundle.firstNodes()) {
-      for (NodeOption option : node.declared().all()) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
+      for (NodeProperty option : node.declaredConfig().allProperties()) {
         String value = option.isExplicit() ? option.value().orElse("") : "";
         if (value.indexOf(':') >= 0) {
           for (String host : HOST_SEPARATOR.split(value)) {
@@ -89,29 +89,29 @@ final class UnrelatedWorkloads {
 
   private boolean belongsToKafka(Workload workload, List<ResolvedHost> hosts) {
     boolean runsKafka = !bundle.nodesOf(workload).isEmpty();
-    if (runsKafka || workload.containers().stream().anyMatch(ZooKeeper::runsIn)) {
+    if (runsKafka || workload.containers().stream().anyMatch(ZooKeeperDetector::runsZooKeeper)) {
       return runsKafka;
     }
     // If no Kafka node was detected, treat a workload with "kafka" in its name as related, because
     // it may run Kafka from an unsupported image.
     boolean mayBeKafka = bundle.nodes().isEmpty() && workload.object().name().contains("kafka");
     return mayBeKafka
-        || workload.allContainers().stream().anyMatch(UnrelatedWorkloads::hasTools)
+        || workload.allContainers().stream().anyMatch(UnrelatedWorkloads::usesKafkaImageOrTools)
         || hosts.stream().anyMatch(host -> host.refersTo(workload));
   }
 
-  private static boolean hasTools(Container container) {
-    return container.image().kafkaImageFamily().isKnown()
+  private static boolean usesKafkaImageOrTools(Container container) {
+    return container.image().kafkaImageFamily().hasKnownEntrypoint()
         || container.commandLine().stream()
             .flatMap(word -> PROGRAM_SEPARATOR.splitAsStream(word.text()))
             .anyMatch(program -> KafkaTool.of(program).isPresent());
   }
 
   /** Adds a workload, the objects it references and the objects that select its pods. */
-  private void addObjects(Workload workload, Set<K8sObject> result) {
+  private void addWorkloadAndRelatedObjects(Workload workload, Set<K8sObject> result) {
     result.add(workload.object());
     String namespace = workload.object().namespace();
-    for (Reference reference : Reference.of(workload)) {
+    for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
       bundle.set().find(reference.kind(), namespace, reference.name()).ifPresent(result::add);
     }
     bundle.servicesOf(workload).stream().map(Service::object).forEach(result::add);

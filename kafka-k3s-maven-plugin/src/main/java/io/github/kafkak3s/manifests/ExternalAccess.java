@@ -2,7 +2,7 @@ package io.github.kafkak3s.manifests;
 
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.yaml.YamlNode;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -43,7 +43,7 @@ public record ExternalAccess(
    */
   public static List<ExternalAccess> findPathsTo(
       ManifestModel bundle, List<Route> routes, KafkaNode node) {
-    return findAllPaths(bundle, routes, node).stream()
+    return findPathsIncludingHttpRoutes(bundle, routes, node).stream()
         .filter(each -> each.type() != Type.HTTP_ROUTE)
         .toList();
   }
@@ -51,7 +51,7 @@ public record ExternalAccess(
   /** Returns the access paths of {@link #findPathsTo} that no NetworkPolicy blocks. */
   public static List<ExternalAccess> findUnblockedPathsTo(
       ManifestModel bundle, List<Route> routes, KafkaNode node) {
-    PolicyView policies = new PolicyView(bundle);
+    NetworkPolicyEvaluator policies = new NetworkPolicyEvaluator(bundle);
     return findPathsTo(bundle, routes, node).stream()
         .filter(each -> !policies.blocks(each, node.workload()))
         .toList();
@@ -60,19 +60,19 @@ public record ExternalAccess(
   /** Returns the HTTP routes that target the listeners of a Kafka node. */
   public static List<ExternalAccess> httpRoutesTo(
       ManifestModel bundle, List<Route> routes, KafkaNode node) {
-    return findAllPaths(bundle, routes, node).stream()
+    return findPathsIncludingHttpRoutes(bundle, routes, node).stream()
         .filter(each -> each.type() == Type.HTTP_ROUTE)
         .toList();
   }
 
-  private static List<ExternalAccess> findAllPaths(
+  private static List<ExternalAccess> findPathsIncludingHttpRoutes(
       ManifestModel bundle, List<Route> routes, KafkaNode node) {
     List<ExternalAccess> all = new ArrayList<>();
     for (Service service : bundle.services()) {
       if (node.isSelectedBy(service)) {
         for (Service.Port port : service.ports()) {
-          Optional<NodeListener> listener = Ports.resolve(node.workload(), port.target())
-              .flatMap(number -> listener(node, number));
+          Optional<NodeListener> listener = Ports.resolve(node.workload(), port.targetPort())
+              .flatMap(number -> findNonLoopbackListener(node, number));
           if (listener.isPresent()) {
             addServicePaths(service, port, listener.get(), all);
             addRoutePaths(routes, service, port, listener.get(), all);
@@ -84,9 +84,9 @@ public record ExternalAccess(
     return List.copyOf(all);
   }
 
-  private static Optional<NodeListener> listener(KafkaNode node, int port) {
+  private static Optional<NodeListener> findNonLoopbackListener(KafkaNode node, int port) {
     return node.listenerAt(port)
-        .filter(listener -> !HostForm.isLoopback(listener.bind().host()));
+        .filter(listener -> !HostSyntax.isLoopback(listener.bindAddress().host()));
   }
 
   private static void addServicePaths(
@@ -127,8 +127,8 @@ public record ExternalAccess(
     if (node.workload().isOnHostNetwork()) {
       Place place = node.workload().podSpec().at("hostNetwork").place();
       for (NodeListener listener : node.listeners()) {
-        int port = listener.bind().port();
-        listener(node, port)
+        int port = listener.bindAddress().port();
+        findNonLoopbackListener(node, port)
             .ifPresent(each -> paths.add(new ExternalAccess(Type.HOST, object, each, port, place)));
       }
       return;
@@ -137,7 +137,7 @@ public record ExternalAccess(
       int opened = Ports.parsePort(each.textAt("hostPort"));
       Optional<NodeListener> listener = opened == 0
           ? Optional.empty()
-          : listener(node, Ports.parsePort(each.textAt("containerPort")));
+          : findNonLoopbackListener(node, Ports.parsePort(each.textAt("containerPort")));
       if (listener.isPresent()) {
         paths.add(new ExternalAccess(Type.HOST, object, listener.get(), opened, each.place()));
       }

@@ -6,14 +6,14 @@ import java.util.Locale;
 /**
  * A fault-tolerance guarantee declared in kafka.yaml, such as "writes survive one node failure".
  *
- * @param promise the capability that must keep working
+ * @param capability the capability that must keep working
  * @param domain the unit that fails: a Kubernetes node or a zone
- * @param failures the number of simultaneous failures to tolerate, 0 or more
+ * @param toleratedFailures the number of simultaneous failures to tolerate, 0 or more
  * @param place the location of the guarantee in kafka.yaml
  */
-public record Guarantee(Promise promise, Domain domain, int failures, Place place) {
+public record Guarantee(Capability capability, FailureDomain domain, int toleratedFailures, Place place) {
   /** A capability of the cluster that a guarantee can cover. */
-  public enum Promise {
+  public enum Capability {
     /** Writes with acks=all are acknowledged. */
     WRITES,
     /** Every partition has a leader that can be read from. */
@@ -33,7 +33,7 @@ public record Guarantee(Promise promise, Domain domain, int failures, Place plac
   }
 
   /** A failure domain: a set of resources that fail together. */
-  public enum Domain {
+  public enum FailureDomain {
     /** A Kubernetes node and all pods on it. */
     NODE,
     /** An availability zone and all Kubernetes nodes in it. */

@@ -12,11 +12,11 @@ import java.util.Set;
  * or from plugin parameters.
  *
  * @param nodes the nodes of the Kubernetes cluster, or empty if unknown
- * @param kubernetes the Kubernetes major and minor version, such as {@code 1.35}
+ * @param kubernetesVersion the Kubernetes major and minor version, such as {@code 1.35}
  * @param loadBalancer the implementation behind LoadBalancer Services: {@code servicelb},
  *     {@code other} or {@code none}
  * @param release the Kafka release declared in kafka.yaml
- * @param secrets the Secrets that kafka.yaml declares as existing outside the bundle
+ * @param externalSecretNames the Secrets that kafka.yaml declares as existing outside the bundle
  * @param isGenerated whether the bundle was compiled from kafka.yaml
  * @param guarantees the fault-tolerance guarantees declared in kafka.yaml
  * @param minIsr the {@code min.insync.replicas} in effect on the running cluster, if it differs
@@ -24,10 +24,10 @@ import java.util.Set;
  */
 public record LintContext(
     Optional<List<KubernetesNode>> nodes,
-    Optional<String> kubernetes,
+    Optional<String> kubernetesVersion,
     Optional<String> loadBalancer,
     Optional<KafkaRelease> release,
-    Set<String> secrets,
+    Set<String> externalSecretNames,
     boolean isGenerated,
     List<Guarantee> guarantees,
     Optional<Integer> minIsr) {
@@ -46,17 +46,17 @@ public record LintContext(
 
   public LintContext {
     nodes = nodes.isPresent() ? Optional.of(List.copyOf(nodes.get())) : nodes;
-    secrets = Set.copyOf(secrets);
+    externalSecretNames = Set.copyOf(externalSecretNames);
     guarantees = List.copyOf(guarantees);
   }
 
   public LintContext withNodes(List<KubernetesNode> newNodes) {
     return new LintContext(
         Optional.of(newNodes),
-        kubernetes,
+        kubernetesVersion,
         loadBalancer,
         release,
-        secrets,
+        externalSecretNames,
         isGenerated,
         guarantees,
         minIsr);
@@ -69,10 +69,10 @@ public record LintContext(
   public LintContext withMinIsr(int runningMinIsr) {
     return new LintContext(
         nodes,
-        kubernetes,
+        kubernetesVersion,
         loadBalancer,
         release,
-        secrets,
+        externalSecretNames,
         isGenerated,
         guarantees,
         Optional.of(runningMinIsr));

@@ -15,7 +15,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.NetworkPolicy;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.StorageClass;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.start.ContainerScript;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param budgets the PodDisruptionBudgets
  * @param policies the NetworkPolicies
  * @param topicCalls the commands that create topics, in workload order
- * @param unknowns the constructs that could not be analyzed, sorted by source location
+ * @param unresolvedConstructs the constructs that could not be analyzed, sorted by source location
  * @param dns the resolver for host names in the manifests
  */
 public record ManifestModel(
@@ -47,22 +47,22 @@ public record ManifestModel(
     List<Service> services,
     List<DisruptionBudget> budgets,
     List<NetworkPolicy> policies,
-    List<TopicCall> topicCalls,
-    List<Unresolved> unknowns,
+    List<TopicCreateCommand> topicCalls,
+    List<UnresolvedConstruct> unresolvedConstructs,
     ClusterDns dns) {
   public static ManifestModel of(
       ManifestSet set, LintContext context, OptionCatalogues catalogues) {
-    ManifestModel applied = read(set, context, catalogues);
-    if (applied.nodes.isEmpty() && !set.kustomized().unlisted().isEmpty()) {
+    ManifestModel applied = buildModel(set, context, catalogues);
+    if (applied.nodes.isEmpty() && !set.kustomizeOutcome().unlistedObjects().isEmpty()) {
       // No Kafka nodes were found, possibly because the kustomization does not list their
       // manifests, so try again with the unlisted files included.
-      ManifestModel all = read(set.withUnlisted(), context, catalogues);
+      ManifestModel all = buildModel(set.withUnlisted(), context, catalogues);
       return all.nodes.isEmpty() ? applied : all;
     }
     return applied;
   }
 
-  private static ManifestModel read(
+  private static ManifestModel buildModel(
       ManifestSet set, LintContext context, OptionCatalogues catalogues) {
     List<Workload> workloads = set.workloads();
     NodeReader reader = new NodeReader(set, context.release(), catalogues);
@@ -73,8 +73,8 @@ public record ManifestModel(
     List<Service> services = new ArrayList<>();
     List<DisruptionBudget> budgets = new ArrayList<>();
     List<NetworkPolicy> policies = new ArrayList<>();
-    List<Unresolved> unknowns = new ArrayList<>(reader.unknowns());
-    unknowns.addAll(set.kustomized().unresolved());
+    List<UnresolvedConstruct> unknowns = new ArrayList<>(reader.unresolvedConstructs());
+    unknowns.addAll(set.kustomizeOutcome().unresolved());
     for (K8sObject object : set.distinctObjects()) {
       switch (object.kind()) {
         case "Service" -> services.add(Service.of(object));
@@ -83,18 +83,18 @@ public record ManifestModel(
         default -> recordIfOperatorResource(object, unknowns);
       }
     }
-    unknowns.sort(Comparator.comparing(Unresolved::place));
+    unknowns.sort(Comparator.comparing(UnresolvedConstruct::place));
     ClusterDns dns = new ClusterDns(set, List.copyOf(services), workloads);
     return new ManifestModel(
         set,
         context,
         workloads,
         List.copyOf(nodes),
-        ClusterReader.read(nodes, dns),
+        ClusterReader.groupIntoClusters(nodes, dns),
         List.copyOf(services),
         List.copyOf(budgets),
         List.copyOf(policies),
-        TopicCall.findInScripts(set, workloads),
+        TopicCreateCommand.findInScripts(set, workloads),
         List.copyOf(unknowns),
         dns);
   }
@@ -103,7 +103,7 @@ public record ManifestModel(
    * Records an operator's custom resource or a Helm release as unresolved, because the objects that
    * it generates are not in the manifests.
    */
-  private static void recordIfOperatorResource(K8sObject object, List<Unresolved> unknowns) {
+  private static void recordIfOperatorResource(K8sObject object, List<UnresolvedConstruct> unknowns) {
     boolean isOperators = switch (object.kind()) {
       case "Kafka", "KafkaNodePool", "KafkaCluster", "KRaftController" ->
         !object.group().isEmpty();
@@ -111,7 +111,7 @@ public record ManifestModel(
       default -> false;
     };
     if (isOperators) {
-      unknowns.add(new Unresolved(
+      unknowns.add(new UnresolvedConstruct(
           object.place(),
           "what is generated from " + object.displayName() + " (" + object.group() + ")"));
     }
@@ -128,7 +128,7 @@ public record ManifestModel(
   }
 
   /** Returns the first Kafka node of each workload that runs Kafka, in order. */
-  public List<KafkaNode> firstNodes() {
+  public List<KafkaNode> firstNodePerWorkload() {
     return nodes.stream().filter(node -> node.index() == 0).toList();
   }
 
@@ -197,7 +197,7 @@ public record ManifestModel(
    * Returns the location for findings about the whole bundle: the first line of the first Kafka
    * workload. Returns empty if no workload runs Kafka.
    */
-  public Optional<Place> place() {
+  public Optional<Place> bundleLocation() {
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(nodes.get(0).workload().object().place());
@@ -216,7 +216,7 @@ public record ManifestModel(
    * Returns whether any command or script in the bundle contains all the given strings. Used to
    * detect changes that a Job or hook may make to the cluster after startup.
    */
-  public boolean hasScriptWith(String... substrings) {
+  public boolean hasCommandContaining(String... substrings) {
     List<String> scripts = new ArrayList<>();
     for (Workload workload : workloads) {
       for (Container container : workload.allContainers()) {
@@ -236,11 +236,11 @@ public record ManifestModel(
    * Returns whether any topic uses {@code default.replication.factor}. Auto-created topics use it,
    * and so do topics that kafka.yaml or a script declares without a replication factor.
    */
-  public boolean usesDefaultFactor(KafkaNode broker) {
+  public boolean usesDefaultReplicationFactor(KafkaNode broker) {
     return context.isGenerated()
-        || broker.declared().flag("auto.create.topics.enable").orElse(true)
-        || Stream.concat(topicCalls().stream(), TopicCall.findProvisionedTopics(this).stream())
-            .anyMatch(call -> call.factor().isEmpty());
+        || broker.declaredConfig().booleanValue("auto.create.topics.enable").orElse(true)
+        || Stream.concat(topicCalls().stream(), TopicCreateCommand.findProvisionedTopics(this).stream())
+            .anyMatch(call -> call.replicationFactor().isEmpty());
   }
 
   /**
@@ -249,15 +249,15 @@ public record ManifestModel(
    */
   public boolean createsTopics() {
     return !set.ofKind("KafkaTopic").isEmpty()
-        || hasScriptWith("kafka-topics", "--create")
-        || !TopicCall.findProvisionedTopics(this).isEmpty();
+        || hasCommandContaining("kafka-topics", "--create")
+        || !TopicCreateCommand.findProvisionedTopics(this).isEmpty();
   }
 
   /**
    * Returns whether the provisioner adds missing replicas to the cluster's topics, for example
    * after a scale-up.
    */
-  public boolean replicatesTopics(KafkaCluster cluster) {
+  public boolean provisionerAddsMissingReplicas(KafkaCluster cluster) {
     return set.ofKind("ConfigMap").stream()
         .filter(map -> map.namespace().equals(cluster.namespace()))
         .anyMatch(map -> map.node().textAt("data", "cluster.state").contains("\nreplicate * "));

@@ -5,7 +5,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.NodeRequirements;
@@ -21,17 +21,17 @@ import java.util.Set;
 
 /** Determines from pod templates which pods may share a Kubernetes node. */
 public final class PodPlacement {
-  private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-  private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
+  private static final String REQUIRED_AFFINITY_FIELD = "requiredDuringSchedulingIgnoredDuringExecution";
+  private static final String PREFERRED_AFFINITY_FIELD = "preferredDuringSchedulingIgnoredDuringExecution";
 
   /**
    * Labels that many Kubernetes nodes have in common. A selector that uses only these labels does
    * not pin a pod to a node.
    */
   private static final Set<String> COMMON_NODE_LABELS = Set.of(
-      NodeRequirements.OPERATING_SYSTEM,
-      NodeRequirements.ARCHITECTURE,
-      NodeRequirements.ZONE,
+      NodeRequirements.OPERATING_SYSTEM_LABEL,
+      NodeRequirements.ARCHITECTURE_LABEL,
+      NodeRequirements.ZONE_LABEL,
       "topology.kubernetes.io/region");
 
   private PodPlacement() {}
@@ -42,7 +42,7 @@ public final class PodPlacement {
    * @param node the YAML of the term or constraint
    * @param isRequired whether a pod stays Pending if the rule cannot be satisfied
    */
-  public record Separation(Selector selector, YamlNode node, boolean isRequired) {}
+  public record SeparationRule(Selector selector, YamlNode node, boolean isRequired) {}
 
   /**
    * Returns the required and preferred anti-affinity terms and topology spread constraints of a pod
@@ -52,29 +52,29 @@ public final class PodPlacement {
    * misspelt topology key have no effect and are skipped. A {@code DoNotSchedule} spread constraint
    * with such a key is kept, because it prevents all pods from being scheduled.
    */
-  public static List<Separation> separationRulesOf(Workload workload) {
-    List<Separation> separations = new ArrayList<>();
+  public static List<SeparationRule> separationRulesOf(Workload workload) {
+    List<SeparationRule> separations = new ArrayList<>();
     YamlNode spec = workload.podSpec();
-    for (YamlNode term : spec.itemsAt("affinity", "podAntiAffinity", REQUIRED)) {
+    for (YamlNode term : spec.itemsAt("affinity", "podAntiAffinity", REQUIRED_AFFINITY_FIELD)) {
       if (intendedTopologyKey(term).isEmpty()) {
-        separations.add(new Separation(Selector.of(term.at("labelSelector")), term, true));
+        separations.add(new SeparationRule(Selector.of(term.at("labelSelector")), term, true));
       }
     }
-    for (YamlNode weighted : spec.itemsAt("affinity", "podAntiAffinity", PREFERRED)) {
+    for (YamlNode weighted : spec.itemsAt("affinity", "podAntiAffinity", PREFERRED_AFFINITY_FIELD)) {
       YamlNode term = weighted.at("podAffinityTerm");
       if (term != null && intendedTopologyKey(term).isEmpty()) {
-        separations.add(new Separation(Selector.of(term.at("labelSelector")), term, false));
+        separations.add(new SeparationRule(Selector.of(term.at("labelSelector")), term, false));
       }
     }
     for (YamlNode each : spec.itemsAt("topologySpreadConstraints")) {
-      long skew = Options.parseLong(each.textAt("maxSkew")).orElse(1L);
+      long skew = KafkaNodeConfig.parseLong(each.textAt("maxSkew")).orElse(1L);
       boolean isAnyway = each.textAt("whenUnsatisfiable").equals("ScheduleAnyway");
       boolean isRequired = skew <= 1 && !isAnyway;
       // Ignore a spread constraint whose maxSkew is at least the replica count, because it allows
       // all pods to run on one node.
       boolean isFelt = skew <= 1 || skew < workload.replicas();
       if (isFelt && !(isAnyway && intendedTopologyKey(each).isPresent())) {
-        separations.add(new Separation(Selector.of(each.at("labelSelector")), each, isRequired));
+        separations.add(new SeparationRule(Selector.of(each.at("labelSelector")), each, isRequired));
       }
     }
     return List.copyOf(separations);
@@ -90,8 +90,8 @@ public final class PodPlacement {
   /** Returns the terms and constraints whose topology key is misspelt and so matches no node. */
   public static List<YamlNode> termsWithMisspeltKey(Workload workload) {
     YamlNode spec = workload.podSpec();
-    List<YamlNode> terms = new ArrayList<>(spec.itemsAt("affinity", "podAntiAffinity", REQUIRED));
-    for (YamlNode weighted : spec.itemsAt("affinity", "podAntiAffinity", PREFERRED)) {
+    List<YamlNode> terms = new ArrayList<>(spec.itemsAt("affinity", "podAntiAffinity", REQUIRED_AFFINITY_FIELD));
+    for (YamlNode weighted : spec.itemsAt("affinity", "podAntiAffinity", PREFERRED_AFFINITY_FIELD)) {
       if (weighted.at("podAffinityTerm") != null) {
         terms.add(weighted.at("podAffinityTerm"));
       }
@@ -103,15 +103,15 @@ public final class PodPlacement {
 
   /** Returns whether a required or preferred rule places two pods on different Kubernetes nodes. */
   public static boolean prefersSeparateNodes(KafkaNode one, KafkaNode other) {
-    return areSeparate(one, other, false);
+    return areKeptOnSeparateNodes(one, other, false);
   }
 
   /** Returns whether two pods must run on different Kubernetes nodes. Preferences are ignored. */
   public static boolean requiresSeparateNodes(KafkaNode one, KafkaNode other) {
-    return areSeparate(one, other, true);
+    return areKeptOnSeparateNodes(one, other, true);
   }
 
-  private static boolean areSeparate(KafkaNode one, KafkaNode other, boolean isRequired) {
+  private static boolean areKeptOnSeparateNodes(KafkaNode one, KafkaNode other, boolean isRequired) {
     return hasRuleSeparating(one, other, isRequired)
         || hasRuleSeparating(other, one, isRequired)
         || !Collections.disjoint(hostPorts(one), hostPorts(other))
@@ -119,7 +119,7 @@ public final class PodPlacement {
   }
 
   private static boolean hasRuleSeparating(KafkaNode one, KafkaNode other, boolean isRequired) {
-    for (Separation each : separationRulesOf(one.workload())) {
+    for (SeparationRule each : separationRulesOf(one.workload())) {
       if ((each.isRequired() || !isRequired)
           && mayApplyToNamespace(each.node(), one.workload(), other.workload())
           && each.selector().matches(other.workload().podLabels(other.index()))) {
@@ -141,11 +141,11 @@ public final class PodPlacement {
     }
     for (YamlNode each : named) {
       if (!(each instanceof YamlScalar text)
-          || K8sObject.maybeSameNamespace(text.text(), namespace)) {
+          || K8sObject.mayBeSameNamespace(text.text(), namespace)) {
         return true;
       }
     }
-    return named.isEmpty() && K8sObject.maybeSameNamespace(one.object().namespace(), namespace);
+    return named.isEmpty() && K8sObject.mayBeSameNamespace(one.object().namespace(), namespace);
   }
 
   /** Returns the host ports of a pod. Two pods with the same host port cannot share a node. */
@@ -180,8 +180,8 @@ public final class PodPlacement {
     YamlNode spec = workload.podSpec();
     StringBuilder asked = new StringBuilder(spec.textAt("nodeName"));
     for (YamlNode node :
-        new YamlNode[] {spec.at("nodeSelector"), spec.at("affinity", "nodeAffinity", REQUIRED)}) {
-      Object tree = node == null ? null : YamlTrees.of(node);
+        new YamlNode[] {spec.at("nodeSelector"), spec.at("affinity", "nodeAffinity", REQUIRED_AFFINITY_FIELD)}) {
+      Object tree = node == null ? null : YamlTrees.toSortedTree(node);
       asked.append(tree == null ? "" : tree);
     }
     return asked.toString();
@@ -191,10 +191,10 @@ public final class PodPlacement {
    * Returns whether the pods are pinned to specific Kubernetes nodes, by node name, by a custom
    * label, or because the workload is a DaemonSet.
    */
-  public static boolean isPinned(Workload workload) {
+  public static boolean isPinnedToNodes(Workload workload) {
 
     Set<String> labels = NodeRequirements.of(workload).labels();
     labels.removeAll(COMMON_NODE_LABELS);
-    return workload.object().is("DaemonSet") || !labels.isEmpty();
+    return workload.object().hasKind("DaemonSet") || !labels.isEmpty();
   }
 }

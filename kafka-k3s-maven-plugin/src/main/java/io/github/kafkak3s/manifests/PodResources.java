@@ -16,9 +16,9 @@ import java.util.Optional;
  * Containers" in the Kubernetes documentation.
  *
  * @param amount the number of cores or bytes
- * @param largest the YAML node of the largest request or limit among the containers
+ * @param largestValueNode the YAML node of the largest request or limit among the containers
  */
-public record PodResources(BigDecimal amount, YamlNode largest) {
+public record PodResources(BigDecimal amount, YamlNode largestValueNode) {
   /**
    * Computes the total request or limit of a pod template. Returns empty if no container sets the
    * value. For limits, also returns empty if any container has no limit.
@@ -26,7 +26,7 @@ public record PodResources(BigDecimal amount, YamlNode largest) {
    * @param kind {@code requests} or {@code limits}
    * @param resource {@code cpu} or {@code memory}
    */
-  public static Optional<PodResources> of(Workload workload, String kind, String resource) {
+  public static Optional<PodResources> computeTotal(Workload workload, String kind, String resource) {
     BigDecimal sum = BigDecimal.ZERO;
     BigDecimal max = BigDecimal.ZERO;
     YamlNode largest = null;
@@ -69,7 +69,7 @@ public record PodResources(BigDecimal amount, YamlNode largest) {
   /**
    * Returns the total size of a pod's volume claim templates that use a node-local storage class.
    */
-  public static Optional<PodResources> ofLocalDisks(Workload workload, ManifestSet set) {
+  public static Optional<PodResources> computeLocalDiskTotal(Workload workload, ManifestSet set) {
     BigDecimal sum = BigDecimal.ZERO;
     Optional<YamlNode> largest = Optional.empty();
     BigDecimal max = BigDecimal.ZERO;

@@ -57,7 +57,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
       String namespace, String service, String port, List<Integer> proxyPorts, Place place) {
     boolean refersTo(Service candidate, Service.Port servicePort) {
       return service.equals(candidate.name())
-          && K8sObject.maybeSameNamespace(namespace, candidate.object().namespace())
+          && K8sObject.mayBeSameNamespace(namespace, candidate.object().namespace())
           && (port.equals(servicePort.name()) && !port.isEmpty()
               || Ports.parsePort(port) == servicePort.port() && servicePort.port() > 0);
     }
@@ -72,8 +72,8 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
         routes.add(new Route(
             object,
             isHttp && !isPassthrough(object),
-            targets(object, findProxyPorts(object, bundle.set()))));
-      } else if (object.is("ConfigMap")) {
+            parseTargets(object, findProxyPorts(object, bundle.set()))));
+      } else if (object.hasKind("ConfigMap")) {
         parseNginxTcpServices(object).ifPresent(routes::add);
       }
     }
@@ -84,7 +84,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
    * Returns the SNI host names that this route is restricted to. Returns an empty list if the route
    * is not restricted to a fixed list of names.
    */
-  public List<String> serverNames() {
+  public List<String> sniHostNames() {
     YamlNode node = object.node();
     List<String> names = new ArrayList<>(node.textsAt("spec", "hostnames"));
     for (YamlNode route : node.itemsAt("spec", "routes")) {
@@ -130,7 +130,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
   }
 
   private static boolean isSslPassthrough(K8sObject route) {
-    return route.is("Ingress") && route.annotations().toString().contains("ssl-passthrough");
+    return route.hasKind("Ingress") && route.annotations().toString().contains("ssl-passthrough");
   }
 
   /**
@@ -140,10 +140,10 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     int port = TRAEFIK_DEFAULT_PORTS.getOrDefault(entryPoint, 0);
     for (K8sObject object : set.objects()) {
       if (object.name().equals("traefik") && object.kind().startsWith("Helm")) {
-        YamlNode values = YamlReader.readOne(
+        YamlNode values = YamlReader.readSingleDocument(
                 "",
                 object.node().textAt("spec", "valuesContent"),
-                YamlLimits.LANGUAGE,
+                YamlLimits.KAFKA_YAML,
                 new Findings())
             .orElse(null);
         String exposed = values == null ? "0" : values.textAt("ports", entryPoint, "exposedPort");
@@ -153,7 +153,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     return port;
   }
 
-  private static List<Target> targets(K8sObject object, List<Integer> proxyPorts) {
+  private static List<Target> parseTargets(K8sObject object, List<Integer> proxyPorts) {
     List<YamlNode> named = new ArrayList<>();
     for (String field : List.of("routes", "rules")) {
       for (YamlNode rule : object.node().itemsAt("spec", field)) {

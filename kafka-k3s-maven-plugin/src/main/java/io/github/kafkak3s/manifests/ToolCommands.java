@@ -17,17 +17,17 @@ import java.util.List;
  * @param namespace the namespace of the cluster
  * @param pod the pod that runs the tools
  * @param image the Kafka image, which determines the paths of the tools
- * @param server the bootstrap server, as {@code host:port}
+ * @param bootstrapServer the bootstrap server, as {@code host:port}
  * @param isSecured whether the tools need the client properties file
- * @param hasCommandConfig whether {@code kafka-cluster} accepts {@code --command-config}
+ * @param supportsCommandConfigFlag whether {@code kafka-cluster} accepts {@code --command-config}
  */
 public record ToolCommands(
     String namespace,
     String pod,
     KafkaImage image,
-    String server,
+    String bootstrapServer,
     boolean isSecured,
-    boolean hasCommandConfig) {
+    boolean supportsCommandConfigFlag) {
   private static final String CLIENT_PROPERTIES_PATH = "/etc/kafka-k3s/client.properties";
 
   private static final int DEFAULT_PORT = 9092;
@@ -38,7 +38,7 @@ public record ToolCommands(
 
   /** Returns the commands to run in the pod of the given Kafka node. */
   public static ToolCommands of(ManifestModel cluster, KafkaNode node) {
-    return of(cluster, node, !securedServers(cluster).isEmpty());
+    return of(cluster, node, !secureBootstrapServers(cluster).isEmpty());
   }
 
   /**
@@ -50,7 +50,7 @@ public record ToolCommands(
    */
   public static ToolCommands of(ManifestModel cluster, KafkaNode node, boolean isSecured) {
     String pod = node.podName();
-    List<String> secured = isSecured ? securedServers(cluster) : List.of();
+    List<String> secured = isSecured ? secureBootstrapServers(cluster) : List.of();
     String server = secured.stream()
         .filter(each -> each.startsWith(pod + "."))
         .findFirst()
@@ -62,14 +62,14 @@ public record ToolCommands(
         node.image(),
         server,
         isSecured,
-        !node.isReleaseKnown() || node.release().has(Threshold.COMMAND_CONFIG));
+        !node.isReleaseKnown() || node.release().isAtLeast(Threshold.COMMAND_CONFIG));
   }
 
   /**
    * Returns the bootstrap servers from {@code client.properties}, or an empty list if that file
    * sets no security protocol.
    */
-  public static List<String> securedServers(ManifestModel cluster) {
+  public static List<String> secureBootstrapServers(ManifestModel cluster) {
     return cluster.set().ofKind("ConfigMap").stream()
         .map(map ->
             PropertiesText.parse(map.node().textAt("data", "client.properties")).toMap())
@@ -98,9 +98,9 @@ public record ToolCommands(
         namespace,
         pod,
         image,
-        server,
+        bootstrapServer,
         isSecured,
-        hasCommandConfig && olderRelease.has(Threshold.COMMAND_CONFIG));
+        supportsCommandConfigFlag && olderRelease.isAtLeast(Threshold.COMMAND_CONFIG));
   }
 
   /**
@@ -109,8 +109,8 @@ public record ToolCommands(
    */
   public String connectionArguments(String tool) {
     String option =
-        tool.equals("kafka-cluster") && !hasCommandConfig ? "--config" : "--command-config";
-    return isSecured ? server + " " + option + " " + CLIENT_PROPERTIES_PATH : server;
+        tool.equals("kafka-cluster") && !supportsCommandConfigFlag ? "--config" : "--command-config";
+    return isSecured ? bootstrapServer + " " + option + " " + CLIENT_PROPERTIES_PATH : bootstrapServer;
   }
 
   /**

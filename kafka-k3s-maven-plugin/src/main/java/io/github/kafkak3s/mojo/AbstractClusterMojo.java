@@ -32,7 +32,7 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
    * @param outputDirectory the {@code outputDirectory} parameter, or null for the default
    */
   final void forEachKafkaYaml(
-      String goal, boolean isSkipped, File outputDirectory, Work<CompileStep> work)
+      String goal, boolean isSkipped, File outputDirectory, GoalAction<CompileStep> work)
       throws MojoExecutionException, MojoFailureException {
     forEachModule(goal, isSkipped, module -> {
       CompileStep step = createCompileStep(module, outputDirectory);
@@ -52,7 +52,7 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
     if (owner.isPresent()) {
       String goal = step.module().execution().getGoal();
       getLog()
-          .info("Skipping %s: %s belongs to %s".formatted(goal, step.displayFile(), owner.get()));
+          .info("Skipping %s: %s belongs to %s".formatted(goal, step.kafkaYamlDisplayPath(), owner.get()));
     }
     return owner.isPresent();
   }

@@ -42,7 +42,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   private boolean skip;
 
   /** An action that a goal performs on a module, a kafka.yaml or a lint task. */
-  interface Work<T> {
+  interface GoalAction<T> {
     void runOn(T subject) throws MojoExecutionException, MojoFailureException;
   }
 
@@ -72,7 +72,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
       String goal, Class<T> type, Predicate<T> isGoalSkipped) throws MojoExecutionException {
     boolean isSkippedHere = isGoalSkipped.test(type.cast(this));
     if (skip || isSkippedHere) {
-      for (ModuleCall call : moduleCalls()) {
+      for (ModuleInvocation call : moduleCalls()) {
         if (!isSkippedIn(call, type, isGoalSkipped)) {
           return false;
         }
@@ -88,9 +88,9 @@ abstract class AbstractGoalMojo extends AbstractMojo {
    * @param isGoalSkipped reads the goal's own skip flag from an instance of the goal
    */
   final <T extends AbstractGoalMojo> boolean isSkippedIn(
-      ModuleCall call, Class<T> type, Predicate<T> isGoalSkipped) throws MojoExecutionException {
+      ModuleInvocation call, Class<T> type, Predicate<T> isGoalSkipped) throws MojoExecutionException {
     MojoExecution its = executionOf(call);
-    AbstractGoalMojo goal = configure(call, its);
+    AbstractGoalMojo goal = createConfiguredMojo(call, its);
     try {
       return goal.skip || isGoalSkipped.test(type.cast(goal));
     } finally {
@@ -103,9 +103,9 @@ abstract class AbstractGoalMojo extends AbstractMojo {
    * command line. Returns an empty list if this instance is bound to a lifecycle phase or is a
    * delegate, because it then runs in its own module only.
    */
-  final List<ModuleCall> moduleCalls() {
+  final List<ModuleInvocation> moduleCalls() {
     BuildModule called = module();
-    return isDelegate || !called.isCommandLineInvocation() ? List.of() : ModuleCall.of(called);
+    return isDelegate || !called.isCommandLineInvocation() ? List.of() : ModuleInvocation.expandPerModule(called);
   }
 
   final BuildModule module() {
@@ -121,10 +121,10 @@ abstract class AbstractGoalMojo extends AbstractMojo {
    *
    * @param isGoalSkipped the value of {@code kafka-k3s.<goal>.skip}
    */
-  final void forEachModule(String goal, boolean isGoalSkipped, Work<BuildModule> work)
+  final void forEachModule(String goal, boolean isGoalSkipped, GoalAction<BuildModule> work)
       throws MojoExecutionException, MojoFailureException {
     BuildModule called = module();
-    List<ModuleCall> calls = moduleCalls();
+    List<ModuleInvocation> calls = moduleCalls();
     if (calls.isEmpty() || calls.size() == 1 && calls.get(0).isCurrentInvocation(called)) {
       if (!isSkipped(goal, goal, isGoalSkipped)) {
         work.runOn(called);
@@ -132,9 +132,9 @@ abstract class AbstractGoalMojo extends AbstractMojo {
       return;
     }
     List<String> failures = new ArrayList<>();
-    for (ModuleCall call : calls) {
+    for (ModuleInvocation call : calls) {
       try {
-        execute(call);
+        executeInModule(call);
       } catch (MojoFailureException e) {
         failures.add(e.getMessage());
       }
@@ -159,7 +159,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
       File manifests,
       Class<T> type,
       Predicate<T> isGoalSkipped,
-      Work<BuildModule> work)
+      GoalAction<BuildModule> work)
       throws MojoExecutionException, MojoFailureException {
     boolean isSkippedHere = isGoalSkipped.test(type.cast(this));
     if (manifests != null && !skip && !isSkippedHere) {
@@ -175,9 +175,9 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   }
 
   /** Executes this goal for one module, using the parameters from that module's POM. */
-  final void execute(ModuleCall call) throws MojoExecutionException, MojoFailureException {
+  final void executeInModule(ModuleInvocation call) throws MojoExecutionException, MojoFailureException {
     MojoExecution its = executionOf(call);
-    AbstractGoalMojo goal = configure(call, its);
+    AbstractGoalMojo goal = createConfiguredMojo(call, its);
     try {
       goal.execute();
     } finally {
@@ -185,15 +185,15 @@ abstract class AbstractGoalMojo extends AbstractMojo {
     }
   }
 
-  private MojoExecution executionOf(ModuleCall call) {
+  private MojoExecution executionOf(ModuleInvocation call) {
     return module()
         .forProject(call.project())
         .pom()
-        .execution(execution.getMojoDescriptor(), call.executionId());
+        .createMojoExecution(execution.getMojoDescriptor(), call.executionId());
   }
 
   /** Creates an instance of this goal with a module's parameters. The caller must release it. */
-  private AbstractGoalMojo configure(ModuleCall call, MojoExecution moduleExecution)
+  private AbstractGoalMojo createConfiguredMojo(ModuleInvocation call, MojoExecution moduleExecution)
       throws MojoExecutionException {
     MavenSession within = session.clone();
     within.setCurrentProject(call.project());

@@ -51,7 +51,7 @@ abstract class AbstractLintMojo extends AbstractClusterMojo {
    * Returns the module's baseline file. Falls back to the root project's baseline, which earlier
    * plugin versions wrote for all modules.
    */
-  final Optional<Path> baseline(BuildModule module) {
+  final Optional<Path> findBaselineFile(BuildModule module) {
     if (baseline == null) {
       return Optional.empty();
     }

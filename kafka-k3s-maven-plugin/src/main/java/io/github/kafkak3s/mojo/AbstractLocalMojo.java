@@ -96,25 +96,25 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
    *
    * @param directory the working directory, relative to the plugin's build directory
    */
-  final LocalBrokers start(CompileStep step, Compilation compilation, String directory)
+  final LocalBrokers startLocalBrokers(CompileStep step, Compilation compilation, String directory)
       throws MojoExecutionException, MojoFailureException {
     if (localNodes != null && !localNodes.equals("1")) {
       throw new MojoFailureException("kafka-k3s.local.nodes: \"" + localNodes
           + "\" is not supported; use 1 for a single broker, or leave it out for all nodes");
     }
-    RunnableCluster cluster = singleCluster(step, compilation);
+    RunnableCluster cluster = requireSingleCluster(step, compilation);
     Findings changes = new Findings();
-    step.compare(step.committed(), compilation, Set.of(), changes);
+    step.reportBreakingChanges(step.committed(), compilation, Set.of(), changes);
     changes.sorted().stream()
-        .filter(finding -> finding.rule() == TransitionRules.DIGEST_KEPT)
+        .filter(finding -> finding.rule() == TransitionRules.STALE_IMAGE_DIGEST)
         .forEach(finding -> getLog().warn(finding.message() + "; " + finding.help()));
     LocalSettings settings = new LocalSettings(
         step.module().executionDirectory().resolve(directory),
         LocalSettings.Addressing.OWN_PORTS,
-        Parameters.parseHeapSize("local.heap", localHeap),
+        GoalParameters.parseHeapSize("local.heap", localHeap),
         localNodes != null,
         parseFixedPorts(localPort));
-    Duration limit = Parameters.parseSeconds("local.timeout", localTimeout);
+    Duration limit = GoalParameters.parseSeconds("local.timeout", localTimeout);
     KafkaJars kafka = KafkaJarsResolver.of(repositorySystem, step.module(), file, null)
         .resolve(cluster.release(getLog()), getLog());
     try {
@@ -160,19 +160,19 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
       return Optional.empty();
     }
     Matcher parts = HOST_AND_PORT.matcher(text);
-    boolean isRight = parts.matches() && Parameters.isPort(parts.group(2));
-    Parameters.check(isRight, "local.port", text, "is not like 9092 or 172.17.0.1:9092");
+    boolean isRight = parts.matches() && GoalParameters.isPort(parts.group(2));
+    GoalParameters.failUnlessValid(isRight, "local.port", text, "is not like 9092 or 172.17.0.1:9092");
     String host = parts.group(1) == null ? "127.0.0.1" : parts.group(1);
     return Optional.of(new FixedPorts(host, Integer.parseInt(parts.group(2))));
   }
 
-  private static RunnableCluster singleCluster(CompileStep step, Compilation compilation)
+  private static RunnableCluster requireSingleCluster(CompileStep step, Compilation compilation)
       throws MojoFailureException {
     step.requireSingleEnvironment(compilation);
     List<RunnableCluster> clusters =
         RunnableCluster.fromCompilation(step, compilation, Optional.empty());
     if (clusters.size() != 1) {
-      throw new MojoFailureException(step.displayFile() + " has " + clusters.size()
+      throw new MojoFailureException(step.kafkaYamlDisplayPath() + " has " + clusters.size()
           + " clusters, but only one can be started: "
           + String.join(", ", clusters.stream().map(RunnableCluster::name).toList()));
     }

@@ -2,7 +2,7 @@ package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.secrets.BackupPassword;
+import io.github.kafkak3s.compiler.secrets.BackupPasswordSecret;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import java.io.File;
@@ -15,7 +15,7 @@ import org.apache.maven.plugin.logging.Log;
 /** Creates the password of the backup repository, as one step of the {@code secrets} goal. */
 record BackupPasswordStep(BuildModule module, Cluster cluster, File secretsDirectory) {
   void run(List<String> failures) {
-    Path directory = LocalSecrets.path(module, cluster, secretsDirectory);
+    Path directory = LocalSecrets.resolveSecretsPath(module, cluster, secretsDirectory);
     String shown = module.paths().displayPath(directory);
     if (Files.exists(directory.resolve("kustomization.yaml"))) {
       failures.add("The backup password was not written to " + shown + ", which has manifests for"
@@ -23,16 +23,16 @@ record BackupPasswordStep(BuildModule module, Cluster cluster, File secretsDirec
       return;
     }
     try {
-      write(directory, cluster.backup().orElseThrow());
+      createPasswordIfMissing(directory, cluster.backup().orElseThrow());
     } catch (IOException e) {
       failures.add(
           "Cannot write the backup password to " + shown + ": " + YamlSource.describeError(e));
     }
   }
 
-  private void write(Path directory, Backup backup) throws IOException {
+  private void createPasswordIfMissing(Path directory, Backup backup) throws IOException {
     Log log = module.log();
-    BackupPassword password = new BackupPassword(cluster, directory);
+    BackupPasswordSecret password = new BackupPasswordSecret(cluster, directory);
     String file = RepairCommand.quoteIfNeeded(
         module.paths().displayPath(directory.resolve(password.fileName())));
     if (password.exists()) {

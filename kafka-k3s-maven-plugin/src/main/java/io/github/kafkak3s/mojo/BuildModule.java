@@ -24,8 +24,8 @@ import org.apache.maven.project.MavenProject;
  */
 record BuildModule(Log log, MavenSession session, MavenProject project, MojoExecution execution) {
   private static final String PROPERTY_PREFIX = "kafka-k3s.";
-  private static final Pattern GOAL = Pattern.compile("mvn kafka-k3s:([a-z-]+)");
-  private static final Pattern PAGE = Pattern.compile("\\bdocs/([a-z0-9-]+)\\.md\\b");
+  private static final Pattern GOAL_COMMAND_PATTERN = Pattern.compile("mvn kafka-k3s:([a-z-]+)");
+  private static final Pattern DOCS_PAGE_PATTERN = Pattern.compile("\\bdocs/([a-z0-9-]+)\\.md\\b");
 
   /** Returns another module of the same build. */
   BuildModule forProject(MavenProject otherProject) {
@@ -62,14 +62,14 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
    * if the POM runs the goal for several clusters.
    */
   Path executionDirectory() {
-    return buildDirectory().resolve(executionName());
+    return buildDirectory().resolve(executionSubdirectoryName());
   }
 
   /**
    * Returns the name of this execution's output subdirectory, which keeps executions with different
    * inputs apart. The name is empty for the first execution of the goal.
    */
-  String executionName() {
+  String executionSubdirectoryName() {
     return pom().executionSubdirectory(execution.getGoal(), execution.getExecutionId());
   }
 
@@ -90,15 +90,15 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
       directory = paths().root().resolve(called);
     }
     boolean isOnly = hasManifests || session.getUserProperties().containsKey("kafka-k3s.file");
-    return isOnly && isCommandLineInvocation() ? directory : directoryIn(directory.toFile());
+    return isOnly && isCommandLineInvocation() ? directory : moduleSubdirectoryIfShared(directory.toFile());
   }
 
   /**
    * Returns this module's own subdirectory if several modules may share the given directory, and
    * otherwise the directory itself.
    */
-  Path directoryIn(File configuredDirectory) {
-    return ReportDirectory.of(session.getAllProjects(), project, configuredDirectory);
+  Path moduleSubdirectoryIfShared(File configuredDirectory) {
+    return ReportDirectory.resolveForModule(session.getAllProjects(), project, configuredDirectory);
   }
 
   /**
@@ -138,7 +138,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
    * path, such as {@code docs/running.md}.
    */
   List<String> explainPageCommands(String text, Map<String, String> options) {
-    return PAGE.matcher(text)
+    return DOCS_PAGE_PATTERN.matcher(text)
         .results()
         .map(page -> {
           Map<String, String> all = new LinkedHashMap<>(Map.of("page", page.group(1)));
@@ -172,7 +172,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
    * module. The goal is fully qualified if the POM does not declare the plugin.
    */
   String qualifyCommands(String help) {
-    return GOAL.matcher(help)
+    return GOAL_COMMAND_PATTERN.matcher(help)
         .replaceAll(goal -> Matcher.quoteReplacement(mavenCommand(goal.group(1), Map.of())));
   }
 

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.compiler.Compilation;
-import io.github.kafkak3s.manifests.bundle.Comparison;
-import io.github.kafkak3s.manifests.bundle.Comparison.Item;
+import io.github.kafkak3s.manifests.bundle.OutputComparison;
+import io.github.kafkak3s.manifests.bundle.OutputComparison.ComparedFile;
 import io.github.kafkak3s.manifests.bundle.FileState;
 import io.github.kafkak3s.operations.git.BaseCommit;
 import java.io.File;
@@ -46,7 +46,7 @@ public final class CheckMojo extends AbstractClusterMojo {
    * The file states that the {@code generate} goal can repair. The other states need manual
    * cleanup, because that goal never removes the user's files.
    */
-  private static final Set<FileState> REPAIRABLE =
+  private static final Set<FileState> STATES_REPAIRED_BY_GENERATE =
       EnumSet.of(FileState.MISSING, FileState.EDITED, FileState.STALE, FileState.LEFTOVER);
 
   /**
@@ -75,23 +75,23 @@ public final class CheckMojo extends AbstractClusterMojo {
   @Override
   public void execute() throws MojoExecutionException, MojoFailureException {
     forEachKafkaYaml("check", skipCheck, outputDirectory, step -> {
-      Optional<Compilation> compilation = step.run("check");
+      Optional<Compilation> compilation = step.compileAndPrintFindings("check");
       if (compilation.isPresent()) {
-        compare(step, compilation.get());
+        verifyManifestsAreUpToDate(step, compilation.get());
       }
     });
   }
 
-  private void compare(CompileStep step, Compilation compilation) throws MojoFailureException {
-    Comparison comparison = step.compareWithOutputDirectory(compilation);
-    if (comparison.isClean()) {
-      getLog().info(step.displayOutput() + " is up to date with " + step.displayFile());
-      new BaseComparison(step, Optional.ofNullable(base), new BaseCommit(variables))
-          .compare(compilation);
+  private void verifyManifestsAreUpToDate(CompileStep step, Compilation compilation) throws MojoFailureException {
+    OutputComparison comparison = step.compareWithOutputDirectory(compilation);
+    if (comparison.isUpToDate()) {
+      getLog().info(step.outputDisplayPath() + " is up to date with " + step.kafkaYamlDisplayPath());
+      new BaseCommitComparison(step, Optional.ofNullable(base), new BaseCommit(variables))
+          .failOnBreakingChanges(compilation);
       return;
     }
-    List<Item> drift = comparison.driftedFiles();
-    for (Item item : drift.subList(0, Math.min(MAX_LISTED_FILES, drift.size()))) {
+    List<ComparedFile> drift = comparison.driftedFiles();
+    for (ComparedFile item : drift.subList(0, Math.min(MAX_LISTED_FILES, drift.size()))) {
       getLog().error(step.paths().displayPath(item.path()) + " " + item.state().description());
     }
     if (drift.size() > MAX_LISTED_FILES) {
@@ -99,7 +99,7 @@ public final class CheckMojo extends AbstractClusterMojo {
     }
     step.store().diff(comparison, MAX_DIFF_LINES).forEach(getLog()::error);
     List<String> fields = EditedManifests.findEditedFields(
-        step.outputName(), step.paths().prefix(), compilation, drift);
+        step.relativeOutputPath(), step.paths().modulePrefix(), compilation, drift);
     throw new MojoFailureException(
         driftSummary(step, drift) + (fields.isEmpty() ? "" : editedFieldsHint(fields)));
   }
@@ -118,21 +118,21 @@ public final class CheckMojo extends AbstractClusterMojo {
    * manually and the command to run. The message starts with a line break because Maven prints a
    * long prefix before it.
    */
-  private static String driftSummary(CompileStep step, List<Item> drift) {
+  private static String driftSummary(CompileStep step, List<ComparedFile> drift) {
     Map<FileState, Long> counts = drift.stream()
-        .collect(Collectors.groupingBy(Item::state, TreeMap::new, Collectors.counting()));
+        .collect(Collectors.groupingBy(ComparedFile::state, TreeMap::new, Collectors.counting()));
     List<String> words = new ArrayList<>();
     counts.forEach(
         (state, count) -> words.add(count + " " + state.name().toLowerCase(Locale.ROOT)));
     StringBuilder summary = new StringBuilder("\n%s is out of date with %s: %s"
-        .formatted(step.displayOutput(), step.displayFile(), String.join(", ", words)));
+        .formatted(step.outputDisplayPath(), step.kafkaYamlDisplayPath(), String.join(", ", words)));
     drift.stream()
-        .filter(item -> !REPAIRABLE.contains(item.state()))
+        .filter(item -> !STATES_REPAIRED_BY_GENERATE.contains(item.state()))
         .limit(MAX_LISTED_FILES)
         .forEach(
             item -> summary.append("\nRemove or move " + step.paths().displayPath(item.path())));
-    if (drift.stream().anyMatch(item -> REPAIRABLE.contains(item.state()))) {
-      summary.append("\nRun: ").append(step.repairCommand());
+    if (drift.stream().anyMatch(item -> STATES_REPAIRED_BY_GENERATE.contains(item.state()))) {
+      summary.append("\nRun: ").append(step.generateCommandLine());
     }
     return summary.toString();
   }

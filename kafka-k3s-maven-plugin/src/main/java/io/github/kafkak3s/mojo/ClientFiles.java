@@ -30,19 +30,19 @@ final class ClientFiles {
     try {
       Path client = directory.resolve(CLIENT_PROPERTIES_FILE);
       for (String listener : cluster.bootstrapServers().keySet()) {
-        Path options = cluster.clientProperties(listener);
+        Path options = cluster.writeClientProperties(listener);
         if (!Files.exists(client)) {
           Files.copy(options, client);
         }
       }
-      writePods();
+      writePodList();
     } catch (IOException e) {
       throw new LocalException("Cannot write what tests read into " + directory + ": " + e, e);
     }
   }
 
   /** Atomically rewrites the pod list if a process id has changed. */
-  void writePods() throws IOException {
+  void writePodList() throws IOException {
     StringBuilder text = new StringBuilder();
     for (LocalPod pod : cluster.pods()) {
       text.append(pod.name()).append(".id=").append(pod.id()).append('\n');
@@ -65,7 +65,7 @@ final class ClientFiles {
    * Deletes the pod list, because its process IDs may be reused by unrelated processes once the
    * brokers have stopped.
    */
-  void removePods() {
+  void deletePodList() {
     try {
       Files.deleteIfExists(directory.resolve(PODS_PROPERTIES_FILE));
     } catch (IOException e) {

@@ -29,7 +29,7 @@ record ClusterPage(BuildModule module, String page, String environment, String p
   static List<CommittedManifests> findGeneratedClusters(CompileStep step) {
     Findings ignored = new Findings();
     List<CommittedManifests> committed = Files.isDirectory(step.outputDirectory())
-        ? CommittedManifests.find(step.outputDirectory(), step.outputName(), ignored)
+        ? CommittedManifests.find(step.outputDirectory(), step.relativeOutputPath(), ignored)
         : List.of();
     if (!committed.isEmpty() || !KafkaYaml.exists(step.file())) {
       return committed.stream().filter(CommittedManifests::isGenerated).toList();
@@ -60,13 +60,13 @@ record ClusterPage(BuildModule module, String page, String environment, String p
       return chosen.isEmpty() ? text : exampleNamesNotice(chosen) + text;
     }
     CommittedManifests cluster = chosen.get(0);
-    if (pod != null && !cluster.hasNode(pod)) {
+    if (pod != null && !cluster.isKafkaPod(pod)) {
       throw new MojoFailureException("pod: " + cluster.directory() + " has no pod " + pod);
     }
     Optional<String> failed = Optional.ofNullable(pod);
     return isRunbook
-        ? RunbookPage.of(page, text, cluster.bundle(), failed)
-        : RunbookPage.withCommandsFor(text, cluster.bundle(), failed);
+        ? RunbookPage.adaptRunbook(page, text, cluster.bundle(), failed)
+        : RunbookPage.adaptCommands(text, cluster.bundle(), failed);
   }
 
   private boolean isRulePage() {

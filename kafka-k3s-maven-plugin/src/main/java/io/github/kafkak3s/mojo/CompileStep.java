@@ -14,7 +14,7 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.bundle.BundleStore;
-import io.github.kafkak3s.manifests.bundle.Comparison;
+import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.FileState;
 import io.github.kafkak3s.manifests.bundle.GeneratedOutput;
 import io.github.kafkak3s.manifests.files.ManifestSet;
@@ -48,17 +48,17 @@ record CompileStep(
     String environment,
     CommittedBundles committed) {
   /** The default output directory, relative to the project. */
-  static final String OUTPUT_DIRECTORY = "deploy";
+  static final String DEFAULT_OUTPUT_DIRECTORY = "deploy";
 
   /** Creates a step from a goal's parameters. A null argument selects that parameter's default. */
   CompileStep(BuildModule module, File file, File outputDirectory, String environment) {
-    this(module, file, module.paths().resolve(outputDirectory, OUTPUT_DIRECTORY), environment);
+    this(module, file, module.paths().resolve(outputDirectory, DEFAULT_OUTPUT_DIRECTORY), environment);
   }
 
   private CompileStep(BuildModule module, File file, Path output, String environment) {
     this(
         module,
-        module.paths().resolve(file, KafkaYaml.NAME),
+        module.paths().resolve(file, KafkaYaml.DEFAULT_FILE_NAME),
         file != null,
         output,
         environment,
@@ -69,7 +69,7 @@ record CompileStep(
    * Returns a copy that adopts the defaults of the current plugin version, except those that would
    * restart pods. Used by goals that write manifests.
    */
-  CompileStep withPluginUpdates() {
+  CompileStep withCurrentPluginDefaults() {
     return new CompileStep(
         module,
         file,
@@ -87,7 +87,7 @@ record CompileStep(
     return module.paths();
   }
 
-  boolean hasAllEnvironments() {
+  boolean compilesAllEnvironments() {
     return environment == null;
   }
 
@@ -97,12 +97,12 @@ record CompileStep(
   }
 
   /** Returns the path of kafka.yaml as printed on the console. */
-  String displayFile() {
+  String kafkaYamlDisplayPath() {
     return paths().displayPath(file);
   }
 
   /** Returns the path of the output directory, relative to the project. */
-  String outputName() {
+  String relativeOutputPath() {
     return projectRelativeName(paths(), outputDirectory);
   }
 
@@ -112,7 +112,7 @@ record CompileStep(
   }
 
   /** Returns the path of the output directory as printed on the console. */
-  String displayOutput() {
+  String outputDisplayPath() {
     return paths().displayPath(outputDirectory);
   }
 
@@ -134,24 +134,24 @@ record CompileStep(
             && file.startsWith(each.getBasedir().toPath().toAbsolutePath().normalize()))
         .max(Comparator.comparing(each -> each.getBasedir().toPath().getNameCount()))
         .filter(each -> module.forProject(each).pom().isInBuildSection()
-            && module.forProject(each).pom().readsFile(file))
-        .filter(each -> !outputDirectory.startsWith(paths().base()) || !hasBundles(new Findings()))
+            && module.forProject(each).pom().usesKafkaYaml(file))
+        .filter(each -> !outputDirectory.startsWith(paths().base()) || !hasBundlesOnDisk(new Findings()))
         .map(MavenProject::getArtifactId);
   }
 
   /** Parses a compiled bundle, using the file names that it would have in the output directory. */
   ManifestSet readManifests(Bundle bundle) {
-    return ManifestSet.of(bundle, outputName() + "/" + bundle.directory(), new Findings());
+    return ManifestSet.of(bundle, relativeOutputPath() + "/" + bundle.directory(), new Findings());
   }
 
   BundleStore store() {
-    return new BundleStore(outputDirectory, outputName());
+    return new BundleStore(outputDirectory, relativeOutputPath());
   }
 
   /** Compares the compiled files with the files in the output directory. */
-  Optional<Comparison> compareWithOutputDirectory(Compilation compilation, Findings findings) {
+  Optional<OutputComparison> compareWithOutputDirectory(Compilation compilation, Findings findings) {
     GeneratedOutput files =
-        new GeneratedOutput(compilation.bundles(), compilation.images(), hasAllEnvironments());
+        new GeneratedOutput(compilation.bundles(), compilation.images(), compilesAllEnvironments());
     return store().compare(files, findings);
   }
 
@@ -159,16 +159,16 @@ record CompileStep(
    * Compares the compiled files with the output directory, and fails if the directory cannot be
    * read.
    */
-  Comparison compareWithOutputDirectory(Compilation compilation) throws MojoFailureException {
+  OutputComparison compareWithOutputDirectory(Compilation compilation) throws MojoFailureException {
     Findings findings = new Findings();
-    Optional<Comparison> comparison = compareWithOutputDirectory(compilation, findings);
+    Optional<OutputComparison> comparison = compareWithOutputDirectory(compilation, findings);
     failOnErrors(findings);
     return comparison.orElseThrow();
   }
 
   /** Prints findings about the output directory, and fails if any is an error. */
   void failOnErrors(Findings findings) throws MojoFailureException {
-    new Console(module).failOnErrors(outputName(), findings);
+    new Console(module).failOnErrors(relativeOutputPath(), findings);
   }
 
   /**
@@ -176,24 +176,24 @@ record CompileStep(
    *
    * @param deployedBundles the manifests that are currently deployed
    */
-  BundleChanges compare(
+  BundleChanges reportBreakingChanges(
       CommittedBundles deployedBundles,
       Compilation compilation,
       Set<String> accepted,
       Findings findings) {
     BundleChanges changes =
-        Transitions.compare(deployedBundles, compilation.bundles(), accepted, findings);
-    for (String directory : changes.added()) {
+        Transitions.compareBundles(deployedBundles, compilation.bundles(), accepted, findings);
+    for (String directory : changes.newClusterDirectories()) {
       KafkaSpec spec = compilation.files().get(directory).spec();
       Located<Boolean> bootstrap = spec.get(KafkaSpec.BOOTSTRAP);
       if (!bootstrap.value()
           && spec.existingLogDir().isEmpty()
-          && !accepted.contains(TransitionRules.NEVER_FORMED.id())) {
+          && !accepted.contains(TransitionRules.NEW_CLUSTER_WITHOUT_BOOTSTRAP.id())) {
         findings.add(
-            TransitionRules.NEVER_FORMED,
+            TransitionRules.NEW_CLUSTER_WITHOUT_BOOTSTRAP,
             bootstrap.place(),
             "%s/%s is new, but bootstrap is false: controllers with empty disks wait for a running cluster"
-                .formatted(outputName(), directory),
+                .formatted(relativeOutputPath(), directory),
             "set bootstrap: true; if the cluster is already running, no change is needed");
       }
     }
@@ -201,20 +201,20 @@ record CompileStep(
   }
 
   /** Recompiles so that the manifests record the breaking changes that the user accepted. */
-  Compilation recompileAccepting(Map<String, String> accepted, Compilation compilation) {
+  Compilation recompileWithAcceptedChanges(Map<String, String> accepted, Compilation compilation) {
     return accepted.isEmpty()
         ? compilation
         : compile(committed.withAcceptedChanges(accepted), new Findings()).orElseThrow();
   }
 
   /** Returns the {@code generate} command that writes the output of this step. */
-  String repairCommand() {
+  String generateCommandLine() {
     Map<String, String> options = new LinkedHashMap<>();
     if (isFileConfigured) {
       options.put("kafka-k3s.file", fileName());
     }
-    if (!outputName().equals(OUTPUT_DIRECTORY)) {
-      options.put("kafka-k3s.outputDirectory", outputName());
+    if (!relativeOutputPath().equals(DEFAULT_OUTPUT_DIRECTORY)) {
+      options.put("kafka-k3s.outputDirectory", relativeOutputPath());
     }
     if (environment != null) {
       options.put("kafka-k3s.environment", environment);
@@ -229,7 +229,7 @@ record CompileStep(
    * @return the selected bundles, or empty if the project has no kafka.yaml and does not need one
    * @throws MojoFailureException if kafka.yaml has errors, or is required but missing
    */
-  Optional<Compilation> run(String verb) throws MojoFailureException {
+  Optional<Compilation> compileAndPrintFindings(String verb) throws MojoFailureException {
     Findings findings = new Findings();
     Optional<Compilation> compilation = compile(verb, findings);
     new Console(module).failOnErrors(fileName(), findings);
@@ -245,7 +245,7 @@ record CompileStep(
    */
   Optional<Compilation> compile(String verb, Findings findings) {
     if (!isFileConfigured && !KafkaYaml.exists(file)) {
-      KafkaYaml.reportMissing(module, outputName(), hasBundles(findings), findings);
+      KafkaYaml.reportMissing(module, relativeOutputPath(), hasBundlesOnDisk(findings), findings);
       if (!findings.hasErrors()) {
         log()
             .info(
@@ -264,13 +264,13 @@ record CompileStep(
   /** Fails if more than one environment is selected. */
   void requireSingleEnvironment(Compilation compilation) throws MojoFailureException {
     if (compilation.bundles().size() > 1) {
-      throw new MojoFailureException(displayFile() + " has the environments "
+      throw new MojoFailureException(kafkaYamlDisplayPath() + " has the environments "
           + String.join(", ", compilation.environments())
           + "; choose one with kafka-k3s.environment");
     }
   }
 
-  private boolean hasBundles(Findings findings) {
+  private boolean hasBundlesOnDisk(Findings findings) {
     // Compare the output directory with an empty output. Every generated bundle on disk is then
     // reported as obsolete (GONE), which shows whether there are any.
     return store().compare(new GeneratedOutput(List.of(), "", true), findings).stream()

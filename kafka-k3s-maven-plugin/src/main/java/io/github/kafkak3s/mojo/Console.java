@@ -5,7 +5,7 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlSource;
-import io.github.kafkak3s.lint.report.FindingText;
+import io.github.kafkak3s.lint.report.FindingFormatter;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -18,13 +18,13 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 
 /** Prints findings to the Maven log. */
-record Console(BuildModule module, FindingText text) {
+record Console(BuildModule module, FindingFormatter text) {
   Console(BuildModule module) {
     this(
         module,
-        new FindingText(
-            module.paths().prefix(),
-            name -> readSourceFile(module.paths(), name, YamlLimits.LANGUAGE)));
+        new FindingFormatter(
+            module.paths().modulePrefix(),
+            name -> readSourceFile(module.paths(), name, YamlLimits.KAFKA_YAML)));
   }
 
   /** Reads a source file, given the file name used in source locations. */
@@ -32,7 +32,7 @@ record Console(BuildModule module, FindingText text) {
     return YamlSource.read(paths.base().resolve(name), name, limits, new Findings());
   }
 
-  static void print(Log log, Severity severity, String line) {
+  static void logAtSeverity(Log log, Severity severity, String line) {
     switch (severity) {
       case ERROR -> log.error(line);
       case WARNING -> log.warn(line);
@@ -65,12 +65,12 @@ record Console(BuildModule module, FindingText text) {
   void failOnErrors(String subject, Findings findings) throws MojoFailureException {
     List<Finding> sorted = findings.sorted();
     for (Finding finding : sorted) {
-      text.lines(module.qualifyCommands(finding), false)
-          .forEach(line -> print(module.log(), finding.severity(), line));
+      text.formatLines(module.qualifyCommands(finding), false)
+          .forEach(line -> logAtSeverity(module.log(), finding.severity(), line));
     }
     if (findings.hasErrors()) {
-      throw new MojoFailureException(module.paths().prefix() + subject + ": "
-          + FindingText.summary(sorted) + "\n"
+      throw new MojoFailureException(module.paths().modulePrefix() + subject + ": "
+          + FindingFormatter.formatCounts(sorted) + "\n"
           + explainCommandHint(sorted.stream(), module).orElseThrow());
     }
   }

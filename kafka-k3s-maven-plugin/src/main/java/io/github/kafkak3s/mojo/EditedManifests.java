@@ -12,7 +12,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.core.yaml.YamlSource;
-import io.github.kafkak3s.manifests.bundle.Comparison.Item;
+import io.github.kafkak3s.manifests.bundle.OutputComparison.ComparedFile;
 import io.github.kafkak3s.manifests.bundle.FileState;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,21 +34,21 @@ final class EditedManifests {
    * @param prefix the prefix that the console adds to project-relative paths
    */
   static List<String> findEditedFields(
-      String output, String prefix, Compilation compilation, List<Item> drift) {
+      String output, String prefix, Compilation compilation, List<ComparedFile> drift) {
     Set<String> fields = new LinkedHashSet<>();
-    for (Item item : drift) {
+    for (ComparedFile item : drift) {
       if (item.state() != FileState.EDITED) {
         continue;
       }
       String name = item.name().substring(output.length() + 1);
-      String source = compilation.copies().get(name);
+      String source = compilation.extraManifestSources().get(name);
       if (source != null) {
         fields.add(prefix + source);
         continue;
       }
       compilation.files().forEach((directory, file) -> {
         if (name.startsWith(directory + "/")) {
-          reportEditLocations(
+          forEachEditLocation(
               item, new SourceMap(file), place -> fields.add(formatLocation(prefix, place)));
         }
       });
@@ -57,22 +57,22 @@ final class EditedManifests {
   }
 
   /** Passes the kafka.yaml location of each edited value in a generated file to the consumer. */
-  private static void reportEditLocations(
-      Item item, SourceMap origins, Consumer<Place> locationConsumer) {
+  private static void forEachEditLocation(
+      ComparedFile item, SourceMap origins, Consumer<Place> locationConsumer) {
     Findings faults = new Findings();
     Optional<YamlNode> committed = YamlSource.read(
             item.path(), item.name(), YamlLimits.MANIFESTS, faults)
-        .flatMap(text -> YamlReader.readOne(item.name(), text, YamlLimits.MANIFESTS, faults));
+        .flatMap(text -> YamlReader.readSingleDocument(item.name(), text, YamlLimits.MANIFESTS, faults));
     Optional<YamlNode> compiled =
-        YamlReader.readOne(item.name(), item.text(), YamlLimits.MANIFESTS, faults);
+        YamlReader.readSingleDocument(item.name(), item.compiledText(), YamlLimits.MANIFESTS, faults);
     if (compiled.isPresent() && committed.isPresent()) {
       String kind = compiled.get().textAt("kind");
       String name = compiled.get().textAt("metadata", "name");
-      compare(
+      forEachDifference(
           compiled.get(),
           committed.get(),
           (pointer, text) -> locationConsumer.accept(
-              origins.of("", "", new SourceMap.Value(kind, name, pointer, text))));
+              origins.locate("", "", new SourceMap.GeneratedValue(kind, name, pointer, text))));
     }
   }
 
@@ -87,7 +87,7 @@ final class EditedManifests {
    * consumer. Multi-line values are compared line by line. One of the two nodes may be null if the
    * value exists in only one tree.
    */
-  private static void compare(
+  private static void forEachDifference(
       YamlNode one, YamlNode other, BiConsumer<String, String> differenceConsumer) {
     if (one == null || other == null) {
       YamlNode only = one == null ? other : one;
@@ -97,11 +97,11 @@ final class EditedManifests {
       Set<String> names = new LinkedHashSet<>(map.byName().keySet());
       names.addAll(otherMap.byName().keySet());
       for (String name : names) {
-        compare(one.at(name), other.at(name), differenceConsumer);
+        forEachDifference(one.at(name), other.at(name), differenceConsumer);
       }
     } else if (one instanceof YamlList list && other instanceof YamlList otherList) {
       for (int i = 0; i < Math.max(list.items().size(), otherList.items().size()); i++) {
-        compare(itemOrNull(list, i), itemOrNull(otherList, i), differenceConsumer);
+        forEachDifference(itemOrNull(list, i), itemOrNull(otherList, i), differenceConsumer);
       }
     } else if (one instanceof YamlScalar scalar && other instanceof YamlScalar otherScalar) {
       List<String> lines = scalar.text().lines().toList();

@@ -75,16 +75,16 @@ public final class ExplainMojo extends AbstractClusterMojo {
 
   private void printPage(String givenName) throws MojoFailureException {
     String name = ManualPages.canonicalName(givenName);
-    String text = ManualPages.text(name);
-    print(
+    String text = ManualPages.readPage(name);
+    printEvenIfQuiet(
         GitOpsPage.NAME.equals(name + ".md")
             ? GitOpsPage.fillForCurrentBuild(text, module())
             : new ClusterPage(module(), name, environment, pod)
-                .fillInClusterNames(text, this::clusters));
+                .fillInClusterNames(text, this::findClustersOfAllModules));
   }
 
   /** Returns the clusters of all modules, from the committed manifests or else from kafka.yaml. */
-  private List<CommittedManifests> clusters() {
+  private List<CommittedManifests> findClustersOfAllModules() {
     Map<Path, List<CommittedManifests>> clusters = new LinkedHashMap<>();
     for (MavenProject project : module().session().getProjects()) {
       BuildModule module = module().forProject(project);
@@ -103,7 +103,7 @@ public final class ExplainMojo extends AbstractClusterMojo {
    * Prints the text even if Maven runs in quiet mode ({@code -q}), because the text is the only
    * result of this goal.
    */
-  private void print(String text) {
+  private void printEvenIfQuiet(String text) {
     text.lines().forEach(getLog().isInfoEnabled() ? getLog()::info : Console.stdout()::println);
   }
 }

@@ -8,8 +8,8 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.lint.Baseline;
 import io.github.kafkak3s.lint.LintReport;
-import io.github.kafkak3s.lint.ListedRule;
-import io.github.kafkak3s.lint.fix.Fixes;
+import io.github.kafkak3s.lint.RegisteredRule;
+import io.github.kafkak3s.lint.fix.KafkaYamlFixer;
 import io.github.kafkak3s.lint.fix.LintOutcome;
 import io.github.kafkak3s.manifests.bundle.LineDiff;
 import java.io.IOException;
@@ -48,11 +48,11 @@ record FixTask(CompileStep step, LintOptions options) {
       if (compilation.isEmpty()) {
         return new LintOutcome(false, findings.sorted(), Set.of());
       }
-      BundleLint lint = new BundleLint(options, ListedRule.all(), Baseline.none(), false);
-      LintReport report = lint.run()
+      BundleLinter lint = new BundleLinter(options, RegisteredRule.all(), Baseline.empty(), false);
+      LintReport report = lint.lintRun()
           .finish(
-              lint.lint(paths.relativeToProject(file), outputName, compilation.get(), Map.of()));
-      return new LintOutcome(true, report.findings(), lint.run().unusedSuppressionLocations());
+              lint.lintCompiledManifests(paths.relativeToProject(file), outputName, compilation.get(), Map.of()));
+      return new LintOutcome(true, report.findings(), lint.lintRun().unusedSuppressionLocations());
     };
   }
 
@@ -66,37 +66,37 @@ record FixTask(CompileStep step, LintOptions options) {
       byte[] bytes = Files.readAllBytes(file);
       Optional<String> text = YamlSource.decode(bytes, step.fileName(), new Findings());
       if (text.isPresent()) {
-        fix(file, bytes, text.get());
+        applyFixes(file, bytes, text.get());
       }
     } catch (IOException e) {
       throw new MojoExecutionException(
-          "Cannot fix " + step.displayFile() + ": " + YamlSource.describeError(e), e);
+          "Cannot fix " + step.kafkaYamlDisplayPath() + ": " + YamlSource.describeError(e), e);
     }
   }
 
-  private void fix(Path file, byte[] bytes, String text) throws IOException {
+  private void applyFixes(Path file, byte[] bytes, String text) throws IOException {
     Log log = step.log();
-    Fixes.FixResult fixed = new Fixes(
-            step.fileName(), createLinter(step.paths(), options, step.file(), step.outputName()))
+    KafkaYamlFixer.FixResult fixed = new KafkaYamlFixer(
+            step.fileName(), createLinter(step.paths(), options, step.file(), step.relativeOutputPath()))
         .fix(text);
     if (fixed.findings().isEmpty()) {
-      log.info(step.displayFile() + ": nothing to fix automatically");
+      log.info(step.kafkaYamlDisplayPath() + ": nothing to fix automatically");
       return;
     }
     // Add the byte order mark again, because decoding removed it. The file is always written as
     // UTF-8, even if it was UTF-16.
     String mark = YamlSource.byteOrderMarkLength(bytes) > 0 ? "\uFEFF" : "";
-    replace(file, (mark + fixed.text()).getBytes(StandardCharsets.UTF_8));
+    replaceAtomically(file, (mark + fixed.text()).getBytes(StandardCharsets.UTF_8));
     for (Finding finding : fixed.findings()) {
       log.info(
           "Fixed " + finding.rule().id() + " " + finding.rule().slug() + ": " + finding.message());
     }
     byte[] before = text.getBytes(StandardCharsets.UTF_8);
-    LineDiff.unifiedDiff(step.displayFile(), before, "fixed", fixed.text()).forEach(log::info);
+    LineDiff.unifiedDiff(step.kafkaYamlDisplayPath(), before, "fixed", fixed.text()).forEach(log::info);
   }
 
   /** Replaces the file atomically, by renaming a temporary file. */
-  private static void replace(Path file, byte[] bytes) throws IOException {
+  private static void replaceAtomically(Path file, byte[] bytes) throws IOException {
     String run = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
     Path temporary = file.resolveSibling("." + file.getFileName() + "." + run);
     try {

@@ -4,7 +4,7 @@ import io.github.kafkak3s.brokers.local.KafkaJars;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.User;
-import io.github.kafkak3s.compiler.secrets.ForwardedClient;
+import io.github.kafkak3s.compiler.secrets.PortForwardClientConfig;
 import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.operations.kubectl.Kubectl;
@@ -62,21 +62,21 @@ public final class ForwardMojo extends AbstractClusterMojo {
       return;
     }
     CompileStep step = createCompileStep(module(), null);
-    Optional<Compilation> compilation = step.run("forward");
+    Optional<Compilation> compilation = step.compileAndPrintFindings("forward");
     if (compilation.isEmpty()) {
       return;
     }
     step.requireSingleEnvironment(compilation.get());
-    Parameters.check(
-        Parameters.isPort(forwardPort), "forward.port", forwardPort, "is not a port, like 9092");
+    GoalParameters.failUnlessValid(
+        GoalParameters.isPort(forwardPort), "forward.port", forwardPort, "is not a port, like 9092");
     KafkaFile source = compilation.get().files().values().iterator().next();
-    Cluster cluster = LocalSecrets.cluster(source).orElseThrow();
-    forward(step.module(), cluster, Integer.parseInt(forwardPort));
+    Cluster cluster = LocalSecrets.resolveCluster(source).orElseThrow();
+    forwardPortsUntilStopped(step.module(), cluster, Integer.parseInt(forwardPort));
   }
 
-  private void forward(BuildModule module, Cluster cluster, int port)
+  private void forwardPortsUntilStopped(BuildModule module, Cluster cluster, int port)
       throws MojoExecutionException, MojoFailureException {
-    Optional<String> client = user(cluster);
+    Optional<String> client = selectKafkaUser(cluster);
     KafkaJars kafka = KafkaJarsResolver.of(repositorySystem, module, file, null)
         .resolve(cluster.release(), getLog());
     Kubectl kubectl = new Kubectl("kubectl", context == null ? "" : context, cluster.namespace());
@@ -86,15 +86,15 @@ public final class ForwardMojo extends AbstractClusterMojo {
     Path directory = module.executionDirectory().resolve("forward");
     try {
       requireOutput(kubectl.pods());
-      ForwardedClient.of(cluster, client, servers, name -> requireOutput(kubectl.secret(name)))
-          .write(directory);
+      PortForwardClientConfig.of(cluster, client, servers, name -> requireOutput(kubectl.secret(name)))
+          .writeClientFiles(directory);
     } catch (IOException e) {
       throw new MojoFailureException(
           cluster.name() + " cannot be reached: " + module.qualifyCommands(e.getMessage()));
     }
-    try (ForwardedPorts ports = ForwardedPorts.start(
+    try (PortForwardProcess ports = PortForwardProcess.start(
         kafka.classPath(),
-        directory.resolve(ForwardedClient.TLS),
+        directory.resolve(PortForwardClientConfig.TLS_PROPERTIES_FILE),
         port,
         cluster,
         kubectl.command(),
@@ -106,7 +106,7 @@ public final class ForwardMojo extends AbstractClusterMojo {
       getLog()
           .info(
               "For clients: " + module.paths().displayPath(directory.resolve("client.properties")));
-      Foreground.await(module, ports::isRunning);
+      ForegroundWaiter.awaitUserStop(module, ports::isRunning);
     } catch (IOException e) {
       throw new MojoExecutionException("Ports cannot be forwarded: " + e.getMessage(), e);
     } catch (InterruptedException e) {
@@ -125,14 +125,14 @@ public final class ForwardMojo extends AbstractClusterMojo {
   /**
    * Returns the user that clients authenticate as, or empty if the listener has no authentication.
    */
-  private Optional<String> user(Cluster cluster) throws MojoFailureException {
-    if (ForwardedClient.clientListenerOf(cluster).authentication() == Authentication.NONE) {
+  private Optional<String> selectKafkaUser(Cluster cluster) throws MojoFailureException {
+    if (PortForwardClientConfig.clientListenerOf(cluster).authentication() == Authentication.NONE) {
       return Optional.empty();
     }
     List<String> users =
         cluster.security().orElseThrow().presentUsers().stream().map(User::name).toList();
     if (user != null) {
-      Parameters.checkNames("user", List.of(user), users);
+      GoalParameters.checkAllowedValues("user", List.of(user), users);
       return Optional.of(user);
     }
     if (users.size() != 1) {

@@ -7,8 +7,8 @@ import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.lint.Baseline;
 import io.github.kafkak3s.lint.LintReport;
 import io.github.kafkak3s.lint.LintSettings;
-import io.github.kafkak3s.lint.ListedRule;
-import io.github.kafkak3s.manifests.bundle.Comparison;
+import io.github.kafkak3s.lint.RegisteredRule;
+import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.WriteResult;
 import java.io.File;
 import java.util.Map;
@@ -60,11 +60,11 @@ public final class GenerateMojo extends AbstractClusterMojo {
   public void execute() throws MojoExecutionException, MojoFailureException {
     forEachKafkaYaml("generate", skipGenerate, outputDirectory, step -> {
       Set<String> accepted = accept == null ? Set.of() : accept;
-      Parameters.checkNames("accept", accepted, TransitionRules.ids());
-      CompileStep renewing = step.withPluginUpdates();
-      Optional<Compilation> compilation = renewing.run("generate");
+      GoalParameters.checkAllowedValues("accept", accepted, TransitionRules.ids());
+      CompileStep renewing = step.withCurrentPluginDefaults();
+      Optional<Compilation> compilation = renewing.compileAndPrintFindings("generate");
       if (compilation.isPresent()) {
-        write(renewing, compilation.get(), accepted);
+        writeManifests(renewing, compilation.get(), accepted);
       }
     });
   }
@@ -72,51 +72,51 @@ public final class GenerateMojo extends AbstractClusterMojo {
   /**
    * Fails if the manifests have lint errors, such as pods that cannot start or possible data loss.
    */
-  private void lint(CompileStep step, Compilation compilation) throws MojoFailureException {
+  private void failOnLintErrors(CompileStep step, Compilation compilation) throws MojoFailureException {
     // Run only the lint rules that can report errors, unless kafka.yaml raises other rules to
     // errors. The check for unused suppressions can be skipped, because it reports only warnings.
     boolean raises = compilation.files().values().stream()
-        .anyMatch(file -> LintContexts.settings(file.spec()).raisesAnyRuleToError());
-    BundleLint lint = new BundleLint(
+        .anyMatch(file -> LintContexts.toLintSettings(file.spec()).raisesAnyRuleToError());
+    BundleLinter lint = new BundleLinter(
         LintOptions.FOR_GENERATE,
-        raises ? ListedRule.all() : ListedRule.errorRules(),
-        Baseline.none(),
+        raises ? RegisteredRule.all() : RegisteredRule.errorRules(),
+        Baseline.empty(),
         false);
-    LintSettings settings = lint.lint(step.fileName(), step.outputName(), compilation, Map.of());
+    LintSettings settings = lint.lintCompiledManifests(step.fileName(), step.relativeOutputPath(), compilation, Map.of());
     LintReport errors =
-        (raises ? lint.run().finish(settings) : lint.run().finishPartialRun()).errors();
-    if (errors.total() > 0) {
+        (raises ? lint.lintRun().finish(settings) : lint.lintRun().finishPartialRun()).withErrorsOnly();
+    if (errors.totalFindings() > 0) {
       new LintOutput(step.module(), LintOptions.FOR_GENERATE, lint.texts())
-          .print(errors, errors, step.displayFile() + ": nothing was written", true);
+          .printFindingsOrFail(errors, errors, step.kafkaYamlDisplayPath() + ": nothing was written", true);
     }
   }
 
-  private void write(CompileStep step, Compilation initialCompilation, Set<String> accepted)
+  private void writeManifests(CompileStep step, Compilation initialCompilation, Set<String> accepted)
       throws MojoFailureException {
     Findings transitions = new Findings();
     BundleChanges changes =
-        step.compare(step.committed(), initialCompilation, accepted, transitions);
-    GenerateOutput output = new GenerateOutput(step, initialCompilation, changes);
+        step.reportBreakingChanges(step.committed(), initialCompilation, accepted, transitions);
+    GenerateResultPrinter output = new GenerateResultPrinter(step, initialCompilation, changes);
     try {
       step.failOnErrors(transitions);
     } catch (MojoFailureException e) {
       // Print the manual steps even though the goal fails, because the user needs them to decide
       // whether to accept a breaking change.
-      output.printSteps(false);
+      output.printManualSteps(false);
       throw new MojoFailureException(e.getMessage() + output.undeployedClusterHint(transitions), e);
     }
-    if (changes.accepted().isEmpty()) {
+    if (changes.acceptedRuleIds().isEmpty()) {
       output.unusedAcceptWarning(accepted).ifPresent(getLog()::warn);
     }
-    Compilation compilation = step.recompileAccepting(changes.accepted(), initialCompilation);
+    Compilation compilation = step.recompileWithAcceptedChanges(changes.acceptedRuleIds(), initialCompilation);
     if (!skipLint) {
-      lint(step, compilation);
+      failOnLintErrors(step, compilation);
     }
     Findings findings = new Findings();
-    Optional<Comparison> comparison = step.compareWithOutputDirectory(compilation, findings);
+    Optional<OutputComparison> comparison = step.compareWithOutputDirectory(compilation, findings);
     Optional<WriteResult> done = comparison.flatMap(each -> step.store().write(each, findings));
     step.failOnErrors(findings);
-    done.ifPresent(result -> new GenerateOutput(step, compilation, changes)
-        .printWritten(comparison.orElseThrow(), result));
+    done.ifPresent(result -> new GenerateResultPrinter(step, compilation, changes)
+        .printWriteSummary(comparison.orElseThrow(), result));
   }
 }

@@ -27,7 +27,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
   /** The placeholder URL for a repository that has no remote yet. */
   private static final String PLACEHOLDER_URL = "https://git.example/shop/platform.git";
 
-  private static final String DIRECTORY = "deploy/kafka";
+  private static final String EXAMPLE_DIRECTORY = "deploy/kafka";
 
   /**
    * A bundle directory that the GitOps tool applies.
@@ -42,10 +42,10 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
   /** Returns the page filled in for the clusters of the current build. */
   static String fillForCurrentBuild(String page, BuildModule invokingModule) {
     GitCheckout checkout = GitCheckout.of(invokingModule.paths().base(), PLACEHOLDER_URL);
-    return new GitOpsPage(checkout, clusters(invokingModule, checkout)).fill(page);
+    return new GitOpsPage(checkout, findClusters(invokingModule, checkout)).fillInClusters(page);
   }
 
-  private static List<Cluster> clusters(BuildModule invokingModule, GitCheckout checkout) {
+  private static List<Cluster> findClusters(BuildModule invokingModule, GitCheckout checkout) {
     List<Cluster> clusters = new ArrayList<>();
     for (MavenProject project : invokingModule.session().getProjects()) {
       BuildModule module = invokingModule.forProject(project);
@@ -66,7 +66,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
     for (Bundle bundle : compilation.bundles()) {
       KafkaFile file = compilation.files().get(bundle.directory());
       clusters.add(new Cluster(
-          name(file),
+          clusterNameWithEnvironment(file),
           file.metadata().effectiveNamespace(),
           Path.of(output, bundle.directory()).normalize().toString().replace('\\', '/'),
           fluxDecryptionLine(bundle.files().values())));
@@ -96,13 +96,13 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
     return "  decryption: {provider: sops%s}\n".formatted(key);
   }
 
-  private static String name(KafkaFile file) {
+  private static String clusterNameWithEnvironment(KafkaFile file) {
     String name = file.metadata().value(Metadata.NAME);
     return file.environment().isEmpty() ? name : name + "-" + file.environment();
   }
 
   /** Returns the page with its example objects repeated for each cluster. */
-  String fill(String page) {
+  String fillInClusters(String page) {
     return YAML_BLOCK
         .matcher(page)
         .replaceAll(block ->
@@ -114,11 +114,11 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
         .replace(PLACEHOLDER_URL, quoteYamlIfNeeded(checkout.url()))
         .replace("targetRevision: main", "targetRevision: " + quoteYamlIfNeeded(checkout.branch()))
         .replace("branch: main", "branch: " + quoteYamlIfNeeded(checkout.branch()))
-        .replace("name: platform", "name: " + objectName(checkout.name()));
-    return clusters.isEmpty() || !text.contains(DIRECTORY)
+        .replace("name: platform", "name: " + toKubernetesName(checkout.name()));
+    return clusters.isEmpty() || !text.contains(EXAMPLE_DIRECTORY)
         ? text
         : clusters.stream()
-            .map(cluster -> text.replace(DIRECTORY, cluster.path())
+            .map(cluster -> text.replace(EXAMPLE_DIRECTORY, cluster.path())
                 .replace("  prune: true\n", "  prune: true\n" + cluster.decryption())
                 .replace("name: kafka,", "name: " + cluster.name() + ",")
                 .replace("namespace: kafka}", "namespace: " + cluster.namespace() + "}"))
@@ -126,7 +126,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
   }
 
   /** Converts text to a valid Kubernetes name: lower-case letters, digits, hyphens and dots. */
-  private static String objectName(String text) {
+  private static String toKubernetesName(String text) {
     String name = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.-]+", "-");
     String trimmed = name.replaceAll("^[^a-z0-9]+|[^a-z0-9]+$", "");
     return trimmed.isEmpty() ? "kafka" : trimmed;

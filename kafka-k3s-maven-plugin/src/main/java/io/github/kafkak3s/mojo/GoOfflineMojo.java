@@ -47,23 +47,23 @@ public final class GoOfflineMojo extends AbstractGoalMojo {
         manifests,
         GoOfflineMojo.class,
         goal -> false,
-        module -> fetch(module, findClusters(module)));
+        module -> downloadReleases(module, findClusters(module)));
   }
 
   private List<RunnableCluster> findClusters(BuildModule module) throws MojoFailureException {
     if (manifests != null) {
-      return ManifestClusters.findOrFail(
+      return ClusterSearchResult.findOrFail(
               module, module.resolveManifestsPath(manifests), Optional.empty())
           .clusters();
     }
     CompileStep step = new CompileStep(module, file, null, null);
-    Optional<Compilation> compilation = step.run("fetch");
+    Optional<Compilation> compilation = step.compileAndPrintFindings("fetch");
     return compilation.isEmpty()
         ? List.of()
         : RunnableCluster.fromCompilation(step, compilation.get(), Optional.empty());
   }
 
-  private void fetch(BuildModule module, List<RunnableCluster> clusters)
+  private void downloadReleases(BuildModule module, List<RunnableCluster> clusters)
       throws MojoExecutionException {
     Set<KafkaRelease> releases = new LinkedHashSet<>();
     clusters.forEach(cluster -> releases.add(cluster.release(getLog())));

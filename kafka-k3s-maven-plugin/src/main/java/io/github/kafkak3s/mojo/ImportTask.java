@@ -2,7 +2,7 @@ package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
-import io.github.kafkak3s.compiler.spec.LanguageSchema;
+import io.github.kafkak3s.compiler.spec.KafkaYamlSchema;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
@@ -13,9 +13,9 @@ import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.files.Manifests;
+import io.github.kafkak3s.manifests.files.ManifestReader;
 import io.github.kafkak3s.operations.importer.ClusterImport;
-import io.github.kafkak3s.operations.importer.ForeignCluster;
+import io.github.kafkak3s.operations.importer.ImportedCluster;
 import io.github.kafkak3s.operations.importer.SourceTree;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,8 +46,8 @@ final class ImportTask {
    * @param name the cluster name, or null if there is only one cluster
    */
   String generateKafkaYaml(Path manifests, String name) throws MojoFailureException {
-    ReadResult found = read(manifests);
-    ForeignCluster cluster = chooseCluster(found, manifests, name);
+    ReadResult found = readClusters(manifests);
+    ImportedCluster cluster = chooseCluster(found, manifests, name);
     found.errors().forEach(fault -> log.warn("Not read: " + fault));
     String text = generateKafkaYaml(cluster, manifests);
     linter().apply(text).stream()
@@ -62,18 +62,18 @@ final class ImportTask {
    * @param clusters the Kafka clusters, in order
    * @param errors the findings about unreadable input
    */
-  record ReadResult(List<ForeignCluster> clusters, List<Finding> errors) {}
+  record ReadResult(List<ImportedCluster> clusters, List<Finding> errors) {}
 
-  ReadResult read(Path manifests) {
+  ReadResult readClusters(Path manifests) {
     Findings faults = new Findings();
     List<ManifestSet> directories =
-        Manifests.read(manifests, paths.relativeToProject(manifests), faults);
+        ManifestReader.readBundles(manifests, paths.relativeToProject(manifests), faults);
     List<String> unreadable = faults.sorted().stream()
         .map(
             fault -> "Could not be read: " + fault.place() + " (" + fault.rule().id() + ").")
         .toList();
-    List<ForeignCluster> clusters = SourceTree.findClusters(directories, catalogues).stream()
-        .map(cluster -> cluster.withClosingRemarks(unreadable))
+    List<ImportedCluster> clusters = SourceTree.findClusters(directories, catalogues).stream()
+        .map(cluster -> cluster.withClosingComments(unreadable))
         .toList();
     return new ReadResult(clusters, faults.sorted());
   }
@@ -83,9 +83,9 @@ final class ImportTask {
    *
    * @param name {@code name} or {@code namespace/name}, or null if there is only one cluster
    */
-  private ForeignCluster chooseCluster(ReadResult readResult, Path manifests, String name)
+  private ImportedCluster chooseCluster(ReadResult readResult, Path manifests, String name)
       throws MojoFailureException {
-    List<ForeignCluster> named = readResult.clusters().stream()
+    List<ImportedCluster> named = readResult.clusters().stream()
         .filter(cluster ->
             name == null || name.equals(cluster.name()) || name.equals(cluster.qualifiedName()))
         .toList();
@@ -104,9 +104,9 @@ final class ImportTask {
           + " Convert charts (helm template) and compose files (kompose convert) first, and set"
           + " replicas: 0 back to its original value");
     }
-    List<ForeignCluster> choice = named.isEmpty() ? readResult.clusters() : named;
+    List<ImportedCluster> choice = named.isEmpty() ? readResult.clusters() : named;
     boolean isByName =
-        choice.stream().map(ForeignCluster::qualifiedName).distinct().count() == choice.size();
+        choice.stream().map(ImportedCluster::qualifiedName).distinct().count() == choice.size();
     String all = choice.stream()
         .map(cluster -> "\n  "
             + Texts.escapeInvisible(
@@ -123,14 +123,14 @@ final class ImportTask {
         + (isByName ? "-Dkafka-k3s.name:" : "-Dkafka-k3s.manifests:") + all);
   }
 
-  String generateKafkaYaml(ForeignCluster cluster, Path manifests) {
-    String how = cluster.reusesDisks()
+  String generateKafkaYaml(ImportedCluster cluster, Path manifests) {
+    String how = cluster.canReuseDisks()
         ? ": it reuses the disks of that cluster; follow docs/taking-over-disks.md. For a new"
             + " cluster leave out clusterId, bootstrap, runAsUser and logDir."
         : ": a new cluster, with empty disks. Beside the old one it needs another name"
             + " or namespace.";
     List<String> head = List.of(
-        "yaml-language-server: $schema=" + LanguageSchema.FILE_NAME,
+        "yaml-language-server: $schema=" + KafkaYamlSchema.FILE_NAME,
         "Made of " + paths.relativeToProject(manifests) + how);
     return new ClusterImport(linter(), this::compileToModel).renderKafkaYaml(cluster, head);
   }
@@ -141,7 +141,7 @@ final class ImportTask {
   Function<String, List<Finding>> linter() {
     LintOptions options =
         LintOptions.withoutReports(Optional.empty(), Optional.empty(), Optional.empty());
-    return FixTask.createLinter(paths, options, file, CompileStep.OUTPUT_DIRECTORY)
+    return FixTask.createLinter(paths, options, file, CompileStep.DEFAULT_OUTPUT_DIRECTORY)
         .andThen(LintOutcome::findings);
   }
 
@@ -155,6 +155,6 @@ final class ImportTask {
     Bundle bundle = compilation.get().bundles().get(0);
     LintContext context = LintContexts.of(compilation.get().files().get(bundle.directory()));
     return Optional.of(ManifestModel.of(
-        ManifestSet.of(bundle, CompileStep.OUTPUT_DIRECTORY, new Findings()), context, catalogues));
+        ManifestSet.of(bundle, CompileStep.DEFAULT_OUTPUT_DIRECTORY, new Findings()), context, catalogues));
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.compiler.spec.LanguageSchema;
+import io.github.kafkak3s.compiler.spec.KafkaYamlSchema;
 import io.github.kafkak3s.core.kafka.ClusterIds;
 import java.io.File;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import org.apache.maven.project.MavenProject;
 @Mojo(name = "init", requiresProject = false, aggregator = true, threadSafe = true)
 public final class InitMojo extends AbstractGoalMojo {
   /** The path of the file to create, relative to the project directory. */
-  @Parameter(property = "kafka-k3s.file", defaultValue = KafkaYaml.NAME)
+  @Parameter(property = "kafka-k3s.file", defaultValue = KafkaYaml.DEFAULT_FILE_NAME)
   private File file;
 
   /**
@@ -65,21 +65,21 @@ public final class InitMojo extends AbstractGoalMojo {
           paths.displayPath(target) + " already exists; init overwrites nothing");
     }
     String text = manifests == null
-        ? StarterFile.text(
-            clusterName(paths.base()),
+        ? StarterFile.render(
+            chooseClusterName(paths.base()),
             ClusterIds.random(new SecureRandom()),
-            LanguageSchema.FILE_NAME)
+            KafkaYamlSchema.FILE_NAME)
         : new ImportTask(getLog(), paths, target)
             .generateKafkaYaml(module().resolveManifestsPath(manifests), name);
-    Path schema = target.resolveSibling(LanguageSchema.FILE_NAME);
+    Path schema = target.resolveSibling(KafkaYamlSchema.FILE_NAME);
     try {
       Files.createDirectories(target.getParent());
       boolean newSchema = !KafkaYaml.exists(schema);
       if (newSchema) {
-        write(schema, LanguageSchema.generateJson());
+        createFileAtomically(schema, KafkaYamlSchema.generateJson());
       }
       // Write kafka.yaml last, so that its presence means init completed.
-      write(target, text);
+      createFileAtomically(target, text);
       getLog()
           .info("Wrote " + paths.displayPath(target)
               + (newSchema ? " and " + paths.displayPath(schema) : ""));
@@ -91,11 +91,11 @@ public final class InitMojo extends AbstractGoalMojo {
     nextSteps(paths.relativeToProject(target)).lines().forEach(getLog()::info);
   }
 
-  private String clusterName(Path base) throws MojoFailureException {
+  private String chooseClusterName(Path base) throws MojoFailureException {
     if (name != null) {
       String fault = "is not a valid name: use at most 40 lower-case letters, digits and hyphens,"
           + " starting with a letter; reserved are " + String.join(", ", StarterFile.RESERVED);
-      Parameters.check(StarterFile.isValidName(name), "name", name, fault);
+      GoalParameters.failUnlessValid(StarterFile.isValidName(name), "name", name, fault);
       return name;
     }
     MavenProject project = module().project();
@@ -106,7 +106,7 @@ public final class InitMojo extends AbstractGoalMojo {
   }
 
   /** Creates the file atomically, and fails if it already exists. */
-  private static void write(Path target, String text) throws IOException {
+  private static void createFileAtomically(Path target, String text) throws IOException {
     Path beside = target.resolveSibling("." + target.getFileName() + ".kafka-k3s-tmp");
     try {
       Files.writeString(beside, text, StandardCharsets.UTF_8);
@@ -121,7 +121,7 @@ public final class InitMojo extends AbstractGoalMojo {
     MavenProject project = module().project();
     MojoExecution execution = module().execution();
     Map<String, String> options =
-        writtenFile.equals(KafkaYaml.NAME) ? Map.of() : Map.of("kafka-k3s.file", writtenFile);
+        writtenFile.equals(KafkaYaml.DEFAULT_FILE_NAME) ? Map.of() : Map.of("kafka-k3s.file", writtenFile);
     String next = "Next: run " + module().mavenCommand("generate", options);
     if (project.getPlugin(execution.getPlugin().getKey()) != null) {
       return next;

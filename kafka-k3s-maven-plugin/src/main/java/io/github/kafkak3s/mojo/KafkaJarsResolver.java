@@ -106,10 +106,10 @@ record KafkaJarsResolver(
     try {
       return resolve(release);
     } catch (MojoExecutionException e) {
-      if (release.isKnown()) {
+      if (release.hasExactCatalogue()) {
         throw e;
       }
-      KafkaRelease known = KafkaReleases.find(release.catalogue()).orElseThrow();
+      KafkaRelease known = KafkaReleases.find(release.catalogueVersion()).orElseThrow();
       try {
         KafkaJars jars = resolve(known);
         log.warn("Kafka " + release.version() + " is not in the Maven repositories; running "
@@ -156,7 +156,7 @@ record KafkaJarsResolver(
 
   private List<Artifact> loggingArtifacts(KafkaRelease release, Artifact kafka)
       throws DependencyCollectionException {
-    if (!release.has(Threshold.LOG4J2)) {
+    if (!release.isAtLeast(Threshold.LOG4J2)) {
       return List.of(new DefaultArtifact("org.slf4j:slf4j-reload4j:" + KAFKA_3_9_SLF4J_VERSION));
     }
     DependencyNode tree =

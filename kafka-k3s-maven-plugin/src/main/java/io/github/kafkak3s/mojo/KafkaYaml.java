@@ -16,7 +16,7 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
 /** Decides whether a missing kafka.yaml is an error. */
 final class KafkaYaml {
   /** The default file name, relative to the project directory. */
-  static final String NAME = "kafka.yaml";
+  static final String DEFAULT_FILE_NAME = "kafka.yaml";
 
   private KafkaYaml() {}
 
@@ -38,7 +38,7 @@ final class KafkaYaml {
    */
   static void reportMissing(
       BuildModule module, String outputName, boolean hasBundles, Findings findings) {
-    Place place = Place.ofFile(NAME);
+    Place place = Place.ofFile(DEFAULT_FILE_NAME);
     if (hasBundles) {
       findings.add(
           InputRules.UNREADABLE_INPUT,
@@ -71,11 +71,11 @@ final class KafkaYaml {
   }
 
   private static boolean hasKafkaYaml(MavenProject project) {
-    return project.getBasedir() != null && exists(project.getBasedir().toPath().resolve(NAME))
-        || configuresFile(project);
+    return project.getBasedir() != null && exists(project.getBasedir().toPath().resolve(DEFAULT_FILE_NAME))
+        || hasFileParameter(project);
   }
 
-  private static boolean configuresFile(MavenProject project) {
+  private static boolean hasFileParameter(MavenProject project) {
     Plugin plugin = project.getPlugin("io.github.kafkak3s:kafka-k3s-maven-plugin");
     return plugin != null
         && Stream.concat(Stream.of(plugin), plugin.getExecutions().stream())

@@ -6,7 +6,7 @@ import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.GuaranteesSpec;
-import io.github.kafkak3s.compiler.spec.GuaranteesSpec.Failures;
+import io.github.kafkak3s.compiler.spec.GuaranteesSpec.ToleratedFailures;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.LintSpec;
@@ -21,8 +21,8 @@ import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.lint.LintSettings;
 import io.github.kafkak3s.lint.Origin;
 import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.Domain;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import io.github.kafkak3s.manifests.KubernetesNode;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -55,7 +55,7 @@ final class LintContexts {
         KafkaReleases.find(spec.value(KafkaSpec.VERSION)),
         externalSecretNames(file),
         true,
-        guarantees(spec),
+        declaredGuarantees(spec),
         Optional.empty());
   }
 
@@ -75,7 +75,7 @@ final class LintContexts {
         .keySet()
         .forEach(user -> secrets.add(User.secretName(cluster, user)));
     if (spec.find(KafkaSpec.METRICS).isPresent()) {
-      secrets.add(User.secretName(cluster, Metrics.USER));
+      secrets.add(User.secretName(cluster, Metrics.EXPORTER_USER));
     }
     spec.optionalValue(KafkaSpec.BACKUP).ifPresent(backup -> {
       secrets.add(BackupSpec.passwordSecretName(cluster));
@@ -84,23 +84,23 @@ final class LintContexts {
     return secrets;
   }
 
-  private static List<Guarantee> guarantees(KafkaSpec spec) {
+  private static List<Guarantee> declaredGuarantees(KafkaSpec spec) {
     List<Guarantee> guarantees = new ArrayList<>();
     if (spec.find(KafkaSpec.GUARANTEES).isPresent()) {
       GuaranteesSpec said = spec.value(KafkaSpec.GUARANTEES);
-      addGuarantee(Promise.WRITES, said.optionalValue(GuaranteesSpec.WRITES), guarantees);
-      addGuarantee(Promise.READS, said.optionalValue(GuaranteesSpec.READS), guarantees);
-      addGuarantee(Promise.DURABILITY, said.optionalValue(GuaranteesSpec.DURABILITY), guarantees);
-      addGuarantee(Promise.CONTROL, said.optionalValue(GuaranteesSpec.CONTROL), guarantees);
+      addGuarantee(Capability.WRITES, said.optionalValue(GuaranteesSpec.WRITES), guarantees);
+      addGuarantee(Capability.READS, said.optionalValue(GuaranteesSpec.READS), guarantees);
+      addGuarantee(Capability.DURABILITY, said.optionalValue(GuaranteesSpec.DURABILITY), guarantees);
+      addGuarantee(Capability.CONTROL, said.optionalValue(GuaranteesSpec.CONTROL), guarantees);
     }
     return guarantees;
   }
 
   private static void addGuarantee(
-      Promise promise, Optional<Failures> toleratedFailures, List<Guarantee> guarantees) {
-    for (Domain domain : List.of(Domain.NODE, Domain.ZONE)) {
+      Capability promise, Optional<ToleratedFailures> toleratedFailures, List<Guarantee> guarantees) {
+    for (FailureDomain domain : List.of(FailureDomain.NODE, FailureDomain.ZONE)) {
       toleratedFailures
-          .flatMap(each -> each.find(domain == Domain.NODE ? Failures.NODES : Failures.ZONES))
+          .flatMap(each -> each.find(domain == FailureDomain.NODE ? ToleratedFailures.NODES : ToleratedFailures.ZONES))
           .ifPresent(count ->
               guarantees.add(new Guarantee(promise, domain, count.value(), count.place())));
     }
@@ -125,17 +125,17 @@ final class LintContexts {
   }
 
   /** Returns the rule overrides, the failure threshold and the info findings to ignore. */
-  static LintSettings settings(KafkaSpec spec) {
+  static LintSettings toLintSettings(KafkaSpec spec) {
     LintSpec lint = spec.value(KafkaSpec.LINT);
-    Map<String, LintSettings.Decision> rules = new LinkedHashMap<>();
+    Map<String, LintSettings.SeverityOverride> rules = new LinkedHashMap<>();
     lint.value(LintSpec.RULES)
         .forEach((rule, decision) -> rules.put(rule, toRuleDecision(decision)));
     return new LintSettings(
         rules, toSeverity(lint.value(LintSpec.FAIL_ON)), ignoredInfos(spec), true);
   }
 
-  private static LintSettings.Decision toRuleDecision(Located<LintSpec.RuleOverride> ruleOverride) {
-    return new LintSettings.Decision(
+  private static LintSettings.SeverityOverride toRuleDecision(Located<LintSpec.RuleOverride> ruleOverride) {
+    return new LintSettings.SeverityOverride(
         toSeverity(ruleOverride.value().value(LintSpec.RuleOverride.SEVERITY)),
         ruleOverride.value().value(LintSpec.RuleOverride.REASON),
         ruleOverride.place());
@@ -167,7 +167,7 @@ final class LintContexts {
     SourceMap origins = new SourceMap(compilation.files().get(bundle.directory()));
     return value -> {
       K8sObject object = value.object();
-      String source = compilation.copies().get(object.file().substring(output.length() + 1));
+      String source = compilation.extraManifestSources().get(object.file().substring(output.length() + 1));
       if (source != null) {
         Place place = value.place();
         // Subtract one from the line number, because the copied manifest has the generated header
@@ -179,10 +179,10 @@ final class LintContexts {
       if (!PLUGIN_NAME.equals(object.labels().get(MANAGED_BY))) {
         return Optional.empty();
       }
-      SourceMap.Value written =
-          new SourceMap.Value(object.kind(), object.name(), value.pointer(), value.text());
+      SourceMap.GeneratedValue written =
+          new SourceMap.GeneratedValue(object.kind(), object.name(), value.pointer(), value.text());
       return Optional.of(
-          new Origin.Source(origins.of(value.field(), value.valueName(), written), true));
+          new Origin.Source(origins.locate(value.field(), value.valueName(), written), true));
     };
   }
 

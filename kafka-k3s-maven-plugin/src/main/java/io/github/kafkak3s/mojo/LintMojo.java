@@ -106,7 +106,7 @@ public final class LintMojo extends AbstractLintMojo {
     Findings findings = new Findings();
     Optional<Compilation> compilation = step.compile("lint", findings);
     if (compilation.isPresent()) {
-      new LintTask(step.module(), options, false).lintCommitted(step, compilation.get(), findings);
+      new LintTask(step.module(), options, false).lintAndCompareWithCommitted(step, compilation.get(), findings);
     } else if (findings.hasErrors()) {
       new LintTask(step.module(), options, false).reportCompileErrors(step, findings);
     }
@@ -114,11 +114,11 @@ public final class LintMojo extends AbstractLintMojo {
 
   private LintOptions buildLintOptions(BuildModule module) throws MojoFailureException {
     return new LintOptions(
-        Parameters.parseNodes(nodes),
-        Parameters.parseFailOn(failOn),
-        updateBaseline ? Optional.of(baseline.toPath()) : baseline(module),
+        GoalParameters.parseNodes(nodes),
+        GoalParameters.parseFailOn(failOn),
+        updateBaseline ? Optional.of(baseline.toPath()) : findBaselineFile(module),
         updateBaseline,
-        formats(),
+        parseReportFormats(),
         reportDirectory == null
             ? module.executionDirectory()
             : module.reportDirectory(reportDirectory, "reportDirectory", manifests != null),
@@ -132,7 +132,7 @@ public final class LintMojo extends AbstractLintMojo {
       return "manifests=" + paths.relativeToProject(manifests.toPath());
     }
     List<String> subject = new ArrayList<>();
-    if (file != null && !paths.relativeToProject(file.toPath()).equals(KafkaYaml.NAME)) {
+    if (file != null && !paths.relativeToProject(file.toPath()).equals(KafkaYaml.DEFAULT_FILE_NAME)) {
       subject.add("file=" + paths.relativeToProject(file.toPath()));
     }
     if (environment != null) {
@@ -141,14 +141,14 @@ public final class LintMojo extends AbstractLintMojo {
     return String.join("/", subject);
   }
 
-  private List<ReportFormat> formats() throws MojoFailureException {
+  private List<ReportFormat> parseReportFormats() throws MojoFailureException {
     List<ReportFormat> all = List.of(ReportFormat.values());
     if (formats == null || formats.isEmpty()) {
       return all;
     }
     List<String> known =
         Stream.concat(all.stream().map(ReportFormat::label), Stream.of("none")).toList();
-    Parameters.checkNames("formats", formats, known);
+    GoalParameters.checkAllowedValues("formats", formats, known);
     return all.stream().filter(format -> formats.contains(format.label())).toList();
   }
 }

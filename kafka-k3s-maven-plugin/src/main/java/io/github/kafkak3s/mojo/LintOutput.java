@@ -9,7 +9,7 @@ import io.github.kafkak3s.lint.report.LintConsole;
 import io.github.kafkak3s.lint.report.ProofText;
 import io.github.kafkak3s.lint.report.ReportFormat;
 import io.github.kafkak3s.lint.report.SuppressionHint;
-import io.github.kafkak3s.lint.report.Tool;
+import io.github.kafkak3s.lint.report.ReportContext;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,19 +30,19 @@ import org.apache.maven.plugin.logging.Log;
 record LintOutput(BuildModule module, LintOptions options, Map<String, String> texts) {
   private static final int MAX_PROOFS = 4;
 
-  private Tool tool() {
+  private ReportContext createToolInfo() {
     ProjectPaths paths = module.paths();
-    return new Tool(
-        module.plugin().getVersion(), paths.prefix(), paths.checkoutPrefix(), options.subject());
+    return new ReportContext(
+        module.plugin().getVersion(), paths.modulePrefix(), paths.checkoutPrefix(), options.subject());
   }
 
-  void write(LintReport report) throws MojoExecutionException {
-    Tool tool = tool();
+  void writeReports(LintReport report) throws MojoExecutionException {
+    ReportContext tool = createToolInfo();
     List<ReportFormat> formats = options.formats();
     List<String> written =
         formats.parallelStream().map(format -> format.write(report, tool)).toList();
     for (int i = 0; i < written.size(); i++) {
-      LintTask.write(
+      LintTask.writeTextFile(
           options.reports().resolve(formats.get(i).fileName()),
           written.get(i),
           "; set another kafka-k3s.reportDirectory, or kafka-k3s.formats=none for no reports");
@@ -58,21 +58,21 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
    * @param isSuppressible whether the findings can be suppressed; false for compile errors in
    *     kafka.yaml
    */
-  void print(LintReport report, LintReport findingsToPrint, String subject, boolean isSuppressible)
+  void printFindingsOrFail(LintReport report, LintReport findingsToPrint, String subject, boolean isSuppressible)
       throws MojoFailureException {
     Log log = module.log();
     ProjectPaths paths = module.paths();
     LintConsole console = new LintConsole(
-        findingsToPrint.withEachFinding(module::qualifyCommands),
-        paths.prefix(),
+        findingsToPrint.mapFindings(module::qualifyCommands),
+        paths.modulePrefix(),
         this::readSourceText,
         options.details(),
         module.rerunCommand("lint", "details"));
-    console.lines().forEach(line -> Console.print(log, line.severity(), line.text()));
+    console.lines().forEach(line -> Console.logAtSeverity(log, line.severity(), line.text()));
     if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
       // Bypass Maven's logger, because GitHub recognizes workflow commands only on lines without a
       // log prefix.
-      GitHubCommands.lines(findingsToPrint, tool()).forEach(Console.stdout()::println);
+      GitHubCommands.formatCommands(findingsToPrint, createToolInfo()).forEach(Console.stdout()::println);
     }
     Optional<String> explanation =
         Console.explainCommandHint(console.firstShownFinding().stream(), module);
@@ -80,7 +80,7 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
       explanation.ifPresent(log::info);
     }
     if (report.proofs().size() <= MAX_PROOFS) {
-      printProofs(report.proofs(), paths.prefix(), log);
+      printProofs(report.proofs(), paths.modulePrefix(), log);
     } else if (options.formats().contains(ReportFormat.JSON)) {
       Path json = options.reports().resolve(ReportFormat.JSON.fileName());
       log.info("What each cluster survives is in " + paths.displayPath(json));
@@ -96,7 +96,7 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
     List<String> lines = new ArrayList<>(List.of("\n" + summary));
     explanation.ifPresent(lines::add);
     if (isSuppressible && !console.isBrief()) {
-      lines.addAll(SuppressionHint.lines(findingsToPrint, paths.prefix()));
+      lines.addAll(SuppressionHint.formatSuggestions(findingsToPrint, paths.modulePrefix()));
     }
     throw new MojoFailureException(String.join("\n", lines));
   }

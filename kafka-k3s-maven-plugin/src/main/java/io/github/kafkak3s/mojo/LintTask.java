@@ -5,7 +5,7 @@ import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
 import io.github.kafkak3s.core.diagnostics.Place;
-import io.github.kafkak3s.core.diagnostics.Related;
+import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -13,7 +13,7 @@ import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.lint.Baseline;
 import io.github.kafkak3s.lint.LintReport;
 import io.github.kafkak3s.lint.LintSettings;
-import io.github.kafkak3s.lint.ListedRule;
+import io.github.kafkak3s.lint.RegisteredRule;
 import io.github.kafkak3s.manifests.files.ManifestSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,7 @@ final class LintTask {
   private final BuildModule module;
   private final LintOptions options;
   private final boolean isRehearsal;
-  private final BundleLint lint;
+  private final BundleLinter lint;
 
   /**
    * Creates a lint run that uses all rules.
@@ -45,12 +45,12 @@ final class LintTask {
     this.module = module;
     this.options = options;
     this.isRehearsal = isRehearsal;
-    this.lint = new BundleLint(options, ListedRule.all(), loadBaseline(), !isRehearsal);
+    this.lint = new BundleLinter(options, RegisteredRule.all(), loadBaseline(), !isRehearsal);
   }
 
   private Baseline loadBaseline() throws MojoFailureException {
     if (options.baseline().isEmpty() || options.updateBaseline()) {
-      return Baseline.none();
+      return Baseline.empty();
     }
     ProjectPaths paths = module.paths();
     Path file = options.baseline().get();
@@ -58,7 +58,7 @@ final class LintTask {
       throw new MojoFailureException("kafka-k3s.baseline: " + paths.displayPath(file)
           + " does not exist; create it with -Dkafka-k3s.updateBaseline");
     }
-    return Baseline.parse(paths.relativeToProject(file), read(file), baselineKey(file));
+    return Baseline.parse(paths.relativeToProject(file), readBaselineFile(file), baselineKey(file));
   }
 
   /**
@@ -73,7 +73,7 @@ final class LintTask {
         options.subject().isEmpty() ? name : name + options.subject() + "/");
   }
 
-  private String read(Path file) throws MojoFailureException {
+  private String readBaselineFile(Path file) throws MojoFailureException {
     String name = module.paths().relativeToProject(file);
     Findings faults = new Findings();
     Optional<String> text = YamlSource.read(file, name, YamlLimits.MANIFESTS, faults);
@@ -86,89 +86,89 @@ final class LintTask {
     ProjectPaths paths = module.paths();
     Findings unreadable = new Findings();
     List<ManifestSource> sources =
-        ManifestSource.find(directory, paths.relativeToProject(directory), unreadable);
+        ManifestSource.findBundles(directory, paths.relativeToProject(directory), unreadable);
     if (sources.isEmpty() && unreadable.sorted().isEmpty()) {
       throw new MojoFailureException(
           "kafka-k3s.manifests: there are no manifests in " + paths.displayPath(directory));
     }
-    LintSettings settings = lint.lint(sources);
-    lint.add(unreadable.sorted(), settings);
-    finish(settings, paths.displayPath(directory), true);
+    LintSettings settings = lint.lintExistingManifests(sources);
+    lint.addNonBundleFindings(unreadable.sorted(), settings);
+    reportOrUpdateBaseline(settings, paths.displayPath(directory), true);
   }
 
   /** Reports the compile errors in a kafka.yaml and fails the build. */
   void reportCompileErrors(CompileStep step, Findings compilerFindings)
       throws MojoExecutionException, MojoFailureException {
-    lint.add(compilerFindings.sorted(), LintSettings.DEFAULT);
-    LintReport report = lint.run().finishPartialRun();
+    lint.addNonBundleFindings(compilerFindings.sorted(), LintSettings.DEFAULT);
+    LintReport report = lint.lintRun().finishPartialRun();
     LintOutput output = new LintOutput(module, options, lint.texts());
-    output.write(report);
-    output.print(report, report, step.displayFile(), false);
+    output.writeReports(report);
+    output.printFindingsOrFail(report, report, step.kafkaYamlDisplayPath(), false);
   }
 
   /**
    * Lints the manifests compiled from a kafka.yaml, and checks that the committed manifests match.
    */
-  void lintCommitted(CompileStep step, Compilation compilation, Findings compilerFindings)
+  void lintAndCompareWithCommitted(CompileStep step, Compilation compilation, Findings compilerFindings)
       throws MojoExecutionException, MojoFailureException {
     Findings changes = new Findings();
     Map<String, Integer> minIsr =
-        step.compare(step.committed(), compilation, Set.of(), changes).minIsr();
-    LintSettings settings = lint.lint(step.fileName(), step.outputName(), compilation, minIsr);
-    lint.add(compilerFindings.sorted(), settings);
+        step.reportBreakingChanges(step.committed(), compilation, Set.of(), changes).retainedMinIsr();
+    LintSettings settings = lint.lintCompiledManifests(step.fileName(), step.relativeOutputPath(), compilation, minIsr);
+    lint.addNonBundleFindings(compilerFindings.sorted(), settings);
     Place file = Place.ofFile(step.fileName());
     for (Finding change : changes.sorted()) {
       if (change.rule().equals(TransitionRules.MIN_ISR_CHANGE_IGNORED)) {
         // Report the finding in kafka.yaml, where the user made the change.
-        Related committed = new Related(change.place(), "the committed value");
-        lint.add(List.of(change.withLocations(file, List.of(committed))), settings);
+        RelatedLocation committed = new RelatedLocation(change.place(), "the committed value");
+        lint.addNonBundleFindings(List.of(change.withLocations(file, List.of(committed))), settings);
       }
     }
-    List<Related> files = step.compareWithOutputDirectory(compilation).driftedFiles().stream()
+    List<RelatedLocation> files = step.compareWithOutputDirectory(compilation).driftedFiles().stream()
         .map(item ->
-            new Related(Place.ofFile(item.name()), "this " + item.state().description()))
+            new RelatedLocation(Place.ofFile(item.name()), "this " + item.state().description()))
         .toList();
     if (!files.isEmpty()) {
       Finding stale = new Finding(
               InputRules.STALE_OUTPUT,
               InputRules.STALE_OUTPUT.severity(),
               file,
-              step.outputName() + " is out of date with " + step.fileName() + ": " + files.size()
+              step.relativeOutputPath() + " is out of date with " + step.fileName() + ": " + files.size()
                   + (files.size() == 1 ? " file differs" : " files differ"),
-              "run " + step.repairCommand())
+              "run " + step.generateCommandLine())
           .withConsequence("Argo CD and Flux apply what is committed")
           .withLocations(file, files);
-      lint.add(List.of(stale), settings);
+      lint.addNonBundleFindings(List.of(stale), settings);
     }
-    finish(settings, step.displayFile(), step.hasAllEnvironments());
+    reportOrUpdateBaseline(settings, step.kafkaYamlDisplayPath(), step.compilesAllEnvironments());
   }
 
   /** Lints the manifests compiled from a kafka.yaml, ignoring the committed manifests. */
-  void lintUncommitted(CompileStep step, Compilation compilation)
+  void lintCompiledManifests(CompileStep step, Compilation compilation)
       throws MojoExecutionException, MojoFailureException {
-    LintSettings settings = lint.lint(step.fileName(), step.outputName(), compilation, Map.of());
-    finish(settings, step.displayFile(), step.hasAllEnvironments());
+    LintSettings settings = lint.lintCompiledManifests(step.fileName(), step.relativeOutputPath(), compilation, Map.of());
+    reportOrUpdateBaseline(settings, step.kafkaYamlDisplayPath(), step.compilesAllEnvironments());
   }
 
-  private void finish(LintSettings settings, String subject, boolean isCompleteRun)
+  private void reportOrUpdateBaseline(LintSettings settings, String subject, boolean isCompleteRun)
       throws MojoExecutionException, MojoFailureException {
     if (options.updateBaseline() && options.baseline().isPresent()) {
       Path file = options.baseline().get();
       // Synchronize the update, because several modules of a parallel build may share the baseline
       // file.
       synchronized (module.session().getRequest()) {
-        String before = Files.exists(file) ? read(file) : "";
-        write(file, lint.run().baselineText(before, baselineKey(file)), "");
+        String before = Files.exists(file) ? readBaselineFile(file) : "";
+        writeTextFile(file, lint.lintRun().baselineText(before, baselineKey(file)), "");
       }
       module.log().info("Wrote " + module.paths().displayPath(file));
       return;
     }
-    LintReport report = isCompleteRun ? lint.run().finish(settings) : lint.run().finishPartialRun();
+    LintReport report = isCompleteRun ? lint.lintRun().finish(settings) : lint.lintRun().finishPartialRun();
     LintOutput output = new LintOutput(module, options, lint.texts());
-    output.write(report);
-    LintReport errors = report.errors();
-    boolean showsErrorsOnly = isRehearsal && (errors.total() > 0 || !report.isFailure());
-    output.print(report, showsErrorsOnly ? errors : report, subject, true);
+    output.writeReports(report);
+    LintReport errors = report.withErrorsOnly();
+    boolean showsErrorsOnly = isRehearsal && (errors.totalFindings() > 0 || !report.isFailure());
+    output.printFindingsOrFail(report, showsErrorsOnly ? errors : report, subject, true);
   }
 
   /**
@@ -176,7 +176,7 @@ final class LintTask {
    *
    * @param help advice to append to the error message if writing fails; may be empty
    */
-  static void write(Path file, String text, String help) throws MojoExecutionException {
+  static void writeTextFile(Path file, String text, String help) throws MojoExecutionException {
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
       Files.writeString(file, text, StandardCharsets.UTF_8);

@@ -26,7 +26,7 @@ final class LocalBrokers implements AutoCloseable {
   private final boolean restarts;
   private final Log log;
   private final PodSupervisor supervisor;
-  private final Thread thread = new Thread(this::supervise, "kafka-k3s-pods");
+  private final Thread thread = new Thread(this::supervisePods, "kafka-k3s-pods");
 
   private LocalBrokers(LocalCluster cluster, Path directory, boolean shouldRestart, Log log) {
     this.cluster = cluster;
@@ -60,11 +60,11 @@ final class LocalBrokers implements AutoCloseable {
       Log log)
       throws LocalException, InterruptedException {
     LocalBrokers brokers = new LocalBrokers(cluster, directory, shouldRestart, log);
-    cluster.setCloseAction(brokers.files::removePods);
+    cluster.setCloseAction(brokers.files::deletePodList);
     boolean isServing = false;
     try {
       brokers.startPods(timeout);
-      brokers.provision(bundle, timeout);
+      brokers.createTopicsAndUsers(bundle, timeout);
       brokers.files.write();
       brokers.thread.start();
       isServing = true;
@@ -99,7 +99,7 @@ final class LocalBrokers implements AutoCloseable {
     }
   }
 
-  private void provision(ManifestModel bundle, Duration timeout)
+  private void createTopicsAndUsers(ManifestModel bundle, Duration timeout)
       throws LocalException, InterruptedException {
     Optional<Provisioner> provisioner = Provisioner.start(bundle, cluster);
     if (provisioner.isPresent()) {
@@ -125,21 +125,21 @@ final class LocalBrokers implements AutoCloseable {
     return text.append("\nIts log: ").append(pod.log()).toString();
   }
 
-  private void supervise() {
+  private void supervisePods() {
     try {
-      while (!cluster.isRemoved()) {
+      while (!cluster.isRunDirectoryDeleted()) {
         if (cluster.isClosed()) {
           return;
         }
-        checkPods();
-        files.writePods();
+        handleExitedPods();
+        files.writePodList();
         Thread.sleep(POLL_MILLIS);
       }
     } catch (InterruptedException e) {
       // The close() method has interrupted this thread, so stop supervising the pods.
       return;
     } catch (IOException e) {
-      if (!cluster.isRemoved()) {
+      if (!cluster.isRunDirectoryDeleted()) {
         log.warn("Brokers that exit are no longer restarted: " + e);
         return;
       }
@@ -151,7 +151,7 @@ final class LocalBrokers implements AutoCloseable {
     cluster.close();
   }
 
-  private void checkPods() throws InterruptedException {
+  private void handleExitedPods() throws InterruptedException {
     try {
       List<PodHandle> failed = restarts ? supervisor.restartAndPoll() : supervisor.poll();
       if (!cluster.isClosed()) {

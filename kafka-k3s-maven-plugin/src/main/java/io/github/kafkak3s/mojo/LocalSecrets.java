@@ -4,7 +4,7 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
 import io.github.kafkak3s.compiler.cluster.Defaults;
-import io.github.kafkak3s.compiler.secrets.CommittedAuthority;
+import io.github.kafkak3s.compiler.secrets.CommittedCaState;
 import io.github.kafkak3s.compiler.secrets.SecretDirectory;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param committedCa the information about the cluster's CA that is committed to Git
  */
 record LocalSecrets(
-    BuildModule module, Cluster cluster, Path path, CommittedAuthority committedCa) {
+    BuildModule module, Cluster cluster, Path path, CommittedCaState committedCa) {
   /**
    * Locates the local Secrets of a bundle. Returns empty if the cluster does not use TLS and
    * therefore needs no Secrets.
@@ -34,25 +34,25 @@ record LocalSecrets(
    */
   static Optional<LocalSecrets> of(
       CompileStep step, Compilation compilation, Bundle bundle, File configuredDirectory) {
-    return cluster(compilation.files().get(bundle.directory()))
+    return resolveCluster(compilation.files().get(bundle.directory()))
         .filter(cluster -> cluster.security().isPresent())
         .map(cluster -> new LocalSecrets(
             step.module(),
             cluster,
-            path(step.module(), cluster, configuredDirectory),
-            CommittedAuthority.of(cluster, bundle, step.outputDirectory())));
+            resolveSecretsPath(step.module(), cluster, configuredDirectory),
+            CommittedCaState.of(cluster, bundle, step.outputDirectory())));
   }
 
   /**
    * Resolves a kafka.yaml to a cluster, using the plugin's current defaults and ignoring the
    * committed manifests.
    */
-  static Optional<Cluster> cluster(KafkaFile source) {
+  static Optional<Cluster> resolveCluster(KafkaFile source) {
     return ClusterResolver.resolve(
         source, Defaults.NEWEST, new OptionCatalogues(), new Findings(), new ArrayList<>());
   }
 
-  static Path path(BuildModule module, Cluster cluster, File configuredDirectory) {
+  static Path resolveSecretsPath(BuildModule module, Cluster cluster, File configuredDirectory) {
     if (configuredDirectory == null) {
       return module.buildDirectory().resolve("secrets").resolve(cluster.directory());
     }
@@ -60,8 +60,8 @@ record LocalSecrets(
     // When invoked at the build root, plugin version 0.1.0 resolved a module's Secrets directory
     // against that root. Keep using the old directory if it exists and the new one does not.
     Path former = paths.root().resolve(paths.relativeToProject(configuredDirectory.toPath()));
-    Path own = module.directoryIn(configuredDirectory).resolve(cluster.directory());
-    Path other = module.directoryIn(former.toFile()).resolve(cluster.directory());
+    Path own = module.moduleSubdirectoryIfShared(configuredDirectory).resolve(cluster.directory());
+    Path other = module.moduleSubdirectoryIfShared(former.toFile()).resolve(cluster.directory());
     return Files.exists(own) || !Files.exists(other) ? own : other;
   }
 
@@ -83,7 +83,7 @@ record LocalSecrets(
    * Creates the Secrets directory and returns the command that fetches the running cluster's
    * Secrets into it.
    */
-  String prepareFetch() {
+  String createDirectoryAndGetFetchCommand() {
     try {
       directory(false).create();
     } catch (IOException e) {

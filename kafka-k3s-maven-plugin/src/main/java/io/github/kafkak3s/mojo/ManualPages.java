@@ -37,14 +37,14 @@ final class ManualPages {
    *
    * @throws MojoFailureException if the page does not exist; the message lists the known pages
    */
-  static String text(String name) throws MojoFailureException {
-    return RulePages.text(name + EXTENSION).orElseThrow(() -> unknownPage(name));
+  static String readPage(String name) throws MojoFailureException {
+    return RulePages.readPage(name + EXTENSION).orElseThrow(() -> unknownPageException(name));
   }
 
   /** Returns the sorted names of the pages that the manual's index links to. */
   static List<String> names() {
     return PAGE_LINK
-        .matcher(RulePages.text(INDEX).orElseThrow())
+        .matcher(RulePages.readPage(INDEX).orElseThrow())
         .results()
         .map(link -> link.group(1))
         .distinct()
@@ -52,7 +52,7 @@ final class ManualPages {
         .toList();
   }
 
-  private static MojoFailureException unknownPage(String name) {
+  private static MojoFailureException unknownPageException(String name) {
     List<String> names = names();
     String hint = NearestName.didYouMeanHint(name, names);
     return new MojoFailureException("there is no page docs/%s.md%s\nAvailable pages: %s"

@@ -38,7 +38,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
             .map(managed -> managed.getPluginsAsMap().get(pluginKey)));
   }
 
-  private Optional<PluginExecution> execution(String id) {
+  private Optional<PluginExecution> findExecution(String id) {
     return plugin().map(plugin -> plugin.getExecutionsAsMap().get(id));
   }
 
@@ -46,7 +46,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
    * Returns whether the POM declares the plugin, in the build section or in
    * {@code pluginManagement}.
    */
-  boolean isDeclared() {
+  boolean isPluginDeclared() {
     return plugin().isPresent();
   }
 
@@ -56,11 +56,11 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   }
 
   boolean hasExecution(String executionId) {
-    return execution(executionId).isPresent();
+    return findExecution(executionId).isPresent();
   }
 
   private Optional<Xpp3Dom> configuration(String executionId) {
-    Object configuration = execution(executionId)
+    Object configuration = findExecution(executionId)
         .map(PluginExecution::getConfiguration)
         .or(() ->
             hasExecution(executionId) ? Optional.empty() : plugin().map(Plugin::getConfiguration))
@@ -98,13 +98,13 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   }
 
   /** Returns whether a command-line goal in this module would read the given kafka.yaml. */
-  boolean readsFile(Path file) {
+  boolean usesKafkaYaml(Path file) {
     return executionIdsPerCluster().stream().anyMatch(id -> kafkaYamlPath(id).equals(file));
   }
 
   /** Returns the kafka.yaml that an execution reads. */
   Path kafkaYamlPath(String executionId) {
-    return resolvePathParameter(executionId, "file", KafkaYaml.NAME);
+    return resolvePathParameter(executionId, "file", KafkaYaml.DEFAULT_FILE_NAME);
   }
 
   /**
@@ -138,7 +138,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   }
 
   Path outputDirectoryOf(String executionId) {
-    return resolvePathParameter(executionId, "outputDirectory", CompileStep.OUTPUT_DIRECTORY);
+    return resolvePathParameter(executionId, "outputDirectory", CompileStep.DEFAULT_OUTPUT_DIRECTORY);
   }
 
   /**
@@ -160,7 +160,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
    * Builds a goal execution for this module, merging the POM configuration with the parameter
    * defaults.
    */
-  MojoExecution execution(MojoDescriptor goal, String executionId) {
+  MojoExecution createMojoExecution(MojoDescriptor goal, String executionId) {
     Xpp3Dom all = new Xpp3Dom("configuration");
     Optional<Xpp3Dom> written = configuration(executionId);
     for (Parameter parameter : goal.getParameters()) {

@@ -22,14 +22,14 @@ record ProjectPaths(Path root, Path base) {
    * Returns the path from the build root to the project with a trailing slash, or an empty string
    * for the top-level project.
    */
-  String prefix() {
+  String modulePrefix() {
     return root.equals(base) ? "" : relativePath(root, base) + "/";
   }
 
   /**
    * Returns the path from the root of the Git checkout to the project. The root is the nearest
    * directory that contains a {@code .git} directory or, in a worktree, a {@code .git} file.
-   * Outside a checkout, returns {@link #prefix}.
+   * Outside a checkout, returns {@link #modulePrefix}.
    */
   String checkoutPrefix() {
     for (Path each = base; each != null; each = each.getParent()) {
@@ -37,7 +37,7 @@ record ProjectPaths(Path root, Path base) {
         return each.equals(base) ? "" : relativePath(each, base) + "/";
       }
     }
-    return prefix();
+    return modulePrefix();
   }
 
   /**

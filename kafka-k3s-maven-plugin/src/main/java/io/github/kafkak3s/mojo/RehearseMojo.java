@@ -74,8 +74,8 @@ public final class RehearseMojo extends AbstractLintMojo {
 
   private void rehearse(BuildModule module) throws MojoExecutionException, MojoFailureException {
     RehearsalSettings settings = new RehearsalSettings(
-        parseSteps(), Parameters.parseSeconds("rehearse.timeout", rehearseTimeout));
-    Optional<String> heap = Parameters.parseHeapSize("rehearse.heap", rehearseHeap);
+        parseSteps(), GoalParameters.parseSeconds("rehearse.timeout", rehearseTimeout));
+    Optional<String> heap = GoalParameters.parseHeapSize("rehearse.heap", rehearseHeap);
     List<RunnableCluster> clusters = manifests == null
         ? clustersFromKafkaYaml(module, buildLintOptions(module))
         : clustersFromManifests(buildLintOptions(module));
@@ -83,19 +83,19 @@ public final class RehearseMojo extends AbstractLintMojo {
     Path directory = rehearseDirectory == null
         ? module.executionDirectory().resolve("rehearsal")
         : module.reportDirectory(rehearseDirectory, "rehearse.directory", manifests != null);
-    new RehearseTask(module, jars, heap, settings).run(clusters, directory);
+    new RehearseTask(module, jars, heap, settings).rehearseAll(clusters, directory);
   }
 
   private LintOptions buildLintOptions(BuildModule module) throws MojoFailureException {
     return LintOptions.withoutReports(
-        Parameters.parseNodes(nodes), Parameters.parseFailOn(failOn), baseline(module));
+        GoalParameters.parseNodes(nodes), GoalParameters.parseFailOn(failOn), findBaselineFile(module));
   }
 
   private List<RunnableCluster> clustersFromManifests(LintOptions options)
       throws MojoExecutionException, MojoFailureException {
     Path directory = module().resolveManifestsPath(manifests);
-    lintFirst(module(), options, lint -> lint.lintManifests(directory));
-    ManifestClusters found = ManifestClusters.findOrFail(module(), directory, options.hosts());
+    lintBeforeRehearsal(module(), options, lint -> lint.lintManifests(directory));
+    ClusterSearchResult found = ClusterSearchResult.findOrFail(module(), directory, options.hosts());
     found.skippedDirectoriesMessage().ifPresent(getLog()::info);
     return found.clusters();
   }
@@ -103,15 +103,15 @@ public final class RehearseMojo extends AbstractLintMojo {
   private List<RunnableCluster> clustersFromKafkaYaml(BuildModule module, LintOptions options)
       throws MojoExecutionException, MojoFailureException {
     CompileStep step = createCompileStep(module, outputDirectory);
-    Optional<Compilation> compilation = step.run("rehearse");
+    Optional<Compilation> compilation = step.compileAndPrintFindings("rehearse");
     if (compilation.isEmpty()) {
       return List.of();
     }
-    lintFirst(module, options, lint -> lint.lintUncommitted(step, compilation.get()));
+    lintBeforeRehearsal(module, options, lint -> lint.lintCompiledManifests(step, compilation.get()));
     return RunnableCluster.fromCompilation(step, compilation.get(), options.hosts());
   }
 
-  private static void lintFirst(BuildModule module, LintOptions options, Work<LintTask> lint)
+  private static void lintBeforeRehearsal(BuildModule module, LintOptions options, GoalAction<LintTask> lint)
       throws MojoExecutionException, MojoFailureException {
     LintTask task = new LintTask(module, options, true);
     try {
@@ -132,7 +132,7 @@ public final class RehearseMojo extends AbstractLintMojo {
     List<String> wanted =
         Arrays.stream(rehearseDrill.split(",")).map(String::strip).toList();
     // A value of only commas splits into an empty list, so validate the raw value in that case.
-    Parameters.checkNames(
+    GoalParameters.checkAllowedValues(
         "rehearse.drill", wanted.isEmpty() ? List.of(rehearseDrill) : wanted, known);
     return Arrays.stream(Step.values())
         .filter(step -> wanted.contains(step.label()))

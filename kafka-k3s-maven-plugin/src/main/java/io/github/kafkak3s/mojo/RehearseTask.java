@@ -12,8 +12,8 @@ import io.github.kafkak3s.brokers.rehearse.RehearsalRun;
 import io.github.kafkak3s.brokers.rehearse.RehearsalSettings;
 import io.github.kafkak3s.brokers.report.RehearsalJson;
 import io.github.kafkak3s.brokers.report.RehearsalMessages;
-import io.github.kafkak3s.brokers.report.RehearsalPage;
-import io.github.kafkak3s.brokers.report.RehearsalTable;
+import io.github.kafkak3s.brokers.report.RehearsalHtmlReport;
+import io.github.kafkak3s.brokers.report.RehearsalConsoleReport;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ record RehearseTask(
    * @param directory the directory for reports and logs; with several clusters, each gets a
    *     subdirectory
    */
-  void run(List<RunnableCluster> clusters, Path directory)
+  void rehearseAll(List<RunnableCluster> clusters, Path directory)
       throws MojoExecutionException, MojoFailureException {
     List<String> failures = new ArrayList<>();
     // Resolve all Kafka releases first, so that a missing release fails the build before any
@@ -44,7 +44,7 @@ record RehearseTask(
       rehearse(clusters.get(0), kafkas.get(0), directory).ifPresent(failures::add);
     } else if (clusters.size() > 1) {
       List<String> names = uniqueDirectoryNames(clusters);
-      try (RunDirectory all = RunDirectory.claim(directory)) {
+      try (RunDirectory all = RunDirectory.acquire(directory)) {
         for (int i = 0; i < names.size(); i++) {
           Path own = all.path().resolve(names.get(i));
           rehearse(clusters.get(i), kafkas.get(i), own).ifPresent(failures::add);
@@ -83,7 +83,7 @@ record RehearseTask(
     return names;
   }
 
-  private static String title(RunnableCluster target) {
+  private static String displayName(RunnableCluster target) {
     return target.name() + " of " + target.directory();
   }
 
@@ -95,7 +95,7 @@ record RehearseTask(
       throws MojoExecutionException {
     LocalSettings brokers = new LocalSettings(directory, Addressing.OWN_ADDRESSES, heap, false);
     String version = kafka.release().version();
-    module.log().info("Rehearsing " + title(target) + " on Kafka " + version);
+    module.log().info("Rehearsing " + displayName(target) + " on Kafka " + version);
     Rehearsal rehearsal;
     try (LocalCluster local =
         LocalCluster.prepare(target.bundle(), target.cluster(), kafka, brokers)) {
@@ -107,7 +107,7 @@ record RehearseTask(
             }
           });
     } catch (LocalException e) {
-      return Optional.of(title(target) + " cannot be rehearsed: " + e.getMessage());
+      return Optional.of(displayName(target) + " cannot be rehearsed: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new MojoExecutionException("The rehearsal of " + target.name() + " was interrupted", e);
@@ -120,20 +120,20 @@ record RehearseTask(
 
   /** Writes the reports, prints the result table, and returns the path of the report page. */
   private Path writeReports(Rehearsal rehearsal, Path directory) throws MojoExecutionException {
-    Path page = directory.resolve(RehearsalPage.FILE_NAME);
-    LintTask.write(page, RehearsalPage.write(rehearsal), "");
-    LintTask.write(directory.resolve(RehearsalJson.FILE_NAME), RehearsalJson.write(rehearsal), "");
-    for (RehearsalTable.Line line :
-        RehearsalTable.lines(rehearsal, module.paths().displayPath(page))) {
-      Console.print(module.log(), line.isError() ? Severity.ERROR : Severity.INFO, line.text());
+    Path page = directory.resolve(RehearsalHtmlReport.FILE_NAME);
+    LintTask.writeTextFile(page, RehearsalHtmlReport.write(rehearsal), "");
+    LintTask.writeTextFile(directory.resolve(RehearsalJson.FILE_NAME), RehearsalJson.write(rehearsal), "");
+    for (RehearsalConsoleReport.Line line :
+        RehearsalConsoleReport.renderLines(rehearsal, module.paths().displayPath(page))) {
+      Console.logAtSeverity(module.log(), line.isError() ? Severity.ERROR : Severity.INFO, line.text());
     }
     return page;
   }
 
   private String failureMessage(RunnableCluster target, Rehearsal rehearsal, Path report) {
-    StringBuilder text = new StringBuilder(title(target))
+    StringBuilder text = new StringBuilder(displayName(target))
         .append(": ")
-        .append(RehearsalMessages.heading(rehearsal.verdict()));
+        .append(RehearsalMessages.buildFailureHeading(rehearsal.verdict()));
     RehearsalMessages.failureMessages(rehearsal)
         .forEach(reason -> text.append("\n  ").append(reason));
     return text.append("\nReport: ").append(module.paths().displayPath(report)).toString();

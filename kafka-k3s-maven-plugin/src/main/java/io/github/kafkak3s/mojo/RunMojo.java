@@ -21,9 +21,9 @@ public final class RunMojo extends AbstractLocalMojo {
 
   @Override
   public void execute() throws MojoExecutionException, MojoFailureException {
-    Optional<ModuleCall> other = findModuleToDelegateTo();
+    Optional<ModuleInvocation> other = findModuleToDelegateTo();
     if (other.isPresent()) {
-      execute(other.get());
+      executeInModule(other.get());
       return;
     }
     if (isSkipped("run")) {
@@ -31,7 +31,7 @@ public final class RunMojo extends AbstractLocalMojo {
     }
     rejectManifestsProperty(module());
     CompileStep step = createCompileStep(module(), null);
-    Optional<Compilation> compilation = step.run("run");
+    Optional<Compilation> compilation = step.compileAndPrintFindings("run");
     if (compilation.isEmpty()) {
       return;
     }
@@ -53,14 +53,14 @@ public final class RunMojo extends AbstractLocalMojo {
    */
   private boolean runUntilStopped(CompileStep step, Compilation compilation)
       throws MojoExecutionException, MojoFailureException, InterruptedException {
-    try (LocalBrokers brokers = start(step, compilation, "run")) {
+    try (LocalBrokers brokers = startLocalBrokers(step, compilation, "run")) {
       Path client = step.module().executionDirectory().resolve("run/client.properties");
       getLog().info("For clients: " + step.paths().displayPath(client));
       Optional<String> users =
           brokers.cluster().userConfigDirectory().map(step.paths()::displayPath);
       users.ifPresent(
           each -> getLog().info("As a user of kafka.yaml: " + each + "/<name>.properties"));
-      return Foreground.await(module(), () -> !brokers.cluster().isClosed());
+      return ForegroundWaiter.awaitUserStop(module(), () -> !brokers.cluster().isClosed());
     }
   }
 
@@ -69,14 +69,14 @@ public final class RunMojo extends AbstractLocalMojo {
    * Maven runs this goal only once per build, so the goal may have to delegate to that module.
    * Returns empty if no delegation is needed.
    */
-  private Optional<ModuleCall> findModuleToDelegateTo()
+  private Optional<ModuleInvocation> findModuleToDelegateTo()
       throws MojoExecutionException, MojoFailureException {
     BuildModule called = module();
     if (file != null) {
       return Optional.empty();
     }
-    List<ModuleCall> calls = new ArrayList<>();
-    for (ModuleCall call : moduleCalls()) {
+    List<ModuleInvocation> calls = new ArrayList<>();
+    for (ModuleInvocation call : moduleCalls()) {
       if (KafkaYaml.exists(
               called.forProject(call.project()).pom().kafkaYamlPath(call.executionId()))
           && !isSkippedIn(call, RunMojo.class, goal -> goal.skipLocal)) {
@@ -90,14 +90,14 @@ public final class RunMojo extends AbstractLocalMojo {
   }
 
   private static String multipleClustersMessage(
-      BuildModule invokingModule, List<ModuleCall> calls) {
+      BuildModule invokingModule, List<ModuleInvocation> calls) {
     List<String> files = calls.stream()
         .map(each -> invokingModule
             .paths()
             .displayPath(
                 invokingModule.forProject(each.project()).pom().kafkaYamlPath(each.executionId())))
         .toList();
-    ModuleCall first = calls.get(0);
+    ModuleInvocation first = calls.get(0);
     boolean isModule =
         calls.stream().filter(each -> each.project() == first.project()).count() == 1;
     return "there are several clusters: " + String.join(", ", files) + "; choose one with "

@@ -49,9 +49,9 @@ record RunnableCluster(String directory, ManifestModel bundle, KafkaCluster clus
    * several releases.
    */
   KafkaRelease release(Log log) {
-    KafkaRelease release = cluster.release();
+    KafkaRelease release = cluster.oldestRelease();
     List<String> unknown = cluster.nodes().stream()
-        .filter(node -> !node.isReleaseKnown() && node.release().isKnown())
+        .filter(node -> !node.isReleaseKnown() && node.release().hasExactCatalogue())
         .map(KafkaNode::podName)
         .toList();
     if (!unknown.isEmpty()) {

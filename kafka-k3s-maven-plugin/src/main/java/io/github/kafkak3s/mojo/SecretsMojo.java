@@ -64,11 +64,11 @@ public final class SecretsMojo extends AbstractClusterMojo {
 
   @Override
   public void execute() throws MojoExecutionException, MojoFailureException {
-    forEachKafkaYaml("secrets", skipSecrets, outputDirectory, this::write);
+    forEachKafkaYaml("secrets", skipSecrets, outputDirectory, this::writeAllSecrets);
   }
 
-  private void write(CompileStep step) throws MojoFailureException {
-    Optional<Compilation> compilation = step.run("make secrets for");
+  private void writeAllSecrets(CompileStep step) throws MojoFailureException {
+    Optional<Compilation> compilation = step.compileAndPrintFindings("make secrets for");
     if (compilation.isEmpty()) {
       return;
     }
@@ -76,13 +76,13 @@ public final class SecretsMojo extends AbstractClusterMojo {
     for (Bundle bundle : compilation.get().bundles()) {
       Optional<LocalSecrets> files =
           LocalSecrets.of(step, compilation.get(), bundle, secretsDirectory);
-      Optional<Cluster> withBackup = LocalSecrets.cluster(
+      Optional<Cluster> withBackup = LocalSecrets.resolveCluster(
               compilation.get().files().get(bundle.directory()))
           .filter(cluster -> cluster.backup().isPresent());
       if (files.isEmpty() && withBackup.isEmpty()) {
         getLog().info(bundle.directory() + " needs no Secret: kafka.yaml has no tls");
       }
-      files.ifPresent(each -> write(each, failures));
+      files.ifPresent(each -> writeClusterSecrets(each, failures));
       withBackup.ifPresent(cluster ->
           new BackupPasswordStep(step.module(), cluster, secretsDirectory).run(failures));
     }
@@ -95,7 +95,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
    * Writes one environment's Secrets. Collects failures so that other environments are still
    * processed.
    */
-  private void write(LocalSecrets files, List<String> failures) {
+  private void writeClusterSecrets(LocalSecrets files, List<String> failures) {
     String shown = files.displayName();
     if (Files.exists(files.path().resolve("kustomization.yaml"))) {
       failures.add("No Secret was written to " + shown + ", which has manifests for Git: set"
@@ -115,7 +115,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
       } else {
         printResult(files, directory.generateMissingSecrets());
       }
-      printNamespaceHints(files.cluster(), directory.otherNamespaces());
+      printNamespaceHints(files.cluster(), directory.userSecretNamespaces());
     } catch (IOException e) {
       failures.add("Cannot write Secrets to " + shown + ": " + YamlSource.describeError(e));
     } catch (GeneralSecurityException e) {
@@ -126,7 +126,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
 
   private void writeUserCertificates(LocalSecrets files) throws IOException {
     UserCertificates certificates = new UserCertificates(files.cluster());
-    List<String> written = certificates.write(files.path());
+    List<String> written = certificates.writeManifests(files.path());
     if (written.isEmpty()) {
       getLog().info(files.cluster().directory() + NO_USERS_MESSAGE);
       return;
@@ -160,13 +160,13 @@ public final class SecretsMojo extends AbstractClusterMojo {
     Log log = getLog();
     String shown = files.displayName();
     Cluster cluster = files.cluster();
-    for (String name : result.untrusted()) {
+    for (String name : result.secretsWithOtherCa()) {
       log.warn(
           name + " trusts a different certificate authority than the brokers: its clients cannot"
               + " connect. Delete " + shown + "/" + name + ".yaml, run this goal again, and replace"
               + " the Secret in the cluster");
     }
-    for (String name : result.inconsistent()) {
+    for (String name : result.passwordMismatches()) {
       log.warn(name + " has a different password than its client files: clients that use them are"
           + " rejected. Under stringData of " + shown + "/" + name
           + ".yaml (or data) leave only"
@@ -174,20 +174,20 @@ public final class SecretsMojo extends AbstractClusterMojo {
     }
     String certificate = RepairCommand.quoteIfNeeded(
         files.module().paths().displayPath(files.committedCa().file()));
-    if (result.isCommittable()) {
+    if (result.wroteCaCertificate()) {
       log.info("Commit " + certificate + ", the cluster's public CA certificate:"
           + " it stops this goal from creating a second CA on another computer");
     }
-    if (result.written().isEmpty() && result.kept().isEmpty()) {
+    if (result.createdSecrets().isEmpty() && result.existingSecrets().isEmpty()) {
       log.info(cluster.directory() + NO_USERS_MESSAGE);
       return;
     }
-    if (result.written().isEmpty()) {
+    if (result.createdSecrets().isEmpty()) {
       log.info("Kept every Secret in " + shown + ". To renew one, delete its file first");
     } else {
       printWritten(files, result, certificate);
     }
-    if (!result.kept().isEmpty()) {
+    if (!result.existingSecrets().isEmpty()) {
       log.info("To create all missing Secrets, for example after the namespace was deleted:"
           + " kubectl create -f " + RepairCommand.quoteIfNeeded(shown));
     }
@@ -203,26 +203,26 @@ public final class SecretsMojo extends AbstractClusterMojo {
     Log log = getLog();
     String shown = files.displayName();
     log.info(
-        "Wrote to " + shown + ", readable only by you: " + String.join(", ", result.written()));
+        "Wrote to " + shown + ", readable only by you: " + String.join(", ", result.createdSecrets()));
     UnaryOperator<String> file = name -> RepairCommand.quoteIfNeeded(shown + "/" + name + ".yaml");
-    List<String> written = result.written().stream().map(file).toList();
+    List<String> written = result.createdSecrets().stream().map(file).toList();
     String all = String.join(" -f ", written);
     // Create the CA's Secret first. If the cluster already has a CA, kubectl then fails before it
     // creates any other Secret.
     String authority = result
-        .newAuthority()
+        .createdCaSecret()
         .map(name -> "kubectl create -f " + file.apply(name) + " && ")
         .orElse("");
     log.info("To create them in the cluster: " + authority + "kubectl create -f " + all);
-    if (result.newAuthority().isEmpty()) {
+    if (result.createdCaSecret().isEmpty()) {
       log.info("To replace existing ones: kubectl replace -f " + all);
     }
     log.info("Or encrypt each for Git, and list it under extraManifests:");
     log.info("  kubeseal -o yaml < " + written.get(0) + " > sealed.yaml");
     log.info("  sops encrypt --encrypted-regex '^(data|stringData)$' " + written.get(0)
         + " > encrypted.yaml");
-    if (result.newAuthority().isPresent()) {
-      log.warn(result.newAuthority().get()
+    if (result.createdCaSecret().isPresent()) {
+      log.warn(result.createdCaSecret().get()
           + " is a new certificate authority. Its key gives access to everything in the cluster,"
           + " and signs every later user and renewal: apply or encrypt it too, since mvn clean"
           + " deletes it here");

@@ -25,7 +25,7 @@ public final class StartMojo extends AbstractLocalMojo {
    * brokers are always started from the current kafka.yaml, even if these manifests are out of
    * date.
    */
-  @Parameter(property = "kafka-k3s.outputDirectory", defaultValue = CompileStep.OUTPUT_DIRECTORY)
+  @Parameter(property = "kafka-k3s.outputDirectory", defaultValue = CompileStep.DEFAULT_OUTPUT_DIRECTORY)
   private File outputDirectory;
 
   /**
@@ -50,8 +50,8 @@ public final class StartMojo extends AbstractLocalMojo {
   public void execute() throws MojoExecutionException, MojoFailureException {
     BuildModule module = module();
     TestProperties properties =
-        new TestProperties(module.project().getProperties(), module.executionName());
-    properties.setDefaults();
+        new TestProperties(module.project().getProperties(), module.executionSubdirectoryName());
+    properties.setArgLineIfAbsent();
     if (isSkipped("start")) {
       return;
     }
@@ -63,24 +63,24 @@ public final class StartMojo extends AbstractLocalMojo {
     }
     rejectManifestsProperty(module);
     CompileStep step = createCompileStep(module, outputDirectory);
-    String subject = step.displayFile()
+    String subject = step.kafkaYamlDisplayPath()
         + (environment == null ? "" : ", environment " + environment)
         + (localNodes == null ? "" : ", as a single node")
         + (localPort == null ? "" : ", at port " + localPort);
     @SuppressWarnings("unchecked")
-    BuildBrokers kept = new BuildBrokers(getPluginContext(), module.executionName());
+    LocalBrokerRegistry kept = new LocalBrokerRegistry(getPluginContext(), module.executionSubdirectoryName());
     if (kept.areRunning(subject)) {
       getLog().info("The brokers of " + subject + " are already running");
       return;
     }
-    Optional<Compilation> compilation = step.run("start");
+    Optional<Compilation> compilation = step.compileAndPrintFindings("start");
     if (compilation.isEmpty()) {
       return;
     }
-    LocalBrokers brokers = start(step, compilation.get(), "local");
+    LocalBrokers brokers = startLocalBrokers(step, compilation.get(), "local");
     kept.register(brokers, subject, module);
     Optional<Path> users = brokers.cluster().userConfigDirectory();
-    properties.set(brokers.cluster().bootstrapServers(), users);
+    properties.publishConnectionProperties(brokers.cluster().bootstrapServers(), users);
     String lost = module.session().getUserProperties().containsKey(TestProperties.ARG_LINE)
         ? "argLine is given on the command line and overrides this module's"
         : FailsafeFlags.overridesArgLine(module.project())

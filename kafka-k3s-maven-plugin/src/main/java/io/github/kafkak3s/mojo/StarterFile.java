@@ -41,7 +41,7 @@ final class StarterFile {
    * @param clusterId 22 characters of base64url
    * @param schema the file name of the JSON Schema in the same directory
    */
-  static String text(String name, String clusterId, String schema) {
+  static String render(String name, String clusterId, String schema) {
     return Resources.readText(StarterFile.class, "starter-kafka.yaml")
         .replace("@schema@", schema)
         .replace("@name@", name)

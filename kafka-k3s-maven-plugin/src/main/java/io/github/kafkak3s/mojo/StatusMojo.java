@@ -4,11 +4,11 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.operations.kubectl.ClusterQueries;
 import io.github.kafkak3s.operations.kubectl.Kubectl;
-import io.github.kafkak3s.operations.kubectl.SavedAnswers;
+import io.github.kafkak3s.operations.kubectl.SavedKubectlOutput;
 import io.github.kafkak3s.operations.status.ClusterUnreachableException;
 import io.github.kafkak3s.operations.status.CommittedManifests;
 import io.github.kafkak3s.operations.status.Problem;
-import io.github.kafkak3s.operations.status.Rollout;
+import io.github.kafkak3s.operations.status.RolloutWatcher;
 import io.github.kafkak3s.operations.status.Status;
 import java.io.File;
 import java.nio.file.Files;
@@ -87,19 +87,19 @@ public final class StatusMojo extends AbstractGoalMojo {
     if (isSkipped("status", "status", skipStatus)) {
       return;
     }
-    Optional<Severity> lowest = Parameters.parseFailOn(failOn).orElse(Optional.empty());
+    Optional<Severity> lowest = GoalParameters.parseFailOn(failOn).orElse(Optional.empty());
     Optional<Duration> timeout =
-        wait == null ? Optional.empty() : Optional.of(Parameters.parseSeconds("wait", wait));
+        wait == null ? Optional.empty() : Optional.of(GoalParameters.parseSeconds("wait", wait));
     if (status != null && !status.isDirectory()) {
       throw new MojoFailureException("kafka-k3s.status: "
           + module().paths().displayPath(status.toPath()) + " is not a directory of saved answers");
     }
     for (CommittedManifests committed : findCommittedManifests(lowest)) {
-      report(committed, timeout, lowest);
+      reportClusterStatus(committed, timeout, lowest);
     }
   }
 
-  private void report(
+  private void reportClusterStatus(
       CommittedManifests committed, Optional<Duration> timeout, Optional<Severity> threshold)
       throws MojoFailureException {
     Kubectl kubectl = new Kubectl("kubectl", context == null ? "" : context, committed.namespace());
@@ -108,11 +108,11 @@ public final class StatusMojo extends AbstractGoalMojo {
     try {
       isTimeout = timeout.isPresent()
           && status == null
-          && !new Rollout(committed, kubectl, getLog()::info).await(timeout.get());
+          && !new RolloutWatcher(committed, kubectl, getLog()::info).awaitCompletion(timeout.get());
       ClusterQueries queries = status == null
           ? kubectl.withSharedTimeout(Kubectl.TIMEOUT)
-          : new SavedAnswers(status.toPath());
-      found = Status.of(committed, queries, getLog()::info);
+          : new SavedKubectlOutput(status.toPath());
+      found = Status.queryAndDiagnose(committed, queries, getLog()::info);
     } catch (ClusterUnreachableException e) {
       getLog().error(e.getMessage());
       if (!e.help().isEmpty()) {
@@ -122,7 +122,7 @@ public final class StatusMojo extends AbstractGoalMojo {
       return;
     }
     for (Problem problem : found.problems()) {
-      List<String> lines = new ArrayList<>(problem.lines());
+      List<String> lines = new ArrayList<>(problem.formatLines());
       if (!problem.rule().isEmpty()) {
         lines.add("  explained by: " + module().explainRuleCommand(problem.rule()));
       }
@@ -130,7 +130,7 @@ public final class StatusMojo extends AbstractGoalMojo {
           module().explainPageCommands(problem.help(), explainOptions(problem, committed))) {
         lines.add("  explained by: " + command);
       }
-      lines.forEach(line -> Console.print(getLog(), problem.severity(), line));
+      lines.forEach(line -> Console.logAtSeverity(getLog(), problem.severity(), line));
     }
     if (isTimeout) {
       String cause =
@@ -155,7 +155,7 @@ public final class StatusMojo extends AbstractGoalMojo {
     if (environment != null) {
       options.put("kafka-k3s.environment", environment);
     }
-    if (!problem.pods().isEmpty() && committed.hasNode(problem.pods().get(0))) {
+    if (!problem.pods().isEmpty() && committed.isKafkaPod(problem.pods().get(0))) {
       options.put("pod", problem.pods().get(0));
     }
     return options;
@@ -174,13 +174,13 @@ public final class StatusMojo extends AbstractGoalMojo {
    */
   private List<CommittedManifests> findCommittedManifests(Optional<Severity> threshold)
       throws MojoFailureException {
-    Path saved = status == null ? null : status.toPath().resolve(SavedAnswers.COMMITTED);
+    Path saved = status == null ? null : status.toPath().resolve(SavedKubectlOutput.COMMITTED_DIRECTORY);
     ProjectPaths paths = module().paths();
     Path directory = manifests != null
         ? module().resolveManifestsPath(manifests)
         : saved != null && Files.isDirectory(saved)
             ? saved.toAbsolutePath().normalize()
-            : paths.resolve(outputDirectory, CompileStep.OUTPUT_DIRECTORY);
+            : paths.resolve(outputDirectory, CompileStep.DEFAULT_OUTPUT_DIRECTORY);
     Findings findings = new Findings();
     List<CommittedManifests> all = Files.exists(directory)
         ? CommittedManifests.find(directory, paths.relativeToProject(directory), findings)

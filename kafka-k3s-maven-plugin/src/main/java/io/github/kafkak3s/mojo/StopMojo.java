@@ -19,7 +19,7 @@ public final class StopMojo extends AbstractGoalMojo {
     }
     @SuppressWarnings("unchecked")
     Map<Object, Object> context = getPluginContext();
-    boolean wasRunning = BuildBrokers.stop(context);
+    boolean wasRunning = LocalBrokerRegistry.stopAllBrokers(context);
     getLog().info(wasRunning ? "Stopped the brokers" : "No brokers run in this module");
   }
 }

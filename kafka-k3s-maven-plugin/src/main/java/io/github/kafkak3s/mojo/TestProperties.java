@@ -43,7 +43,7 @@ record TestProperties(Properties properties, String cluster) {
    * {@code @{argLine}}, the JVM receives that placeholder literally, treats it as an argument file,
    * and fails.
    */
-  void setDefaults() {
+  void setArgLineIfAbsent() {
     properties.putIfAbsent(ARG_LINE, "");
   }
 
@@ -51,7 +51,7 @@ record TestProperties(Properties properties, String cluster) {
    * Publishes the bootstrap servers of each listener and the users directory, as project properties
    * and as system properties of the test JVM.
    */
-  void set(Map<String, String> servers, Optional<Path> users) {
+  void publishConnectionProperties(Map<String, String> servers, Optional<Path> users) {
     Map<String, String> values = new LinkedHashMap<>();
     servers.forEach((listener, addresses) -> {
       values.putIfAbsent(bootstrapServersPropertyName(), addresses);

@@ -2,19 +2,19 @@ package io.github.kafkak3s.backup;
 
 import static io.github.kafkak3s.backup.BackupCluster.PASSWORD;
 import static io.github.kafkak3s.backup.BackupCluster.await;
-import static io.github.kafkak3s.backup.BackupWorkload.COMPACTED;
+import static io.github.kafkak3s.backup.BackupWorkload.COMPACTED_TOPIC;
 import static io.github.kafkak3s.backup.BackupWorkload.GROUP;
 import static io.github.kafkak3s.backup.BackupWorkload.PARTITIONS;
-import static io.github.kafkak3s.backup.BackupWorkload.PLAIN;
+import static io.github.kafkak3s.backup.BackupWorkload.NON_TRANSACTIONAL_TOPIC;
 import static io.github.kafkak3s.backup.BackupWorkload.TOPICS;
-import static io.github.kafkak3s.backup.BackupWorkload.TRANSACTIONAL;
+import static io.github.kafkak3s.backup.BackupWorkload.TRANSACTIONAL_TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.github.kafkak3s.backup.BackupCluster.Run;
+import io.github.kafkak3s.backup.BackupCluster.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -56,9 +56,9 @@ final class BackupCases {
    * The name of a topic in which the record at offset n has the timestamp {@link #historyStart} +
    * n.
    */
-  private static final String HISTORY = "history";
+  private static final String HISTORY_TOPIC = "history";
 
-  private static final TopicPartition HISTORY_0 = new TopicPartition(HISTORY, 0);
+  private static final TopicPartition HISTORY_PARTITION = new TopicPartition(HISTORY_TOPIC, 0);
 
   private final long historyStart = Instant.now().minus(Duration.ofDays(3)).toEpochMilli();
   private final String release;
@@ -76,14 +76,14 @@ final class BackupCases {
     return new BackupCases(release).basicCasesFollowedBy();
   }
 
-  static Stream<DynamicTest> withRestarts(String release) {
+  static Stream<DynamicTest> basicAndRestartCases(String release) {
     BackupCases cases = new BackupCases(release);
     return cases.basicCasesFollowedBy(
-        dynamicTest("resumes after a kill", cases::resumesAfterKill),
+        dynamicTest("resumes after a kill", cases::resumesRestoreAfterKill),
         dynamicTest("keeps the records when brokers crash", cases::keepsRecordsWhenBrokersCrash));
   }
 
-  static Stream<DynamicTest> withFailures(String release) {
+  static Stream<DynamicTest> basicAndFailureCases(String release) {
     BackupCases cases = new BackupCases(release);
     return cases.basicCasesFollowedBy(
         dynamicTest(
@@ -97,7 +97,7 @@ final class BackupCases {
         dynamicTest("reports an unreachable repository", cases::reportsUnreachableRepository),
         dynamicTest("removes the links when stopped", cases::removesLinksWhenStopped),
         dynamicTest("refuses a backup that lacks a segment", cases::refusesMissingSegment),
-        dynamicTest("prunes and checks the repository", cases::prunesAndChecks));
+        dynamicTest("prunes and checks the repository", cases::prunesAndChecksRepository));
   }
 
   private Stream<DynamicTest> basicCasesFollowedBy(DynamicTest... additionalCases) {
@@ -105,7 +105,7 @@ final class BackupCases {
         dynamicTest("backs up during writes", this::backsUpDuringWrites),
         dynamicTest("restores offsets and groups", this::restoresOffsetsAndGroups),
         dynamicTest("restores start offsets and indexes", this::restoresStartOffsetsAndIndexes),
-        dynamicTest("does nothing when repeated", this::doesNothingWhenRepeated));
+        dynamicTest("does nothing when repeated", this::repeatedRestoreChangesNothing));
     return Stream.concat(basic, Stream.of(additionalCases))
         .map(this::skipAfterFailure)
         .onClose(this::close);
@@ -129,18 +129,18 @@ final class BackupCases {
         .createTopics(List.of(
             // This topic has only one replica, so its partitions end up in the backups of different
             // brokers.
-            new NewTopic(PLAIN, PARTITIONS, (short) 1),
-            new NewTopic(TRANSACTIONAL, PARTITIONS, (short) 2)
+            new NewTopic(NON_TRANSACTIONAL_TOPIC, PARTITIONS, (short) 1),
+            new NewTopic(TRANSACTIONAL_TOPIC, PARTITIONS, (short) 2)
                 .configs(Map.of("segment.ms", "1000", "min.insync.replicas", "2")),
-            new NewTopic(COMPACTED, PARTITIONS, (short) 2).configs(compacted),
-            new NewTopic(HISTORY, 1, (short) 2)))
+            new NewTopic(COMPACTED_TOPIC, PARTITIONS, (short) 2).configs(compacted),
+            new NewTopic(HISTORY_TOPIC, 1, (short) 2)))
         .all()
         .get();
-    Run writer = cluster.startWorkload("write", TOPICS);
+    ChildProcess writer = cluster.startWorkload("write", TOPICS);
     writeHistory();
-    written = writer.awaitOutput(BackupWorkload.READY).output();
-    cluster.start("backup", 0, PASSWORD).awaitExit(0);
-    cluster.start("backup", 1, PASSWORD).awaitExit(0);
+    written = writer.awaitOutput(BackupWorkload.READY_MESSAGE).output();
+    cluster.startBackupProgram("backup", 0, PASSWORD).awaitExit(0);
+    cluster.startBackupProgram("backup", 1, PASSWORD).awaitExit(0);
     restorePoint = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     writer.kill();
     assertNoLinks();
@@ -153,45 +153,45 @@ final class BackupCases {
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       for (int n = 0; n < 1000; n++) {
         var unused =
-            producer.send(new ProducerRecord<>(HISTORY, 0, historyStart + n, "", "-".repeat(200)));
+            producer.send(new ProducerRecord<>(HISTORY_TOPIC, 0, historyStart + n, "", "-".repeat(200)));
       }
     }
     cluster
         .admin()
-        .deleteRecords(Map.of(HISTORY_0, RecordsToDelete.beforeOffset(100)))
+        .deleteRecords(Map.of(HISTORY_PARTITION, RecordsToDelete.beforeOffset(100)))
         .all()
         .get();
   }
 
   private void restoresOffsetsAndGroups() throws Exception {
-    delete(PLAIN, TRANSACTIONAL, COMPACTED, HISTORY);
-    String log = restore("all").awaitExit(0);
+    deleteTopics(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC, HISTORY_TOPIC);
+    String log = startRestore("all").awaitExit(0);
     assertContains("so a transaction may be missing from a partition", log);
-    RestoreAudit audit = audit(TOPICS);
+    RestoreAudit audit = auditRestoredTopics(TOPICS);
     System.out.println("Kafka " + release + ": " + audit);
-    assertTrue(audit.aborted() > 0, audit::toString);
-    awaitInSyncReplicas(TRANSACTIONAL, 2);
-    awaitInSyncReplicas(PLAIN, 1);
+    assertTrue(audit.abortedRecords() > 0, audit::toString);
+    awaitInSyncReplicas(TRANSACTIONAL_TOPIC, 2);
+    awaitInSyncReplicas(NON_TRANSACTIONAL_TOPIC, 1);
   }
 
   private void restoresStartOffsetsAndIndexes() throws Exception {
-    assertEquals(100, historyOffset(OffsetSpec.earliest()));
-    assertEquals(1000, historyOffset(OffsetSpec.latest()));
+    assertEquals(100, fetchHistoryTopicOffset(OffsetSpec.earliest()));
+    assertEquals(1000, fetchHistoryTopicOffset(OffsetSpec.latest()));
     for (int offset = 100; offset < 1000; offset += 29) {
-      assertEquals(offset, historyOffset(OffsetSpec.forTimestamp(historyStart + offset)));
+      assertEquals(offset, fetchHistoryTopicOffset(OffsetSpec.forTimestamp(historyStart + offset)));
     }
     String log = cluster.broker(0).log();
     assertFalse(log.contains("rebuilding index files"), "the broker has rejected an index");
   }
 
-  private void doesNothingWhenRepeated() throws Exception {
-    delete(HISTORY);
-    assertContains("has already run", restore("all").awaitExit(0));
-    assertFalse(topics().contains(HISTORY));
+  private void repeatedRestoreChangesNothing() throws Exception {
+    deleteTopics(HISTORY_TOPIC);
+    assertContains("has already run", startRestore("all").awaitExit(0));
+    assertFalse(listTopics().contains(HISTORY_TOPIC));
   }
 
-  private void resumesAfterKill() throws Exception {
-    delete(TRANSACTIONAL);
+  private void resumesRestoreAfterKill() throws Exception {
+    deleteTopics(TRANSACTIONAL_TOPIC);
     String selection = "restore/topic/payments=payments";
     try (Consumer<String, String> consumer = new KafkaConsumer<>(
         Map.of(
@@ -203,22 +203,22 @@ final class BackupCases {
             "false"),
         new StringDeserializer(),
         new StringDeserializer())) {
-      consumer.subscribe(List.of(PLAIN));
+      consumer.subscribe(List.of(NON_TRANSACTIONAL_TOPIC));
       await(
           "the consumer",
           () -> !consumer.poll(Duration.ofMillis(100)).isEmpty()
               || !consumer.assignment().isEmpty());
-      restore("killed", selection)
+      startRestore("killed", selection)
           .awaitOutput("Stop the consumers of these groups: " + GROUP)
           .kill();
-      assertFalse(topics().contains(TRANSACTIONAL));
+      assertFalse(listTopics().contains(TRANSACTIONAL_TOPIC));
     }
-    Run interrupted = restore("killed", selection);
-    await("the topic", () -> topics().contains(TRANSACTIONAL));
+    ChildProcess interrupted = startRestore("killed", selection);
+    await("the topic", () -> listTopics().contains(TRANSACTIONAL_TOPIC));
     interrupted.kill();
-    restore("killed", selection).awaitExit(0);
-    audit(List.of(TRANSACTIONAL));
-    awaitInSyncReplicas(TRANSACTIONAL, 2);
+    startRestore("killed", selection).awaitExit(0);
+    auditRestoredTopics(List.of(TRANSACTIONAL_TOPIC));
+    awaitInSyncReplicas(TRANSACTIONAL_TOPIC, 2);
   }
 
   /**
@@ -226,8 +226,8 @@ final class BackupCases {
    * directory that belongs to no topic, which an interrupted restore can leave behind.
    */
   private void keepsRecordsWhenBrokersCrash() throws Exception {
-    Run writer = cluster.startWorkload("write", List.of(COMPACTED));
-    String more = writer.awaitOutput(BackupWorkload.READY).output();
+    ChildProcess writer = cluster.startWorkload("write", List.of(COMPACTED_TOPIC));
+    String more = writer.awaitOutput(BackupWorkload.READY_MESSAGE).output();
     writer.kill();
     Path orphan = Files.createDirectory(cluster.logDirectory(0, 1).resolve("orphan-0"));
     for (String suffix : List.of(".log", ".index", ".timeindex")) {
@@ -236,89 +236,89 @@ final class BackupCases {
     Files.createFile(orphan.resolve("kafka-k3s-restore"));
     for (int broker = 0; broker < 2; broker++) {
       cluster.broker(broker).kill().start().awaitLog("Kafka Server started");
-      awaitInSyncReplicas(TRANSACTIONAL, 2);
-      awaitInSyncReplicas(COMPACTED, 2);
+      awaitInSyncReplicas(TRANSACTIONAL_TOPIC, 2);
+      awaitInSyncReplicas(COMPACTED_TOPIC, 2);
     }
-    audit(List.of(PLAIN, TRANSACTIONAL));
-    List<String> compacted = List.of(COMPACTED);
+    auditRestoredTopics(List.of(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC));
+    List<String> compacted = List.of(COMPACTED_TOPIC);
     RestoreAudit.of(more, cluster.startWorkload("read", compacted).awaitExit(0), compacted)
         .assertNothingLost();
   }
 
   private void provisionerDoesNotRecreateBackedUpTopic() throws Exception {
-    delete(COMPACTED);
+    deleteTopics(COMPACTED_TOPIC);
     String topic = "topic customers cleanup.policy=compact";
     assertContains(
         "Topic customers has vanished",
         cluster
-            .provision("backup enabled", topic, "topic fresh")
+            .startProvisioner("backup enabled", topic, "topic fresh")
             .awaitExit(EXIT_PERMANENT_FAILURE));
-    assertTrue(topics().contains("fresh"));
-    Run waiting = cluster.provision("backup enabled", "restore guarded", topic);
+    assertTrue(listTopics().contains("fresh"));
+    ChildProcess waiting = cluster.startProvisioner("backup enabled", "restore guarded", topic);
     waiting.awaitOutput("waiting until the restore");
-    assertFalse(topics().contains(COMPACTED));
-    restore("guarded", "restore/topic/customers=customers").awaitExit(0);
+    assertFalse(listTopics().contains(COMPACTED_TOPIC));
+    startRestore("guarded", "restore/topic/customers=customers").awaitExit(0);
     waiting.awaitExit(0);
-    audit(List.of(COMPACTED));
+    auditRestoredTopics(List.of(COMPACTED_TOPIC));
     // A topic that was deleted through kafka.yaml may be declared again.
-    cluster.provision("backup enabled", "topic customers absent").awaitExit(0);
-    cluster.provision("backup enabled", topic).awaitExit(0);
+    cluster.startProvisioner("backup enabled", "topic customers absent").awaitExit(0);
+    cluster.startProvisioner("backup enabled", topic).awaitExit(0);
   }
 
   private void neverOverwritesTopic() throws Exception {
-    String log = restore("copy", "restore/topic/orders=orders", "restore/topic/payments=copy")
+    String log = startRestore("copy", "restore/topic/orders=orders", "restore/topic/payments=copy")
         .awaitExit(EXIT_PERMANENT_FAILURE);
     assertContains("A topic orders exists, and a restore never overwrites a topic", log);
     String read = cluster.startWorkload("read", List.of("copy")).awaitExit(0);
     RestoreAudit audit = RestoreAudit.of(
-        written, read.replace(" copy ", " " + TRANSACTIONAL + " "), List.of(TRANSACTIONAL));
-    assertEquals(audit.acknowledged(), audit.matchingRecords());
-    assertEquals(0, audit.matchingPositions());
+        written, read.replace(" copy ", " " + TRANSACTIONAL_TOPIC + " "), List.of(TRANSACTIONAL_TOPIC));
+    assertEquals(audit.acknowledgedRecords(), audit.matchingRecords());
+    assertEquals(0, audit.matchingCommittedOffsets());
   }
 
   private void refusesExpiredRecords() throws Exception {
     String selection = "restore/topic/history=history";
     String declared = "declared/history/state=present";
     String retention = "declared/history/config/retention.ms=";
-    String log = restore("old", selection, declared, retention + 3_600_000)
+    String log = startRestore("old", selection, declared, retention + 3_600_000)
         .awaitExit(EXIT_PERMANENT_FAILURE);
     Matcher advice =
         Pattern.compile("Set retention.ms: ([0-9]+) in topics.history.config").matcher(log);
     assertTrue(advice.find(), log);
-    assertFalse(topics().contains(HISTORY));
-    restore("old", selection, declared, retention + advice.group(1)).awaitExit(0);
-    assertEquals(100, historyOffset(OffsetSpec.earliest()));
+    assertFalse(listTopics().contains(HISTORY_TOPIC));
+    startRestore("old", selection, declared, retention + advice.group(1)).awaitExit(0);
+    assertEquals(100, fetchHistoryTopicOffset(OffsetSpec.earliest()));
   }
 
   private void finishesFailedRestore() throws Exception {
-    delete(PLAIN, TRANSACTIONAL, COMPACTED, HISTORY);
+    deleteTopics(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC, HISTORY_TOPIC);
     String retention = "declared/history/config/retention.ms=3600000";
-    restore("first", "declared/history/state=present", retention).awaitExit(EXIT_PERMANENT_FAILURE);
+    startRestore("first", "declared/history/state=present", retention).awaitExit(EXIT_PERMANENT_FAILURE);
     assertContains(
-        "Topic orders keeps the records of the previous attempt", restore("second").awaitExit(0));
-    audit(TOPICS);
-    assertContains("A topic orders exists", restore("third").awaitExit(EXIT_PERMANENT_FAILURE));
+        "Topic orders keeps the records of the previous attempt", startRestore("second").awaitExit(0));
+    auditRestoredTopics(TOPICS);
+    assertContains("A topic orders exists", startRestore("third").awaitExit(EXIT_PERMANENT_FAILURE));
   }
 
   private void makesNoBackupDuringRestore() throws Exception {
     assertContains(
         "No backup is made until the restore in kafka.yaml is complete",
-        cluster.start("backup", 0, PASSWORD, "awaitRestore=third").awaitExit(EXIT_PERMANENT_FAILURE));
-    cluster.start("backup", 0, PASSWORD, "awaitRestore=second").awaitExit(0);
+        cluster.startBackupProgram("backup", 0, PASSWORD, "awaitRestore=third").awaitExit(EXIT_PERMANENT_FAILURE));
+    cluster.startBackupProgram("backup", 0, PASSWORD, "awaitRestore=second").awaitExit(0);
   }
 
   /** Removes a segment from the snapshots, as if restic had been unable to read it. */
   private void refusesMissingSegment() throws Exception {
     cluster.restic("rewrite", "--forget", "--exclude=payments/0/00000000000000000000.log");
-    String log = restore("gap", "restore/topic/payments=gap").awaitExit(EXIT_PERMANENT_FAILURE);
+    String log = startRestore("gap", "restore/topic/payments=gap").awaitExit(EXIT_PERMANENT_FAILURE);
     assertContains("lacks segments of partition 0", log);
-    assertFalse(topics().contains("gap"));
+    assertFalse(listTopics().contains("gap"));
   }
 
   private void reportsWrongPassword() throws Exception {
     assertContains(
         "The password does not open the repository",
-        cluster.start("backup", 0, "wrong").awaitExit(EXIT_PERMANENT_FAILURE));
+        cluster.startBackupProgram("backup", 0, "wrong").awaitExit(EXIT_PERMANENT_FAILURE));
     String report =
         Files.readString(cluster.volume(0, 0).resolve("kafka-k3s-backup/backup.report"));
     assertContains("state=failed", report);
@@ -331,14 +331,14 @@ final class BackupCases {
       assertContains(
           "Cannot open the repository " + repository,
           cluster
-              .start("backup", 0, PASSWORD, "repository=" + repository)
+              .startBackupProgram("backup", 0, PASSWORD, "repository=" + repository)
               .awaitExit(EXIT_RETRIABLE));
     }
     assertNoLinks();
   }
 
   private void removesLinksWhenStopped() throws Exception {
-    Run backup = cluster.start("backup", 0, PASSWORD);
+    ChildProcess backup = cluster.startBackupProgram("backup", 0, PASSWORD);
     await(
         "the links",
         () -> Files.exists(linksDirectory(0, 1)) || !backup.process().isAlive());
@@ -348,7 +348,7 @@ final class BackupCases {
     assertNoLinks();
   }
 
-  private void prunesAndChecks() throws Exception {
+  private void prunesAndChecksRepository() throws Exception {
     String file = cluster.logDirectory(0, 0).resolve("meta.properties").toString();
     for (String broker : List.of("failing", "removed")) {
       cluster.restic(
@@ -356,37 +356,37 @@ final class BackupCases {
     }
     cluster.restic(
         "backup", "--tag=test/kafka", "--host=kafka-0", "--time=2019-01-01 00:00:00", file);
-    assertContains("no errors were found", cluster.start("prune", 0, PASSWORD, "broker/failing=true").awaitExit(0));
+    assertContains("no errors were found", cluster.startBackupProgram("prune", 0, PASSWORD, "broker/failing=true").awaitExit(0));
     String snapshots = cluster.restic("snapshots");
     assertContains("failing", snapshots);
     assertFalse(snapshots.contains("removed") || snapshots.contains("2019-01-01"), snapshots);
   }
 
-  private Run restore(String id, String... settings) throws IOException {
+  private ChildProcess startRestore(String id, String... settings) throws IOException {
     List<String> all = new ArrayList<>(List.of(settings));
     all.addAll(List.of("restore/id=" + id, "restore/before=" + restorePoint));
-    return cluster.start("restore", 0, PASSWORD, all.toArray(String[]::new));
+    return cluster.startBackupProgram("restore", 0, PASSWORD, all.toArray(String[]::new));
   }
 
-  private RestoreAudit audit(List<String> topics) throws Exception {
+  private RestoreAudit auditRestoredTopics(List<String> topics) throws Exception {
     RestoreAudit audit =
         RestoreAudit.of(written, cluster.startWorkload("read", topics).awaitExit(0), topics);
     audit.assertNothingLost();
     return audit;
   }
 
-  private void delete(String... topics) throws Exception {
+  private void deleteTopics(String... topics) throws Exception {
     cluster.admin().deleteTopics(List.of(topics)).all().get();
-    await("the deletion", () -> Stream.of(topics).noneMatch(topics()::contains));
+    await("the deletion", () -> Stream.of(topics).noneMatch(listTopics()::contains));
   }
 
-  private Set<String> topics() throws Exception {
+  private Set<String> listTopics() throws Exception {
     return cluster.admin().listTopics().names().get();
   }
 
-  private long historyOffset(OffsetSpec spec) throws Exception {
-    var offsets = cluster.admin().listOffsets(Map.of(HISTORY_0, spec));
-    return offsets.partitionResult(HISTORY_0).get().offset();
+  private long fetchHistoryTopicOffset(OffsetSpec spec) throws Exception {
+    var offsets = cluster.admin().listOffsets(Map.of(HISTORY_PARTITION, spec));
+    return offsets.partitionResult(HISTORY_PARTITION).get().offset();
   }
 
   private void awaitInSyncReplicas(String topic, int count) throws Exception {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.BareOptions;
+import io.github.kafkak3s.lab.PropertiesLines;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,12 +38,12 @@ final class BackupCluster implements AutoCloseable {
   private int runs;
 
   /** A started child process and the file that receives its output. */
-  record Run(Process process, Path log) {
+  record ChildProcess(Process process, Path log) {
     String output() throws IOException {
       return Files.readString(log);
     }
 
-    Run awaitOutput(String text) throws Exception {
+    ChildProcess awaitOutput(String text) throws Exception {
       await(text, () -> !process.isAlive() || output().contains(text));
       assertTrue(output().contains(text), output());
       return this;
@@ -70,8 +70,8 @@ final class BackupCluster implements AutoCloseable {
     this.release = release;
     nodes = BareNodes.of(release);
     for (int id = 0; id < 2; id++) {
-      BareOptions options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(id, 0))
-          .with("advertised.listeners", nodes.listener("PLAINTEXT", id))
+      PropertiesLines options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(id, 0))
+          .with("advertised.listeners", nodes.formatListener("PLAINTEXT", id))
           .with("log.dirs", logDirectory(id, 0) + "," + logDirectory(id, 1))
           .with("auto.create.topics.enable", "false")
           .with("log.cleaner.backoff.ms", "500")
@@ -116,7 +116,7 @@ final class BackupCluster implements AutoCloseable {
   }
 
   Path volume(int broker, int disk) {
-    return nodes.root().resolve("volume-" + broker + "-" + disk);
+    return nodes.workingDirectory().resolve("volume-" + broker + "-" + disk);
   }
 
   Path logDirectory(int broker, int disk) {
@@ -127,11 +127,11 @@ final class BackupCluster implements AutoCloseable {
    * Starts the backup program on the volumes of the given broker. If a setting occurs twice, the
    * later value is used.
    */
-  Run start(String command, int broker, String password, String... settings) throws IOException {
-    Path directory = newDirectory();
+  ChildProcess startBackupProgram(String command, int broker, String password, String... settings) throws IOException {
+    Path directory = createRunDirectory();
     List<String> lines = new ArrayList<>(List.of(
         "restic=" + findRestic().orElseThrow(),
-        "repository=" + nodes.root().resolve("repository"),
+        "repository=" + nodes.workingDirectory().resolve("repository"),
         "cluster=test/kafka",
         "firstBroker=kafka-0",
         "brokers=2",
@@ -150,19 +150,19 @@ final class BackupCluster implements AutoCloseable {
 
   /** Runs restic on the cluster's repository, and returns its output. */
   String restic(String... arguments) throws Exception {
-    Path directory = newDirectory();
+    Path directory = createRunDirectory();
     List<String> command = new ArrayList<>(List.of(
         findRestic().orElseThrow().toString(),
         "--no-cache",
-        "--repo=" + nodes.root().resolve("repository")));
+        "--repo=" + nodes.workingDirectory().resolve("repository")));
     command.addAll(List.of(arguments));
     Path log = directory.resolve("output.log");
     Map<String, String> environment = Map.of("RESTIC_PASSWORD", PASSWORD);
-    return new Run(nodes.machine().launch(command, directory, environment, log), log).awaitExit(0);
+    return new ChildProcess(nodes.machine().launch(command, directory, environment, log), log).awaitExit(0);
   }
 
-  Run provision(String... state) throws IOException {
-    Path directory = newDirectory();
+  ChildProcess startProvisioner(String... state) throws IOException {
+    Path directory = createRunDirectory();
     Path file = Files.write(directory.resolve("cluster.state"), List.of(state));
     return startJava(
         directory,
@@ -171,30 +171,30 @@ final class BackupCluster implements AutoCloseable {
         List.of(file.toString(), directory.resolve("client.properties").toString()));
   }
 
-  Run startWorkload(String command, List<String> topics) throws IOException {
-    Path directory = newDirectory();
+  ChildProcess startWorkload(String command, List<String> topics) throws IOException {
+    Path directory = createRunDirectory();
     List<String> arguments =
         new ArrayList<>(List.of(directory.resolve("client.properties").toString(), command));
     arguments.addAll(topics);
     return startJava(directory, "", BackupWorkload.class.getName(), arguments);
   }
 
-  private Path newDirectory() throws IOException {
+  private Path createRunDirectory() throws IOException {
     runs++;
-    Path directory = Files.createDirectories(nodes.root().resolve("run-" + runs));
+    Path directory = Files.createDirectories(nodes.workingDirectory().resolve("run-" + runs));
     Files.writeString(
         directory.resolve("client.properties"), "bootstrap.servers=" + bootstrapServers());
     return directory;
   }
 
-  private Run startJava(Path directory, String password, String mainClass, List<String> arguments)
+  private ChildProcess startJava(Path directory, String password, String mainClass, List<String> arguments)
       throws IOException {
     List<String> classpath = new ArrayList<>();
     for (String program : List.of("backup", "provision")) {
       Path jar = Path.of("target/classes/io/github/kafkak3s", program, program + ".jar");
       classpath.add(jar.toAbsolutePath().toString());
     }
-    classpath.add(Classpath.of(BackupWorkload.class).toString());
+    classpath.add(Classpath.locationOf(BackupWorkload.class).toString());
     Classpath.of("kafka-" + release).jars().forEach(jar -> classpath.add(jar.toString()));
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -212,7 +212,7 @@ final class BackupCluster implements AutoCloseable {
         password,
         "RESTIC_CACHE_DIR",
         directory.resolve("cache").toString());
-    return new Run(nodes.machine().launch(command, directory, environment, log), log);
+    return new ChildProcess(nodes.machine().launch(command, directory, environment, log), log);
   }
 
   @Override

@@ -15,16 +15,16 @@ import org.junit.jupiter.api.TestFactory;
  */
 class BackupConsequences {
   @TestFactory
-  Stream<DynamicContainer> everyRelease() {
+  Stream<DynamicContainer> backsUpAndRestoresOnEveryRelease() {
     String selected = System.getProperty("kafka-k3s.lab", "");
     return LabBundles.RELEASES.stream()
         .filter(
             release -> selected.isEmpty() || List.of(selected.split(",", -1)).contains(release))
-        .map(release -> dynamicContainer("Kafka " + release, BackupCases.withRestarts(release)));
+        .map(release -> dynamicContainer("Kafka " + release, BackupCases.basicAndRestartCases(release)));
   }
 
   @TestFactory
-  Stream<DynamicTest> failures() {
-    return BackupCases.withFailures(LabBundles.RELEASE);
+  Stream<DynamicTest> handlesBackupAndRestoreFailures() {
+    return BackupCases.basicAndFailureCases(LabBundles.RELEASE);
   }
 }

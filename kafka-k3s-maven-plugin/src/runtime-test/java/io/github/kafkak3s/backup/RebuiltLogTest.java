@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * read the rebuilt segments.
  */
 class RebuiltLogTest {
-  private static final long DAY = 86_400_000;
+  private static final long DAY_MILLIS = 86_400_000;
 
   @TempDir
   Path directory;
@@ -51,8 +51,8 @@ class RebuiltLogTest {
         markerBatch(5, 1, ControlRecordType.COMMIT),
         markerBatch(6, 2, ControlRecordType.COMMIT),
         transactionalBatch(7, 1, "open"));
-    build(8);
-    assertEquals(List.of("0 committed", "2 plain", "4 retried"), records());
+    rebuildLog(8);
+    assertEquals(List.of("0 committed", "2 plain", "4 retried"), readRebuiltRecords());
   }
 
   @Test
@@ -62,30 +62,30 @@ class RebuiltLogTest {
         plainBatch(0, "a"),
         transactionalBatch(1, 1, "late"),
         markerBatch(2, 1, ControlRecordType.COMMIT));
-    build(2);
-    assertEquals(List.of("0 a"), records());
+    rebuildLog(2);
+    assertEquals(List.of("0 a"), readRebuiltRecords());
   }
 
   @Test
   void ignoresTornBatchAfterTheEndOffset() throws IOException {
     writeSegment(0, plainBatch(0, "a"), Arrays.copyOf(plainBatch(1, "torn"), 30));
-    build(1);
-    assertEquals(List.of("0 a"), records());
+    rebuildLog(1);
+    assertEquals(List.of("0 a"), readRebuiltRecords());
   }
 
   @Test
-  void keepsGapsOfCompactionAndEndsWithEmptySegment() throws IOException {
+  void keepsCompactionGapsAndEndsWithEmptySegment() throws IOException {
     writeSegment(0, plainBatch(5, "a"), plainBatch(9, "b"));
     writeSegment(20);
-    build(20);
-    assertEquals(List.of("5 a", "9 b"), records());
+    rebuildLog(20);
+    assertEquals(List.of("5 a", "9 b"), readRebuiltRecords());
     assertEquals(0, Files.size(directory.resolve("rebuilt/00000000000000000020.log")));
   }
 
   @Test
   void rejectsSegmentsThatEndTooEarly() throws IOException {
     writeSegment(0, plainBatch(0, "a"));
-    assertRefused("end at offset 1 instead of 2", () -> build(2));
+    assertRefused("end at offset 1 instead of 2", () -> rebuildLog(2));
   }
 
   @Test
@@ -95,12 +95,12 @@ class RebuiltLogTest {
       byte[] flipped = intact.clone();
       flipped[position] ^= 0x41;
       writeSegment(0, plainBatch(0, "a"), Arrays.copyOf(intact, position));
-      assertThrows(BackupException.class, () -> build(2), "truncated at " + position);
+      assertThrows(BackupException.class, () -> rebuildLog(2), "truncated at " + position);
       // Skip bytes 12 to 15, the leader epoch: the checksum does not cover them, and the rebuild
       // overwrites them anyway.
       if (position < 12 || position >= 16) {
         writeSegment(0, plainBatch(0, "a"), flipped);
-        assertThrows(BackupException.class, () -> build(2), "damaged at " + position);
+        assertThrows(BackupException.class, () -> rebuildLog(2), "damaged at " + position);
       }
     }
     assertFalse(Files.exists(directory.resolve("rebuilt")));
@@ -110,21 +110,21 @@ class RebuiltLogTest {
   void refusesOnlyRecordsThatRetentionWouldDelete() throws IOException {
     writeSegment(0, plainBatch(0, "a"));
     writeSegment(1, plainBatch(1, "b"));
-    List<RebuiltLog> logs = List.of(build(2));
-    long now = 11 * DAY;
-    RetentionCheck.run("t", logs, config("delete", 10 * DAY, -1), Map.of(), now);
-    RetentionCheck.run("t", logs, config("delete", -1, 1000), Map.of(), now);
-    RetentionCheck.run("t", logs, config("compact", DAY, 1), Map.of(), now);
-    RetentionCheck.run("t", logs, config("delete", -1, 1), Map.of("retention.bytes", "1"), now);
+    List<RebuiltLog> logs = List.of(rebuildLog(2));
+    long now = 11 * DAY_MILLIS;
+    RetentionCheck.run("t", logs, retentionConfig("delete", 10 * DAY_MILLIS, -1), Map.of(), now);
+    RetentionCheck.run("t", logs, retentionConfig("delete", -1, 1000), Map.of(), now);
+    RetentionCheck.run("t", logs, retentionConfig("compact", DAY_MILLIS, 1), Map.of(), now);
+    RetentionCheck.run("t", logs, retentionConfig("delete", -1, 1), Map.of("retention.bytes", "1"), now);
     assertRefused(
-        "Set retention.ms: " + 12 * DAY,
-        () -> RetentionCheck.run("t", logs, config("compact,delete", DAY, -1), Map.of(), now));
+        "Set retention.ms: " + 12 * DAY_MILLIS,
+        () -> RetentionCheck.run("t", logs, retentionConfig("compact,delete", DAY_MILLIS, -1), Map.of(), now));
     assertRefused(
-        "Set retention.bytes: " + logs.get(0).bytes(),
-        () -> RetentionCheck.run("t", logs, config("delete", -1, 1), Map.of(), now));
+        "Set retention.bytes: " + logs.get(0).sizeInBytes(),
+        () -> RetentionCheck.run("t", logs, retentionConfig("delete", -1, 1), Map.of(), now));
   }
 
-  private static Config config(String policy, long millis, long bytes) {
+  private static Config retentionConfig(String policy, long millis, long bytes) {
     return new Config(List.of(
         new ConfigEntry("cleanup.policy", policy),
         new ConfigEntry("retention.ms", Long.toString(millis)),
@@ -136,7 +136,7 @@ class RebuiltLogTest {
     assertTrue(message.contains(expected), message);
   }
 
-  private RebuiltLog build(long endOffset) throws IOException {
+  private RebuiltLog rebuildLog(long endOffset) throws IOException {
     return RebuiltLog.build(directory.resolve("0"), endOffset, directory.resolve("rebuilt"));
   }
 
@@ -144,7 +144,7 @@ class RebuiltLogTest {
    * Returns the offset and value of each rebuilt record, and asserts that no batch has a producer
    * id.
    */
-  private List<String> records() throws IOException {
+  private List<String> readRebuiltRecords() throws IOException {
     List<String> records = new ArrayList<>();
     for (Path file : Disk.list(directory.resolve("rebuilt"))) {
       if (file.toString().endsWith(".log")) {
@@ -183,11 +183,11 @@ class RebuiltLogTest {
 
   private static byte[] markerBatch(long offset, long producer, ControlRecordType type) {
     return bytes(MemoryRecords.withEndTransactionMarker(
-        offset, DAY, 3, producer, (short) 0, new EndTransactionMarker(type, 0)));
+        offset, DAY_MILLIS, 3, producer, (short) 0, new EndTransactionMarker(type, 0)));
   }
 
   private static SimpleRecord record(String value) {
-    return new SimpleRecord(DAY, value.getBytes(UTF_8));
+    return new SimpleRecord(DAY_MILLIS, value.getBytes(UTF_8));
   }
 
   private static byte[] bytes(MemoryRecords records) {

@@ -27,15 +27,15 @@ class RestorePlanTest {
     addSnapshot(30, "shop/kafka", "id", 1);
     addSnapshot(35, "other/kafka", "id", 0, 1, 2);
     addSnapshot(40, "shop/kafka", "id", 0, 1, 2);
-    assertEquals(Map.of(0, "20", 1, "30", 2, "10"), sources(40));
-    assertEquals(Map.of(0, "40", 1, "40", 2, "40"), sources(41));
+    assertEquals(Map.of(0, "20", 1, "30", 2, "10"), snapshotIdsByPartition(40));
+    assertEquals(Map.of(0, "40", 1, "40", 2, "40"), snapshotIdsByPartition(41));
   }
 
   @Test
   void ignoresSnapshotsOfEarlierTopicWithSameName() throws Exception {
     addSnapshot(10, "shop/kafka", "deleted", 0, 1, 2);
     addSnapshot(20, "shop/kafka", "recreated", 1);
-    assertEquals(Map.of(1, "20"), sources(30));
+    assertEquals(Map.of(1, "20"), snapshotIdsByPartition(30));
   }
 
   @Test
@@ -54,7 +54,7 @@ class RestorePlanTest {
   @Test
   void refusesTopicThatWasAlreadyDeleted() {
     addSnapshot(10, "shop/kafka", "id", 0);
-    assertRefused("before it was deleted", () -> plan(20).sources("payments"));
+    assertRefused("before it was deleted", () -> plan(20).findPartitionBackups("payments"));
   }
 
   @Test
@@ -91,8 +91,8 @@ class RestorePlanTest {
     addSnapshot(10, "shop/kafka", "id", 0, 1);
     manifests.get("10").topic("orders").orElseThrow().addPartition(2, "/", 0, 1, 1L << 60, 1);
     Settings settings = new Settings(new PropertyTree(), Map.of());
-    RestoredTopic topic = new RestoredTopic("orders", "orders", plan(20), settings);
-    assertRefused("has no room", () -> new Download(topic, List.of(new Disk(volume, volume))));
+    TopicToRestore topic = new TopicToRestore("orders", "orders", plan(20), settings);
+    assertRefused("has no room", () -> new TopicDownload(topic, List.of(new Disk(volume, volume))));
   }
 
   private void addSnapshot(int second, String cluster, String topicId, int... partitions) {
@@ -111,9 +111,9 @@ class RestorePlanTest {
         snapshots, "shop/kafka", Instant.ofEpochSecond(before), each -> manifests.get(each.id()));
   }
 
-  private Map<Integer, String> sources(int before) throws Exception {
+  private Map<Integer, String> snapshotIdsByPartition(int before) throws Exception {
     Map<Integer, String> ids = new TreeMap<>();
-    plan(before).sources("orders").forEach((number, each) -> ids.put(number, each.snapshot.id()));
+    plan(before).findPartitionBackups("orders").forEach((number, each) -> ids.put(number, each.snapshot.id()));
     return ids;
   }
 

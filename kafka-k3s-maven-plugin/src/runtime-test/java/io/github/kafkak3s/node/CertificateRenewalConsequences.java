@@ -3,11 +3,11 @@ package io.github.kafkak3s.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.core.certificates.Authority;
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.BareOptions;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.Reproduces;
 import java.io.IOException;
@@ -41,7 +41,7 @@ class CertificateRenewalConsequences {
   private static final int[] VOTERS = {0, 1, 2};
 
   /** How nodes reload a renewed certificate, and how controllers authenticate to each other. */
-  private enum Renewal {
+  private enum RenewalMode {
     /**
      * The test triggers the reload by altering a config on each broker. Controllers use client
      * certificates.
@@ -59,19 +59,19 @@ class CertificateRenewalConsequences {
 
     private final String controllerProtocol;
 
-    Renewal(String controllerProtocol) {
+    RenewalMode(String controllerProtocol) {
       this.controllerProtocol = controllerProtocol;
     }
   }
 
-  private static BareOptions options(BareNodes nodes, int id, Renewal renewal) {
-    String store = nodes.root().resolve("volume/keystore.pem").toString();
-    BareOptions options = nodes
+  private static PropertiesLines nodeConfig(BareNodes nodes, int id, RenewalMode renewal) {
+    String store = nodes.workingDirectory().resolve("volume/keystore.pem").toString();
+    PropertiesLines options = nodes
         .combinedNodeConfig(id, VOTERS)
         .with(
             "listeners",
-            nodes.listener("PLAINTEXT", id) + ",BROKER://" + nodes.address(id) + ":" + BROKER_PORT
-                + "," + nodes.listener("CONTROLLER", id))
+            nodes.formatListener("PLAINTEXT", id) + ",BROKER://" + nodes.address(id) + ":" + BROKER_PORT
+                + "," + nodes.formatListener("CONTROLLER", id))
         .with(
             "advertised.listeners",
             "PLAINTEXT://kafka-" + id + ":" + BareNodes.CLIENT_PORT + ",BROKER://kafka-" + id + ":"
@@ -81,26 +81,26 @@ class CertificateRenewalConsequences {
             "listener.security.protocol.map",
             "PLAINTEXT:PLAINTEXT,BROKER:SSL,CONTROLLER:" + renewal.controllerProtocol)
         .with("ssl.truststore.type", "PEM")
-        .with("ssl.truststore.location", nodes.root().resolve("volume/ca.crt").toString())
+        .with("ssl.truststore.location", nodes.workingDirectory().resolve("volume/ca.crt").toString())
         .with("listener.name.broker.ssl.client.auth", "required")
         // Close idle connections quickly, so that no connection from the last leader election is
         // still open when the certificate expires.
         .with("connections.max.idle.ms", "10000")
         .with("default.replication.factor", "3")
         .with("min.insync.replicas", "2");
-    if (renewal == Renewal.ENGINE_FACTORY) {
+    if (renewal == RenewalMode.ENGINE_FACTORY) {
       options = options
           .without("ssl.truststore.type")
           .without("ssl.truststore.location")
           .with("ssl.engine.factory.class", RenewingSslEngineFactory.class.getName())
-          .with("lab.tls.directory", nodes.root().resolve("volume").toString());
+          .with("lab.tls.directory", nodes.workingDirectory().resolve("volume").toString());
     } else {
       for (String listener : List.of("broker", "controller")) {
         String prefix = "listener.name." + listener + ".ssl.keystore.";
         options = options.with(prefix + "type", "PEM").with(prefix + "location", store);
       }
     }
-    return renewal == Renewal.ALTERED_WITH_PASSWORD
+    return renewal == RenewalMode.ALTERED_WITH_PASSWORD
         ? options
             .with("sasl.mechanism.controller.protocol", "PLAIN")
             .with("listener.name.controller.sasl.enabled.mechanisms", "PLAIN")
@@ -115,9 +115,9 @@ class CertificateRenewalConsequences {
    * Updates the certificate files as the kubelet does: writes a new directory, then points the
    * {@code ..data} symlink to it.
    */
-  private static BigInteger mount(BareNodes nodes, Identity identity, String version)
+  private static BigInteger mountCertificate(BareNodes nodes, TlsIdentity identity, String version)
       throws IOException, GeneralSecurityException {
-    Path volume = Files.createDirectories(nodes.root().resolve("volume"));
+    Path volume = Files.createDirectories(nodes.workingDirectory().resolve("volume"));
     Path data = Files.createDirectory(volume.resolve(".." + version));
     String key = identity.keyPem(Optional.empty());
     Map<String, String> files = Map.of(
@@ -126,7 +126,7 @@ class CertificateRenewalConsequences {
         "tls.crt",
         identity.chainPem(),
         "ca.crt",
-        Identity.toPem(identity.chain().get(1)),
+        TlsIdentity.toPem(identity.chain().get(1)),
         "keystore.pem",
         key + identity.chainPem());
     for (Map.Entry<String, String> file : files.entrySet()) {
@@ -165,7 +165,7 @@ class CertificateRenewalConsequences {
     }
   }
 
-  private static void awaitPresented(BareNode node, BigInteger serial) throws Exception {
+  private static void awaitPresentedCertificate(BareNode node, BigInteger serial) throws Exception {
     Instant end = Instant.now().plusSeconds(60);
     for (int port : List.of(BROKER_PORT, BareNodes.CONTROLLER_PORT)) {
       while (!presentedSerialNumber(node, port).equals(serial)) {
@@ -182,29 +182,29 @@ class CertificateRenewalConsequences {
    * @return the killed node
    */
   private static BareNode expireCertificatesAndKillLeader(
-      BareNodes labNodes, Renewal renewal, LabClient client) throws Exception {
-    Authority authority = Authority.createForTests(Authority.KeyKind.EC);
+      BareNodes labNodes, RenewalMode renewal, LabClient client) throws Exception {
+    CertificateAuthority authority = CertificateAuthority.createForTests(CertificateAuthority.KeyType.EC);
     List<String> names = List.of("kafka-0", "kafka-1", "kafka-2");
     X500Principal subject = new X500Principal("CN=kafka");
     List<BareNode> nodes = new ArrayList<>();
     for (int id : VOTERS) {
-      nodes.add(labNodes.createNode(id, options(labNodes, id, renewal)).format());
+      nodes.add(labNodes.createNode(id, nodeConfig(labNodes, id, renewal)).format());
     }
-    Identity first = authority.withLifetime(LIFETIME).issue(subject, names, List.of());
-    mount(labNodes, first, "first");
+    TlsIdentity first = authority.withLifetime(LIFETIME).issue(subject, names, List.of());
+    mountCertificate(labNodes, first, "first");
     for (BareNode node : nodes) {
       node.start();
     }
     client.awaitQuorum(VOTERS.length, VOTERS.length);
     client.createTopic("orders");
-    BigInteger serial = mount(labNodes, authority.issue(subject, names, List.of()), "second");
+    BigInteger serial = mountCertificate(labNodes, authority.issue(subject, names, List.of()), "second");
     for (int id : VOTERS) {
-      if (renewal != Renewal.ENGINE_FACTORY) {
+      if (renewal != RenewalMode.ENGINE_FACTORY) {
         // Trigger a certificate reload. Any config change does that, even if it sets the default
         // value.
-        client.alterBroker(id, "background.threads", "10");
+        client.setBrokerConfig(id, "background.threads", "10");
       }
-      awaitPresented(nodes.get(id), serial);
+      awaitPresentedCertificate(nodes.get(id), serial);
     }
     Instant expiry = first.chain().get(0).getNotAfter().toInstant().plusSeconds(5);
     assertTrue(Instant.now().isBefore(expiry), "the first certificates were too short-lived");
@@ -214,12 +214,12 @@ class CertificateRenewalConsequences {
   }
 
   /** Asserts that the quorum elects a new leader and that the killed node rejoins. */
-  private static void assertOutlivesExpiry(String release, Renewal renewal) throws Exception {
+  private static void assertQuorumSurvivesCertificateExpiry(String release, RenewalMode renewal) throws Exception {
     try (BareNodes lab = BareNodes.of(release)) {
       LabClient client = lab.startClient(VOTERS);
       client.setTimeoutSeconds(150);
       BareNode killed = expireCertificatesAndKillLeader(lab, renewal, client);
-      client.setConfigs("default.api.timeout.ms=120000", "delivery.timeout.ms=120000");
+      client.setClientConfigs("default.api.timeout.ms=120000", "delivery.timeout.ms=120000");
       client.createTopic("after", 1, 1);
       assertEquals(10, client.produce("orders", 10));
       killed.start();
@@ -229,20 +229,20 @@ class CertificateRenewalConsequences {
 
   @Reproduces({})
   void renewalNeedsNoRestartWithSaslBetweenControllers(String release) throws Exception {
-    assertOutlivesExpiry(release, Renewal.ALTERED_WITH_PASSWORD);
+    assertQuorumSurvivesCertificateExpiry(release, RenewalMode.ALTERED_WITH_PASSWORD);
   }
 
   @Reproduces({})
   void renewalNeedsNoRestartWithCustomEngineFactory(String release) throws Exception {
-    assertOutlivesExpiry(release, Renewal.ENGINE_FACTORY);
+    assertQuorumSurvivesCertificateExpiry(release, RenewalMode.ENGINE_FACTORY);
   }
 
   @Reproduces({})
   void renewalNeedsRestartWithMtlsBetweenControllers(String release) throws Exception {
     try (BareNodes lab = BareNodes.of(release)) {
       LabClient client = lab.startClient(VOTERS);
-      expireCertificatesAndKillLeader(lab, Renewal.ALTERED, client);
-      client.setConfigs("default.api.timeout.ms=60000");
+      expireCertificatesAndKillLeader(lab, RenewalMode.ALTERED, client);
+      client.setClientConfigs("default.api.timeout.ms=60000");
       String refusal = client.expectFailure("create", "after");
       assertTrue(refusal.contains("Timeout"), refusal);
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class EmptyDiskTest {
   private static final int NODES = 3;
-  private static final long SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
 
   @TempDir
   Path directory;
@@ -45,7 +45,7 @@ class EmptyDiskTest {
       each.close();
     }
     Files.write(directory.resolve("hosts"), mapNodeIds(id -> "127.0.0.1 kafka-" + id + ".kafka"));
-    write("bootstrap=true");
+    writeFormatPolicy("bootstrap=true");
   }
 
   @AfterEach
@@ -57,20 +57,20 @@ class EmptyDiskTest {
     return IntStream.range(0, NODES).mapToObj(name).toList();
   }
 
-  private void write(String policy) throws IOException {
+  private void writeFormatPolicy(String policy) throws IOException {
     Files.writeString(directory.resolve("format.policy"), policy + "\n");
   }
 
-  private Path disk(int id) {
+  private Path diskDirectory(int id) {
     return directory.resolve("disk-" + id);
   }
 
-  private Path log(int id) {
+  private Path logFile(int id) {
     return directory.resolve("log-" + id);
   }
 
-  private Process start(int id) throws IOException {
-    return start(
+  private Process startFormatGuard(int id) throws IOException {
+    return startFormatGuard(
         id,
         "controller.quorum.voters="
             + String.join(",", mapNodeIds(each -> each + "@" + address(each))));
@@ -78,7 +78,7 @@ class EmptyDiskTest {
 
   /** Starts the only original voter of a cluster that was scaled up to three. */
   private Process startOriginalVoter() throws IOException {
-    return start(
+    return startFormatGuard(
         0,
         "controller.quorum.voters=0@" + address(0) + "\ncontroller.quorum.bootstrap.servers="
             + String.join(",", mapNodeIds(this::address)));
@@ -88,7 +88,7 @@ class EmptyDiskTest {
     return "kafka-" + id + ".kafka:" + ports.get(id);
   }
 
-  private Process start(int id, String quorum) throws IOException {
+  private Process startFormatGuard(int id, String quorum) throws IOException {
     Path file = Files.write(
         directory.resolve("kafka-" + id + ".properties"),
         List.of(
@@ -97,7 +97,7 @@ class EmptyDiskTest {
             "controller.listener.names=CONTROLLER",
             "listeners=CLIENT://:9092,CONTROLLER://127.0.0.1:" + ports.get(id),
             "listener.security.protocol.map=CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT",
-            "log.dirs=" + disk(id)));
+            "log.dirs=" + diskDirectory(id)));
     Process process = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx64m",
@@ -109,66 +109,66 @@ class EmptyDiskTest {
             file.toString(),
             directory.resolve("format.policy").toString())
         .redirectErrorStream(true)
-        .redirectOutput(log(id).toFile())
+        .redirectOutput(logFile(id).toFile())
         .start();
     processes.add(process);
     return process;
   }
 
   private void awaitLog(int id, String text) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
-    while (!Files.readString(log(id)).contains(text)) {
-      assertTrue(System.nanoTime() < end, () -> log(id) + " does not contain " + text);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    while (!Files.readString(logFile(id)).contains(text)) {
+      assertTrue(System.nanoTime() < end, () -> logFile(id) + " does not contain " + text);
       Thread.sleep(50);
     }
   }
 
   private void assertClusterForms() throws Exception {
     for (Process process : processes) {
-      assertTrue(process.waitFor(SECONDS, TimeUnit.SECONDS));
+      assertTrue(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS));
       assertEquals(0, process.exitValue());
     }
     for (int id = 0; id < NODES; id++) {
-      assertTrue(Files.isDirectory(disk(id).resolve("__cluster_metadata-0")));
-      assertFalse(Files.exists(disk(id).resolve("may-format")));
+      assertTrue(Files.isDirectory(diskDirectory(id).resolve("__cluster_metadata-0")));
+      assertFalse(Files.exists(diskDirectory(id).resolve("may-format")));
     }
   }
 
   @Test
   void formsNewClusterOnceAllControllersAnswer() throws Exception {
-    start(0);
-    start(1);
+    startFormatGuard(0);
+    startFormatGuard(1);
     awaitLog(
         1,
         "kafka-1 has an empty disk, and waits until all controllers answer. kafka-0 has an empty"
             + " disk. kafka-2 does not answer (Connection refused).");
-    start(2);
+    startFormatGuard(2);
     assertClusterForms();
   }
 
   @Test
   void formsNewClusterOnlyIfBootstrapIsTrue() throws Exception {
-    write("bootstrap=false");
+    writeFormatPolicy("bootstrap=false");
     for (int id = 0; id < NODES; id++) {
-      start(id);
+      startFormatGuard(id);
     }
     awaitLog(
         0, "cannot form a new cluster: all controllers have empty disks, but bootstrap is false.");
     // Change the policy file while the processes run, as the kubelet does when a ConfigMap changes.
-    write("bootstrap=true");
+    writeFormatPolicy("bootstrap=true");
     assertClusterForms();
   }
 
   /** Covers a Kafka node that has several disks and lost only its metadata disk. */
   @Test
   void requiresManualPermissionIfAnyDiskHoldsRecords() throws Exception {
-    Files.createDirectories(disk(2).resolve("orders-0"));
+    Files.createDirectories(diskDirectory(2).resolve("orders-0"));
     for (int id = 0; id < NODES; id++) {
-      start(id);
+      startFormatGuard(id);
     }
     awaitLog(0, "cannot form a new cluster: disks hold records of a lost one.");
     awaitLog(2, "cannot form a new cluster: disks hold records of a lost one.");
-    Files.createFile(disk(2).resolve("may-format"));
+    Files.createFile(diskDirectory(2).resolve("may-format"));
     assertClusterForms();
   }
 
@@ -178,11 +178,11 @@ class EmptyDiskTest {
    */
   @Test
   void originalVoterOfScaledUpClusterWaitsWhileControllerIsDown() throws Exception {
-    Files.createFile(Files.createDirectories(disk(0)).resolve("may-format"));
+    Files.createFile(Files.createDirectories(diskDirectory(0)).resolve("may-format"));
     startOriginalVoter();
-    start(1);
+    startFormatGuard(1);
     awaitLog(0, "waits until all controllers answer. kafka-1 has an empty disk. kafka-2 does not");
-    start(2);
+    startFormatGuard(2);
     assertClusterForms();
   }
 
@@ -192,13 +192,13 @@ class EmptyDiskTest {
    */
   @Test
   void ignoresIdleAndGarbageConnections() throws Exception {
-    start(0);
+    startFormatGuard(0);
     awaitLog(0, "waits until all controllers answer");
     try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), ports.get(0));
         Socket talking = new Socket(InetAddress.getLoopbackAddress(), ports.get(0))) {
       talking.getOutputStream().write(new byte[100_000]);
-      start(1);
-      start(2);
+      startFormatGuard(1);
+      startFormatGuard(2);
       assertClusterForms();
       assertTrue(silent.isBound());
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
 import io.github.kafkak3s.lab.BareNode;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.InitContainer;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.Reproduces;
@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
  * needs to recover from a disk loss. Each test prints its timings.
  */
 public class FormingConsequences {
-  private static final List<String> THREE = List.of("kafka-0", "kafka-1", "kafka-2");
+  private static final List<String> THREE_PODS = List.of("kafka-0", "kafka-1", "kafka-2");
 
   private static String yaml(String release, int nodes) {
     return """
@@ -35,22 +35,22 @@ public class FormingConsequences {
   }
 
   /** Formats the disks of the given pods in parallel and starts their Kafka nodes. */
-  private static void start(EmittedCluster cluster, List<String> pods) throws Exception {
+  private static void formatAndStartPods(GeneratedCluster cluster, List<String> pods) throws Exception {
     List<InitContainer> inits = new ArrayList<>();
     for (String pod : pods) {
       inits.add(cluster.startInitContainer(pod));
     }
-    start(cluster, pods, inits);
+    formatAndStartPods(cluster, pods, inits);
   }
 
-  private static void start(EmittedCluster cluster, List<String> pods, List<InitContainer> inits) {
+  private static void formatAndStartPods(GeneratedCluster cluster, List<String> pods, List<InitContainer> inits) {
     List<CompletableFuture<Void>> started = new ArrayList<>();
     for (int i = 0; i < pods.size(); i++) {
       BareNode node = cluster.node(pods.get(i));
       InitContainer init = inits.get(i);
       started.add(CompletableFuture.runAsync(() -> {
         try {
-          BareNode.ProcessResult ended = init.await();
+          BareNode.ProcessResult ended = init.awaitExit();
           assertEquals(0, ended.exitCode(), ended::toString);
           node.start();
         } catch (Exception e) {
@@ -67,31 +67,31 @@ public class FormingConsequences {
 
   /** Kills a running node, empties its disk and restarts its pod. */
   private static void replaceDisk(
-      EmittedCluster cluster, LiveTraffic traffic, String pod, String label) throws Exception {
+      GeneratedCluster cluster, LiveTraffic traffic, String pod, String label) throws Exception {
     traffic.takeLongestGapMillis();
-    cluster.node(pod).kill().loseDisk();
+    cluster.node(pod).kill().wipeDisk();
     long begin = System.nanoTime();
-    start(cluster, List.of(pod));
+    formatAndStartPods(cluster, List.of(pod));
     printElapsedTime(label + " has lost its disk, until it is formatted", begin);
     awaitRecovery(cluster, traffic, List.of(pod), label + " has lost its disk", begin);
   }
 
   private static void awaitRecovery(
-      EmittedCluster cluster, LiveTraffic traffic, List<String> pods, String label, long begin)
+      GeneratedCluster cluster, LiveTraffic traffic, List<String> pods, String label, long begin)
       throws Exception {
     for (String pod : pods) {
-      EmittedCluster.awaitReady(cluster.node(pod));
+      GeneratedCluster.awaitReady(cluster.node(pod));
     }
     traffic.awaitWrites();
-    traffic.awaitSettled(120_000);
+    traffic.awaitReplicasAndVotersInSync(120_000);
     printElapsedTime(
         label + ", until all is in sync; longest pause " + traffic.takeLongestGapMillis() + " ms",
         begin);
   }
 
-  private static String leader(EmittedCluster cluster) throws Exception {
-    LabClient client = cluster.connectAs(cluster.plainClient(9092));
-    return "kafka-" + client.awaitQuorum(THREE.size(), THREE.size()).leader();
+  private static String activeControllerPod(GeneratedCluster cluster) throws Exception {
+    LabClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
+    return "kafka-" + client.awaitQuorum(THREE_PODS.size(), THREE_PODS.size()).leader();
   }
 
   private static void assertNothingLost(LiveTraffic traffic) {
@@ -105,17 +105,17 @@ public class FormingConsequences {
       from = "4.1")
   void formsAndRecoversFromDiskLoss(String release) throws Exception {
     System.out.println("Kafka " + release);
-    try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, yaml(release, 3))) {
       long begin = System.nanoTime();
-      start(cluster, THREE);
-      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
+      formatAndStartPods(cluster, THREE_PODS);
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
       printElapsedTime("first start, until clients write", begin);
-      traffic.awaitSettled(60_000);
-      String leader = leader(cluster);
-      List<String> others = new ArrayList<>(THREE);
+      traffic.awaitReplicasAndVotersInSync(60_000);
+      String leader = activeControllerPod(cluster);
+      List<String> others = new ArrayList<>(THREE_PODS);
       others.remove(leader);
       replaceDisk(cluster, traffic, others.get(0), "a follower");
-      replaceDisk(cluster, traffic, leader(cluster), "the active controller");
+      replaceDisk(cluster, traffic, activeControllerPod(cluster), "the active controller");
 
       // While the third voter is down, the controller that lost its disk cannot determine which
       // metadata was committed, so it must wait.
@@ -123,14 +123,14 @@ public class FormingConsequences {
       String away = others.get(1);
       String lost = others.get(0);
       cluster.node(away).kill();
-      cluster.node(lost).kill().loseDisk();
+      cluster.node(lost).kill().wipeDisk();
       InitContainer init = cluster.startInitContainer(lost);
       init.awaitLastLine("has an empty disk, and waits until the others have a leader");
       Thread.sleep(10_000);
       assertTrue(init.isRunning(), init.log());
       begin = System.nanoTime();
       cluster.node(away).start();
-      start(cluster, List.of(lost), List.of(init));
+      formatAndStartPods(cluster, List.of(lost), List.of(init));
       awaitRecovery(cluster, traffic, others, "the third voter is back", begin);
       assertNothingLost(traffic);
     }
@@ -149,12 +149,12 @@ public class FormingConsequences {
                 "{kafka: {",
                 "{brokers: {roles: [broker], replicas: 1, firstNodeId: 10, storage: {size: 10Gi}}, kafka: {roles: [controller], firstNodeId: 0, ")
         + "  metadataVersion: \"3.6\"\n  tls: {secret: kafka-tls}\n";
-    try (EmittedCluster cluster = EmittedCluster.of(release, old)) {
-      start(cluster, THREE);
-      EmittedCluster.awaitReady(cluster.node("kafka-0"));
-      EmittedCluster.awaitReady(cluster.node("kafka-1"));
-      cluster.node("kafka-2").kill().loseDisk();
-      BareNode.ProcessResult ended = cluster.startInitContainer("kafka-2").await();
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, old)) {
+      formatAndStartPods(cluster, THREE_PODS);
+      GeneratedCluster.awaitReady(cluster.node("kafka-0"));
+      GeneratedCluster.awaitReady(cluster.node("kafka-1"));
+      cluster.node("kafka-2").kill().wipeDisk();
+      BareNode.ProcessResult ended = cluster.startInitContainer("kafka-2").awaitExit();
       assertEquals(0, ended.exitCode(), ended::toString);
       assertTrue(ended.output().contains("the other controllers run and have all metadata"));
     }
@@ -169,15 +169,15 @@ public class FormingConsequences {
       from = "4.1")
   void formatWaitsForNewTopicWhenLeaderIsIdle(String release) throws Exception {
     String idle = yaml(release, 3) + "  config: {metadata.max.idle.interval.ms: 0}\n";
-    try (EmittedCluster cluster = EmittedCluster.of(release, idle)) {
-      start(cluster, THREE);
-      String pod = leader(cluster).equals("kafka-0") ? "kafka-1" : "kafka-0";
-      cluster.node(pod).stop().loseDisk();
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, idle)) {
+      formatAndStartPods(cluster, THREE_PODS);
+      String pod = activeControllerPod(cluster).equals("kafka-0") ? "kafka-1" : "kafka-0";
+      cluster.node(pod).stop().wipeDisk();
       InitContainer init = cluster.startInitContainer(pod);
       init.awaitLastLine("waits until the leader appends a record, .* or for a new topic");
-      LabClient client = cluster.connectAs(cluster.plainClient(9092));
+      LabClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
       client.createTopic("new", 1, 2);
-      start(cluster, List.of(pod), List.of(init));
+      formatAndStartPods(cluster, List.of(pod), List.of(init));
       assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
     }
   }
@@ -188,18 +188,18 @@ public class FormingConsequences {
       from = "4.1")
   void formsWhenInitContainerIsKilled(String release) throws Exception {
     System.out.println("Kafka " + release);
-    try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, yaml(release, 3))) {
       List<InitContainer> inits = new ArrayList<>();
-      for (String pod : THREE) {
+      for (String pod : THREE_PODS) {
         inits.add(cluster.startInitContainer(pod));
         Thread.sleep(5_000);
       }
       inits.get(1).awaitLastLine("formats its disk: all controllers have empty disks");
       inits.get(1).kill();
       long begin = System.nanoTime();
-      inits.set(1, cluster.startInitContainer(THREE.get(1)));
-      start(cluster, THREE, inits);
-      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
+      inits.set(1, cluster.startInitContainer(THREE_PODS.get(1)));
+      formatAndStartPods(cluster, THREE_PODS, inits);
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
       printElapsedTime("one is killed when it may format its disk, until clients write", begin);
       assertNothingLost(traffic);
     }
@@ -214,19 +214,19 @@ public class FormingConsequences {
       from = "4.1")
   void recoversFromLostMajorityAfterManualApproval(String release) throws Exception {
     System.out.println("Kafka " + release);
-    try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
-      start(cluster, THREE);
-      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
-      traffic.awaitSettled(60_000);
-      String leader = leader(cluster);
-      List<String> lost = new ArrayList<>(THREE);
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, yaml(release, 3))) {
+      formatAndStartPods(cluster, THREE_PODS);
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
+      traffic.awaitReplicasAndVotersInSync(60_000);
+      String leader = activeControllerPod(cluster);
+      List<String> lost = new ArrayList<>(THREE_PODS);
       lost.remove(leader);
       for (String pod : lost) {
         cluster.node(pod).kill();
       }
       List<InitContainer> inits = new ArrayList<>();
       for (String pod : lost) {
-        cluster.node(pod).loseDisk();
+        cluster.node(pod).wipeDisk();
         inits.add(cluster.startInitContainer(pod));
       }
       for (InitContainer init : inits) {
@@ -235,20 +235,20 @@ public class FormingConsequences {
       Thread.sleep(20_000);
       assertTrue(inits.stream().allMatch(InitContainer::isRunning));
       long begin = System.nanoTime();
-      Files.createFile(cluster.node(lost.get(0)).disk().resolve("may-format"));
-      start(cluster, lost, inits);
+      Files.createFile(cluster.node(lost.get(0)).dataDirectory().resolve("may-format"));
+      formatAndStartPods(cluster, lost, inits);
       awaitRecovery(cluster, traffic, lost, "two lost disks, after one touch", begin);
       assertNothingLost(traffic);
 
-      for (String pod : THREE) {
+      for (String pod : THREE_PODS) {
         cluster.node(pod).kill();
       }
-      for (String pod : THREE) {
-        cluster.node(pod).loseDisk();
+      for (String pod : THREE_PODS) {
+        cluster.node(pod).wipeDisk();
       }
       begin = System.nanoTime();
-      start(cluster, THREE);
-      cluster.startTraffic("later", cluster.plainClient(9092)).close();
+      formatAndStartPods(cluster, THREE_PODS);
+      cluster.startTraffic("later", cluster.plaintextClientConfig(9092)).close();
       printElapsedTime("all disks are lost, until clients write to a new cluster", begin);
     }
   }
@@ -263,17 +263,17 @@ public class FormingConsequences {
   void scaledUpClusterRecoversFromDiskLoss(String release) throws Exception {
     System.out.println("Kafka " + release);
     String three = yaml(release, 3);
-    try (EmittedCluster cluster = EmittedCluster.forScaleUp(release, yaml(release, 1), three)) {
-      start(cluster, List.of("kafka-0"));
-      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
-      cluster.change(three);
-      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
-      start(cluster, List.of("kafka-1", "kafka-2"));
+    try (GeneratedCluster cluster = GeneratedCluster.forScaleUp(release, yaml(release, 1), three)) {
+      formatAndStartPods(cluster, List.of("kafka-0"));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
+      cluster.switchKafkaYaml(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      formatAndStartPods(cluster, List.of("kafka-1", "kafka-2"));
       program.join();
-      traffic.awaitSettled(120_000);
+      traffic.awaitReplicasAndVotersInSync(120_000);
       for (String pod : List.of("kafka-0", "kafka-1")) {
         replaceDisk(cluster, traffic, pod, pod);
-        LabClient client = cluster.connectAs(cluster.plainClient(9092));
+        LabClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
         assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
       }
       assertNothingLost(traffic);

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.core.certificates.Authority;
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,88 +26,88 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the certificate that new connections get after the mounted files change. */
 class MountedCertificateTest {
-  private static final String PODS = "*.kafka.kafka.svc";
+  private static final String POD_WILDCARD_HOST = "*.kafka.kafka.svc";
 
   private final MountedCertificate factory = new MountedCertificate();
-  private Authority authority;
-  private Identity first;
+  private CertificateAuthority authority;
+  private TlsIdentity first;
 
   @TempDir
   private Path directory;
 
   @BeforeEach
   void mountInitialCertificate() throws GeneralSecurityException, IOException {
-    authority = Authority.createForCluster("kafka");
-    first = mount(authority, "CN=kafka", PODS);
-    trust(authority);
+    authority = CertificateAuthority.createForCluster("kafka");
+    first = issueAndMountCertificate(authority, "CN=kafka", POD_WILDCARD_HOST);
+    writeTrustedCas(authority);
   }
 
   @Test
   void usesRenewedCertificateEvenWithDifferentKeyType() throws Exception {
-    start();
-    assertUsed(mount(authority, "CN=kafka", PODS, "further.example.org"));
-    Authority rsa = Authority.createForTests(Authority.KeyKind.RSA);
-    trust(authority, rsa);
+    configureEngineFactory();
+    assertCertificateInUse(issueAndMountCertificate(authority, "CN=kafka", POD_WILDCARD_HOST, "further.example.org"));
+    CertificateAuthority rsa = CertificateAuthority.createForTests(CertificateAuthority.KeyType.RSA);
+    writeTrustedCas(authority, rsa);
     assertEquals(2, factory.truststore().size());
-    assertUsed(mount(rsa, "CN=kafka", "kafka-0.kafka.kafka.svc"));
-    trust(rsa);
+    assertCertificateInUse(issueAndMountCertificate(rsa, "CN=kafka", "kafka-0.kafka.kafka.svc"));
+    writeTrustedCas(rsa);
     assertEquals(1, factory.truststore().size());
-    assertFalse(state().contains("The CA in"), state());
+    assertFalse(readStateFile().contains("The CA in"), readStateFile());
   }
 
   @Test
   void recordsCaChangeWithoutOverlapAndKeepsItAfterRenewal() throws Exception {
-    start();
-    Authority other = authority.createUnrelatedCaWithSameName();
-    trust(other);
-    assertUsed(mount(other, "CN=kafka", PODS));
-    String change = state().lines().toList().get(1);
+    configureEngineFactory();
+    CertificateAuthority other = authority.createUnrelatedCaWithSameName();
+    writeTrustedCas(other);
+    assertCertificateInUse(issueAndMountCertificate(other, "CN=kafka", POD_WILDCARD_HOST));
+    String change = readStateFile().lines().toList().get(1);
     assertTrue(change.contains("Z The CA in " + directory + " changed: clients"), change);
-    assertUsed(mount(other, "CN=kafka", PODS));
-    assertEquals(change, state().lines().toList().get(1));
+    assertCertificateInUse(issueAndMountCertificate(other, "CN=kafka", POD_WILDCARD_HOST));
+    assertEquals(change, readStateFile().lines().toList().get(1));
   }
 
   @Test
   void rejectsPartlyUpdatedSecretUntilComplete() throws Exception {
-    start();
-    Identity next = mount(authority, "CN=kafka", PODS);
+    configureEngineFactory();
+    TlsIdentity next = issueAndMountCertificate(authority, "CN=kafka", POD_WILDCARD_HOST);
     write("tls.key", first.keyPem(Optional.empty()));
-    assertRefused("tls.key is not the key of tls.crt");
+    assertCertificateRejected("tls.key is not the key of tls.crt");
     write("tls.key", "");
-    assertRefused("tls.key is empty");
+    assertCertificateRejected("tls.key is empty");
     write(
         "tls.key",
         next.keyPem(Optional.empty())
             .replace("PRIVATE KEY", "EC PRIVATE KEY")
             .replace("\nM", "\nN"));
-    assertRefused("tls.key is not a PKCS#8 key");
+    assertCertificateRejected("tls.key is not a PKCS#8 key");
     Files.delete(directory.resolve("tls.key"));
-    assertRefused("tls.key is missing");
+    assertCertificateRejected("tls.key is missing");
     write("tls.key", next.keyPem(Optional.empty()));
-    assertUsed(next);
+    assertCertificateInUse(next);
   }
 
   @Test
   void rejectsCertificateThatOtherNodesWouldNotTrust() throws Exception {
-    start();
-    mount(authority.withLifetime(Duration.ofSeconds(-1)), "CN=kafka", PODS);
-    assertRefused("tls.crt expired on 20");
-    mount(authority.createUnrelatedCaWithSameName(), "CN=kafka", PODS);
-    assertRefused("other nodes would reject tls.crt with this ca.crt");
-    mount(authority, "CN=other", PODS);
-    assertRefused("its principal is User:CN=other, but super.users has User:CN=kafka");
-    mount(authority, "CN=kafka", "*.orders.kafka.svc");
-    assertRefused("tls.crt lacks the host name kafka-0.kafka.kafka.svc");
+    configureEngineFactory();
+    issueAndMountCertificate(authority.withLifetime(Duration.ofSeconds(-1)), "CN=kafka", POD_WILDCARD_HOST);
+    assertCertificateRejected("tls.crt expired on 20");
+    issueAndMountCertificate(authority.createUnrelatedCaWithSameName(), "CN=kafka", POD_WILDCARD_HOST);
+    assertCertificateRejected("other nodes would reject tls.crt with this ca.crt");
+    issueAndMountCertificate(authority, "CN=other", POD_WILDCARD_HOST);
+    assertCertificateRejected("its principal is User:CN=other, but super.users has User:CN=kafka");
+    issueAndMountCertificate(authority, "CN=kafka", "*.orders.kafka.svc");
+    assertCertificateRejected("tls.crt lacks the host name kafka-0.kafka.kafka.svc");
     write("tls.crt", "no certificate");
-    assertRefused("CERTIFICATE");
+    assertCertificateRejected("CERTIFICATE");
   }
 
   @Test
   void externalListenerMayChangeCaAndSubject() throws Exception {
-    mount(authority.createUnrelatedCaWithSameName(), "CN=example.org", PODS);
-    start();
-    assertUsed(mount(authority.createUnrelatedCaWithSameName(), "", PODS));
-    assertFalse(state().contains("The CA in"), state());
+    issueAndMountCertificate(authority.createUnrelatedCaWithSameName(), "CN=example.org", POD_WILDCARD_HOST);
+    configureEngineFactory();
+    assertCertificateInUse(issueAndMountCertificate(authority.createUnrelatedCaWithSameName(), "", POD_WILDCARD_HOST));
+    assertFalse(readStateFile().contains("The CA in"), readStateFile());
   }
 
   @Test
@@ -115,10 +115,10 @@ class MountedCertificateTest {
     write("ca.crt", "\n");
     assertEquals(
         "The certificate in " + directory + " is refused: ca.crt is empty",
-        assertThrows(KafkaException.class, this::start).getMessage());
+        assertThrows(KafkaException.class, this::configureEngineFactory).getMessage());
   }
 
-  private void start() {
+  private void configureEngineFactory() {
     Map<String, Object> options =
         new HashMap<>(new ConfigDef().withClientSslSupport().parse(Map.of()));
     options.putAll(Map.of(
@@ -130,42 +130,42 @@ class MountedCertificateTest {
     factory.configure(options);
   }
 
-  private void assertUsed(Identity identity) throws GeneralSecurityException, IOException {
+  private void assertCertificateInUse(TlsIdentity identity) throws GeneralSecurityException, IOException {
     assertPresented(identity);
-    assertTrue(state().contains("Z New connections use the certificate in "), state());
+    assertTrue(readStateFile().contains("Z New connections use the certificate in "), readStateFile());
   }
 
-  private void assertRefused(String reason) throws GeneralSecurityException, IOException {
+  private void assertCertificateRejected(String reason) throws GeneralSecurityException, IOException {
     assertPresented(first);
-    assertTrue(state().contains(reason), state());
-    assertEquals(1, state().lines().count());
-    assertFalse(state().contains(first.keyPem(Optional.empty()).lines().toList().get(1)));
+    assertTrue(readStateFile().contains(reason), readStateFile());
+    assertEquals(1, readStateFile().lines().count());
+    assertFalse(readStateFile().contains(first.keyPem(Optional.empty()).lines().toList().get(1)));
   }
 
-  private void assertPresented(Identity identity) throws GeneralSecurityException {
+  private void assertPresented(TlsIdentity identity) throws GeneralSecurityException {
     assertTrue(factory.createServerSslEngine("client", 1).getNeedClientAuth());
     KeyStore store = factory.keystore();
     assertEquals(identity.chain().get(0), store.getCertificate(store.aliases().nextElement()));
   }
 
-  private String state() throws IOException {
+  private String readStateFile() throws IOException {
     Path file = Path.of(System.getProperty("java.io.tmpdir"), directory.getFileName() + ".state");
     file.toFile().deleteOnExit();
     return Files.readString(file);
   }
 
-  private Identity mount(Authority issuer, String subject, String... names)
+  private TlsIdentity issueAndMountCertificate(CertificateAuthority issuer, String subject, String... names)
       throws GeneralSecurityException, IOException {
-    Identity identity = issuer.issue(new X500Principal(subject), List.of(names), List.of());
+    TlsIdentity identity = issuer.issue(new X500Principal(subject), List.of(names), List.of());
     write("tls.crt", identity.chainPem());
     write("tls.key", identity.keyPem(Optional.empty()));
     return identity;
   }
 
-  private void trust(Authority... authorities) throws GeneralSecurityException, IOException {
+  private void writeTrustedCas(CertificateAuthority... authorities) throws GeneralSecurityException, IOException {
     StringBuilder text = new StringBuilder();
-    for (Authority each : authorities) {
-      text.append(Identity.toPem(each.certificate()));
+    for (CertificateAuthority each : authorities) {
+      text.append(TlsIdentity.toPem(each.certificate()));
     }
     write("ca.crt", text.toString());
   }

@@ -2,7 +2,7 @@ package io.github.kafkak3s.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.github.kafkak3s.node.Answer.Disk;
+import io.github.kafkak3s.node.HandshakeReply.DiskState;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,16 +20,16 @@ class NewClusterCheckTest {
     "EMPTY, EMPTY, false, BOOTSTRAP_DISABLED"
   })
   void allowsNewClusterOnlyIfEveryDiskIsEmpty(
-      Disk localDisk, Disk peerDisk, boolean mayBootstrap, NewClusterCheck expected) {
-    Map<String, Answer> answers = answers(peerDisk, "process");
-    assertEquals(expected, NewClusterCheck.of(localDisk, mayBootstrap, answers, answers));
+      DiskState localDisk, DiskState peerDisk, boolean mayBootstrap, NewClusterCheck expected) {
+    Map<String, HandshakeReply> answers = answers(peerDisk, "process");
+    assertEquals(expected, NewClusterCheck.evaluate(localDisk, mayBootstrap, answers, answers));
   }
 
   @Test
   void waitsForSecondRoundOfAnswers() {
     assertEquals(
         NewClusterCheck.UNCONFIRMED,
-        NewClusterCheck.of(Disk.EMPTY, true, Map.of(), answers(Disk.EMPTY, "process")));
+        NewClusterCheck.evaluate(DiskState.EMPTY, true, Map.of(), answers(DiskState.EMPTY, "process")));
   }
 
   /**
@@ -40,11 +40,11 @@ class NewClusterCheckTest {
   void waitsIfControllerRestartedBetweenRounds() {
     assertEquals(
         NewClusterCheck.UNCONFIRMED,
-        NewClusterCheck.of(
-            Disk.EMPTY, true, answers(Disk.EMPTY, "old"), answers(Disk.EMPTY, "new")));
+        NewClusterCheck.evaluate(
+            DiskState.EMPTY, true, answers(DiskState.EMPTY, "old"), answers(DiskState.EMPTY, "new")));
   }
 
-  private static Map<String, Answer> answers(Disk disk, String process) {
-    return Map.of("kafka-1", new Answer(Disk.EMPTY, "one"), "kafka-2", new Answer(disk, process));
+  private static Map<String, HandshakeReply> answers(DiskState disk, String process) {
+    return Map.of("kafka-1", new HandshakeReply(DiskState.EMPTY, "one"), "kafka-2", new HandshakeReply(disk, process));
   }
 }

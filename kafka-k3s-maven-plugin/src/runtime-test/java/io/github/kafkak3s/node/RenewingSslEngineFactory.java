@@ -28,19 +28,19 @@ public final class RenewingSslEngineFactory implements SslEngineFactory {
   public void configure(Map<String, ?> all) {
     configs = all;
     directory = Path.of(all.get("lab.tls.directory").toString());
-    current();
+    reloadFactoryIfChanged();
   }
 
-  private synchronized DefaultSslEngineFactory current() {
+  private synchronized DefaultSslEngineFactory reloadFactoryIfChanged() {
     try {
       FileTime written = Files.getLastModifiedTime(directory.resolve("tls.crt"));
       if (!written.equals(read)) {
         Map<String, Object> values = new HashMap<>(configs);
         values.put("ssl.keystore.type", "PEM");
-        values.put("ssl.keystore.certificate.chain", file("tls.crt"));
-        values.put("ssl.keystore.key", file("tls.key"));
+        values.put("ssl.keystore.certificate.chain", readPemFile("tls.crt"));
+        values.put("ssl.keystore.key", readPemFile("tls.key"));
         values.put("ssl.truststore.type", "PEM");
-        values.put("ssl.truststore.certificates", file("ca.crt"));
+        values.put("ssl.truststore.certificates", readPemFile("ca.crt"));
         DefaultSslEngineFactory next = new DefaultSslEngineFactory();
         next.configure(values);
         current = next;
@@ -52,18 +52,18 @@ public final class RenewingSslEngineFactory implements SslEngineFactory {
     }
   }
 
-  private Password file(String name) throws IOException {
+  private Password readPemFile(String name) throws IOException {
     return new Password(Files.readString(directory.resolve(name)));
   }
 
   @Override
   public SSLEngine createClientSslEngine(String host, int port, String endpointIdentification) {
-    return current().createClientSslEngine(host, port, endpointIdentification);
+    return reloadFactoryIfChanged().createClientSslEngine(host, port, endpointIdentification);
   }
 
   @Override
   public SSLEngine createServerSslEngine(String host, int port) {
-    return current().createServerSslEngine(host, port);
+    return reloadFactoryIfChanged().createServerSslEngine(host, port);
   }
 
   @Override
@@ -78,12 +78,12 @@ public final class RenewingSslEngineFactory implements SslEngineFactory {
 
   @Override
   public KeyStore keystore() {
-    return current().keystore();
+    return reloadFactoryIfChanged().keystore();
   }
 
   @Override
   public KeyStore truststore() {
-    return current().truststore();
+    return reloadFactoryIfChanged().truststore();
   }
 
   @Override

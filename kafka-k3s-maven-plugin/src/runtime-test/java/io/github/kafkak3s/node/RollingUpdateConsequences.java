@@ -9,7 +9,7 @@ import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.Reproduces;
-import io.github.kafkak3s.lab.UpdatedCluster;
+import io.github.kafkak3s.lab.RollingUpdateCluster;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -20,16 +20,16 @@ import java.util.concurrent.atomic.AtomicInteger;
  * produces with acks=all. It compares the generated readiness probe with a plain TCP probe.
  */
 class RollingUpdateConsequences {
-  private static final String PROBE = "readinessProbe:\n            exec:\n"
+  private static final String IN_SYNC_PROBE_YAML = "readinessProbe:\n            exec:\n"
       + "              command:\n                - /bin/sh\n                - -c\n"
       + "                - read -r state </tmp/readiness; echo \"$state\"; [ \"$state\" = 'in sync' ]";
 
   /**
    * A replication throttle, in bytes per second, that practically stops a replica from catching up.
    */
-  private static final int SLOW = 1_000;
+  private static final int SLOW_THROTTLE = 1_000;
 
-  private static final int FAST = 100_000_000;
+  private static final int FAST_THROTTLE = 100_000_000;
   private static final int SECONDS = 60;
 
   @Reproduces({})
@@ -44,7 +44,7 @@ class RollingUpdateConsequences {
         CaseFiles.readFiles(GoldenBundles.compileToDirectory("smallest")),
         bundle,
         text -> text.replace(
-            PROBE, "readinessProbe:\n            tcpSocket:\n              port: replication"));
+            IN_SYNC_PROBE_YAML, "readinessProbe:\n            tcpSocket:\n              port: replication"));
     assertEquals(1, smallestIsrDuringUpdate("by port", byPort, release, false));
   }
 
@@ -71,11 +71,11 @@ class RollingUpdateConsequences {
   private static int smallestIsrDuringUpdate(
       String name, ManifestModel bundle, String release, boolean waitsForLaggingBroker)
       throws Exception {
-    try (UpdatedCluster cluster = UpdatedCluster.of(bundle, release);
+    try (RollingUpdateCluster cluster = RollingUpdateCluster.startFromBundle(bundle, release);
         LiveTraffic traffic = cluster.startTraffic("live")) {
-      cluster.fill("live", 12);
-      cluster.throttle(SLOW, "live");
-      cluster.loseDisk(cluster.pods().get(2));
+      cluster.fillTopic("live", 12);
+      cluster.throttleReplication(SLOW_THROTTLE, "live");
+      cluster.restartWithEmptyDisk(cluster.pods().get(2));
       LabClient client = cluster.client();
       client.awaitQuorum(3, 3);
       traffic.awaitWrites();
@@ -84,14 +84,14 @@ class RollingUpdateConsequences {
       AtomicInteger fewest = new AtomicInteger(3);
       AtomicInteger downs = new AtomicInteger();
       CompletableFuture<Void> copying = waitsForLaggingBroker
-          ? cluster.throttleAfter(SECONDS, FAST)
+          ? cluster.changeThrottleRateAfter(SECONDS, FAST_THROTTLE)
           : CompletableFuture.completedFuture(null);
-      UpdatedCluster.update(cluster.pods(), waitsForLaggingBroker ? 10_000 : 30_000, () -> {
+      RollingUpdateCluster.runRollingUpdate(cluster.pods(), waitsForLaggingBroker ? 10_000 : 30_000, () -> {
         for (LabClient.Partition partition : client.partitions("live")) {
           fewest.accumulateAndGet(partition.inSync().size(), Math::min);
         }
         if (!waitsForLaggingBroker && downs.incrementAndGet() == cluster.pods().size()) {
-          cluster.throttle(FAST);
+          cluster.throttleReplication(FAST_THROTTLE);
         }
       });
       copying.join();

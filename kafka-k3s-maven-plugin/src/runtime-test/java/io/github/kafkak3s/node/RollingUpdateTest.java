@@ -8,7 +8,7 @@ import io.github.kafkak3s.brokers.local.LocalPod;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
 import io.github.kafkak3s.lab.LabBundles;
 import io.github.kafkak3s.lab.LabClient;
-import io.github.kafkak3s.lab.UpdatedCluster;
+import io.github.kafkak3s.lab.RollingUpdateCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,27 +30,27 @@ class RollingUpdateTest {
    * Checks readiness after a disk loss, with one broker permanently down, and after a full restart.
    */
   static void assertReadinessWaitsForReplicas(String release) throws Exception {
-    try (UpdatedCluster cluster = UpdatedCluster.of(LocalBundles.loadGolden("smallest"), release)) {
+    try (RollingUpdateCluster cluster = RollingUpdateCluster.startFromBundle(LocalBundles.loadGolden("smallest"), release)) {
       LabClient client = cluster.client();
       client.createTopic("orders", 2, 3);
-      cluster.fill("orders", 8);
-      cluster.throttle(1_000, "orders");
+      cluster.fillTopic("orders", 8);
+      cluster.throttleReplication(1_000, "orders");
       LocalPod last = cluster.pod("kafka-2");
       last.kill();
       // Wait until the killed broker has left the ISR, which takes a few seconds, because the
       // throttle does not apply to in-sync replicas.
       awaitInSync(client, Set.of(0, 1));
-      cluster.loseDisk(last);
+      cluster.restartWithEmptyDisk(last);
       String words = awaitProbeMessage(last);
       assertTrue(words.matches("kafka-2 copies [12] of 2 partitions"), words);
       assertEquals(State.STARTING, last.state());
-      cluster.throttle(100_000_000);
+      cluster.throttleReplication(100_000_000);
       LocalBundles.await(last, State.READY);
       assertInSync(client, Set.of(0, 1, 2));
 
       // With one broker permanently down, the other brokers must still become ready.
       cluster.pod("kafka-1").kill();
-      UpdatedCluster.update(List.of(cluster.pod("kafka-0"), last), 0, () -> {});
+      RollingUpdateCluster.runRollingUpdate(List.of(cluster.pod("kafka-0"), last), 0, () -> {});
       assertInSync(client, Set.of(0, 2));
 
       for (LocalPod pod : cluster.pods()) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.LabKubectl;
 import io.github.kafkak3s.lab.Reproduces;
@@ -33,7 +33,7 @@ public class GrowthConsequences {
   private static final List<String> TOPICS =
       List.of("old", "live", "__consumer_offsets", "__transaction_state");
 
-  private static final String SECURED = """
+  private static final String SECURITY_YAML = """
         tls: {secret: kafka-tls}
         authentication: scram-sha-512
         users: {ops: {superUser: true}}
@@ -55,46 +55,46 @@ public class GrowthConsequences {
       value = {},
       from = "4.1")
   void scalesFromOneNodeToThree(String release) throws Exception {
-    scaleUp(release, "", cluster -> cluster.plainClient(9092));
+    scaleUp(release, "", cluster -> cluster.plaintextClientConfig(9092));
   }
 
   @Reproduces(
       value = {},
       from = "4.1")
   void scalesSecuredClusterFromOneNodeToThree(String release) throws Exception {
-    scaleUp(release, SECURED, cluster -> cluster.client("kafka-user-ops"));
+    scaleUp(release, SECURITY_YAML, cluster -> cluster.clientConfigFromSecret("kafka-user-ops"));
   }
 
   /** Supplies the config file of a client with full permissions. */
-  private interface Options {
-    Path of(EmittedCluster cluster) throws IOException;
+  private interface ClientConfigSupplier {
+    Path configFileFor(GeneratedCluster cluster) throws IOException;
   }
 
-  private static void scaleUp(String release, String extraYaml, Options options) throws Exception {
+  private static void scaleUp(String release, String extraYaml, ClientConfigSupplier options) throws Exception {
     String three = yaml(release, 3) + extraYaml;
-    try (EmittedCluster cluster =
-        EmittedCluster.forScaleUp(release, yaml(release, 1) + extraYaml, three)) {
-      cluster.boot();
-      cluster.provision();
-      LabClient client = cluster.connectAs(options.of(cluster));
+    try (GeneratedCluster cluster =
+        GeneratedCluster.forScaleUp(release, yaml(release, 1) + extraYaml, three)) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
+      LabClient client = cluster.connectWithConfig(options.configFileFor(cluster));
       client.createTopic("old", 12, 1);
       client.produce("old", 1000);
       client.produceInTransaction("old", 10);
       assertEquals(1000, client.consume("old", "readers", 1000));
-      LiveTraffic traffic = cluster.startTraffic("live", options.of(cluster));
+      LiveTraffic traffic = cluster.startTraffic("live", options.configFileFor(cluster));
       traffic.takeLongestGapMillis();
 
       long begin = System.nanoTime();
-      cluster.change(three);
-      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
-      cluster.add(List.of("kafka-1", "kafka-2"));
+      cluster.switchKafkaYaml(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      cluster.startNewPods(List.of("kafka-1", "kafka-2"));
       for (String pod : List.of("kafka-1", "kafka-2")) {
-        EmittedCluster.awaitReady(cluster.node(pod));
+        GeneratedCluster.awaitReady(cluster.node(pod));
       }
       double ready = secondsSince(begin);
       final long join = traffic.takeLongestGapMillis();
       cluster.node("kafka-0").stop().start();
-      EmittedCluster.awaitReady(cluster.node("kafka-0"));
+      GeneratedCluster.awaitReady(cluster.node("kafka-0"));
       traffic.awaitWrites();
       final long restart = traffic.takeLongestGapMillis();
       final String said = program.join();
@@ -102,7 +102,7 @@ public class GrowthConsequences {
       traffic.awaitWrites();
       final long copy = traffic.takeLongestGapMillis();
 
-      client = cluster.connectAs(options.of(cluster));
+      client = cluster.connectWithConfig(options.configFileFor(cluster));
       assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
       Map<Integer, Integer> firsts = new TreeMap<>();
       for (String topic : TOPICS) {
@@ -110,21 +110,21 @@ public class GrowthConsequences {
           assertEquals(Set.of(0, 1, 2), partition.replicas(), topic);
           firsts.merge(partition.replicas().iterator().next(), 1, Integer::sum);
         }
-        assertEquals("2", client.topicOptions(topic).get("min.insync.replicas").value(), topic);
+        assertEquals("2", client.topicConfigs(topic).get("min.insync.replicas").value(), topic);
       }
       // Check that the preferred leaders, which are the first replica of each partition, are evenly
       // spread over the brokers.
       assertTrue(
           Collections.max(firsts.values()) - Collections.min(firsts.values()) <= 2,
           firsts::toString);
-      String again = cluster.provision();
+      String again = cluster.runProvisioner();
       assertEquals("The cluster matches the declared state.\n", again);
 
       cluster.node("kafka-0").kill();
       traffic.awaitWrites();
       final long kill = traffic.takeLongestGapMillis();
       assertEquals(1000, client.consume("old", "others", 1000));
-      Traffic seen = assertNothingLost(traffic);
+      Traffic seen = stopTrafficAndAssertNoRecordsLost(traffic);
       System.out.printf(
           "Kafka %s%s: new pods ready after %s s, all replicas after %s s; acknowledged %s, lost 0;"
               + " longest pause while they joined %s ms, in the restart of the old node %s ms, while"
@@ -143,25 +143,25 @@ public class GrowthConsequences {
   }
 
   /** Starts the new pods and, once they are ready, restarts the old pods, as Kubernetes does. */
-  private static void rollOutNewPods(EmittedCluster cluster, LiveTraffic traffic, int from, int to)
+  private static void rollOutNewPods(GeneratedCluster cluster, LiveTraffic traffic, int from, int to)
       throws Exception {
     for (int pod = from; pod < to; pod++) {
-      cluster.format("kafka-" + pod);
+      cluster.formatDisk("kafka-" + pod);
       cluster.node("kafka-" + pod).start();
     }
     for (int pod = from; pod < to; pod++) {
-      EmittedCluster.awaitReady(cluster.node("kafka-" + pod));
+      GeneratedCluster.awaitReady(cluster.node("kafka-" + pod));
     }
     for (int pod = from - 1; pod >= 0; pod--) {
       cluster.node("kafka-" + pod).stop().start();
-      EmittedCluster.awaitReady(cluster.node("kafka-" + pod));
+      GeneratedCluster.awaitReady(cluster.node("kafka-" + pod));
       traffic.awaitWrites();
-      traffic.awaitSettled(30_000);
+      traffic.awaitReplicasAndVotersInSync(30_000);
     }
   }
 
   /** Stops the traffic and asserts that no acknowledged record was lost. */
-  static Traffic assertNothingLost(LiveTraffic traffic) {
+  static Traffic stopTrafficAndAssertNoRecordsLost(LiveTraffic traffic) {
     Traffic seen = traffic.stopAndVerify();
     assertTrue(seen.acknowledged() > 0, seen::toString);
     assertEquals(0, seen.lost(), seen::toString);
@@ -173,19 +173,19 @@ public class GrowthConsequences {
       from = "4.1")
   void scalesFromThreeNodesToFive(String release) throws Exception {
     String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
-    try (EmittedCluster cluster = EmittedCluster.forScaleUp(release, three, yaml(release, 5))) {
-      cluster.boot();
-      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
-      cluster.change(yaml(release, 5));
-      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
+    try (GeneratedCluster cluster = GeneratedCluster.forScaleUp(release, three, yaml(release, 5))) {
+      cluster.formatAndStartAll();
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
+      cluster.switchKafkaYaml(yaml(release, 5));
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
       rollOutNewPods(cluster, traffic, 3, 5);
       program.join();
-      LabClient client = cluster.connectAs(cluster.plainClient(9092));
+      LabClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
       assertEquals(Set.of(0, 1, 2, 3, 4), client.awaitQuorum(5, 5).voters());
       cluster.node("kafka-0").kill();
       cluster.node("kafka-3").kill();
       assertEquals(3, client.createTopic("later").replicationFactor());
-      assertNothingLost(traffic);
+      stopTrafficAndAssertNoRecordsLost(traffic);
     }
   }
 
@@ -194,19 +194,19 @@ public class GrowthConsequences {
       value = {},
       from = "4.1")
   void scalesBackFromFiveNodesToThree(String release) throws Exception {
-    LabKubectl.assumeTools(release);
+    LabKubectl.assumeToolsAvailable(release);
     String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
-    try (EmittedCluster cluster = EmittedCluster.forScaleUp(release, three, yaml(release, 5))) {
-      cluster.boot();
-      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
-      cluster.change(yaml(release, 5));
-      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
-      cluster.add(List.of("kafka-3", "kafka-4"));
-      LabClient client = cluster.connectAs(cluster.plainClient(9092));
+    try (GeneratedCluster cluster = GeneratedCluster.forScaleUp(release, three, yaml(release, 5))) {
+      cluster.formatAndStartAll();
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
+      cluster.switchKafkaYaml(yaml(release, 5));
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      cluster.startNewPods(List.of("kafka-3", "kafka-4"));
+      LabClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
       client.awaitQuorum(5, 5);
       program.join();
 
-      cluster.change(yaml(release, 3));
+      cluster.switchKafkaYaml(yaml(release, 3));
       cluster.node("kafka-3").stop();
       cluster.node("kafka-4").stop();
       String tool =
@@ -220,7 +220,7 @@ public class GrowthConsequences {
       assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
       cluster.node("kafka-0").kill();
       assertEquals(3, client.createTopic("later").replicationFactor());
-      assertNothingLost(traffic);
+      stopTrafficAndAssertNoRecordsLost(traffic);
     }
   }
 
@@ -241,21 +241,21 @@ public class GrowthConsequences {
       from = "4.1")
   void scalesDedicatedControllersToThree(String release) throws Exception {
     String three = dedicatedRolesYaml(release, false, 3, 3);
-    try (EmittedCluster cluster =
-        EmittedCluster.forScaleUp(release, dedicatedRolesYaml(release, true, 1, 3), three)) {
-      cluster.boot();
-      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
-      cluster.change(three);
-      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
-      cluster.add(List.of("kafka-controllers-1", "kafka-controllers-2"));
-      LabClient client = cluster.connectAs(cluster.plainClient(9092));
+    try (GeneratedCluster cluster =
+        GeneratedCluster.forScaleUp(release, dedicatedRolesYaml(release, true, 1, 3), three)) {
+      cluster.formatAndStartAll();
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
+      cluster.switchKafkaYaml(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      cluster.startNewPods(List.of("kafka-controllers-1", "kafka-controllers-2"));
+      LabClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
       client.awaitQuorum(3, 3);
       program.join();
-      cluster.roll(traffic);
+      cluster.runRollingUpdate(traffic);
       assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
       cluster.node("kafka-controllers-0").kill();
       assertEquals(3, client.createTopic("later").replicationFactor());
-      assertNothingLost(traffic);
+      stopTrafficAndAssertNoRecordsLost(traffic);
     }
   }
 
@@ -266,28 +266,28 @@ public class GrowthConsequences {
   @Reproduces({})
   void scalesDedicatedBrokersToThree(String release) throws Exception {
     String three = dedicatedRolesYaml(release, false, 1, 3);
-    try (EmittedCluster cluster =
-        EmittedCluster.forScaleUp(release, dedicatedRolesYaml(release, true, 1, 1), three)) {
-      cluster.boot();
-      LabClient client = cluster.connectAs(cluster.plainClient(9092));
+    try (GeneratedCluster cluster =
+        GeneratedCluster.forScaleUp(release, dedicatedRolesYaml(release, true, 1, 1), three)) {
+      cluster.formatAndStartAll();
+      LabClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
       client.createTopic("old", 12, 1);
       client.produce("old", 1000);
       assertEquals(1000, client.consume("old", "readers", 1000));
-      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
-      cluster.change(three);
-      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
-      cluster.add(List.of("kafka-brokers-1", "kafka-brokers-2"));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
+      cluster.switchKafkaYaml(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      cluster.startNewPods(List.of("kafka-brokers-1", "kafka-brokers-2"));
       program.join();
       for (String topic : List.of("old", "live", "__consumer_offsets")) {
         for (LabClient.Partition partition : client.partitions(topic)) {
           assertEquals(Set.of(100, 101, 102), partition.replicas(), topic);
         }
       }
-      cluster.roll(traffic);
+      cluster.runRollingUpdate(traffic);
       cluster.node("kafka-brokers-0").kill();
       traffic.awaitWrites();
       assertEquals(1000, client.consume("old", "others", 1000));
-      assertNothingLost(traffic);
+      stopTrafficAndAssertNoRecordsLost(traffic);
     }
   }
 }

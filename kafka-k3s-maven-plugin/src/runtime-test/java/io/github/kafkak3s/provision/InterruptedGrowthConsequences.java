@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
 import io.github.kafkak3s.lab.BareNode;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.Reproduces;
 import java.util.List;
@@ -19,66 +19,66 @@ import java.util.concurrent.CompletableFuture;
  */
 class InterruptedGrowthConsequences {
   private static final int OLD_RECORDS = 100_000;
-  private static final String COPY_RATE = "leader.replication.throttled.rate";
+  private static final String THROTTLE_RATE_CONFIG = "leader.replication.throttled.rate";
 
   /** The maximum time that a failover may take, in milliseconds. */
-  private static final long MAX_FAILOVER = 20_000;
+  private static final long MAX_FAILOVER_MILLIS = 20_000;
 
   @Reproduces(
       value = {},
       from = "4.1")
-  void kafka0IsKilledAtEachStep(String release) throws Exception {
+  void scaleUpSurvivesKillingKafka0AtEachStep(String release) throws Exception {
     scaleUpWhileKilling("kafka-0", release);
   }
 
   @Reproduces(
       value = {},
       from = "4.1")
-  void kafka1IsKilledAtEachStep(String release) throws Exception {
+  void scaleUpSurvivesKillingKafka1AtEachStep(String release) throws Exception {
     scaleUpWhileKilling("kafka-1", release);
   }
 
   @Reproduces(
       value = {},
       from = "4.1")
-  void kafka2IsKilledAtEachStep(String release) throws Exception {
+  void scaleUpSurvivesKillingKafka2AtEachStep(String release) throws Exception {
     scaleUpWhileKilling("kafka-2", release);
   }
 
   private static void scaleUpWhileKilling(String victim, String release) throws Exception {
     String three = GrowthConsequences.yaml(release, 3);
-    try (EmittedCluster cluster =
-        EmittedCluster.forScaleUp(release, GrowthConsequences.yaml(release, 1), three)) {
-      cluster.boot();
-      LabClient client = cluster.connectAs(cluster.plainClient(9092));
+    try (GeneratedCluster cluster =
+        GeneratedCluster.forScaleUp(release, GrowthConsequences.yaml(release, 1), three)) {
+      cluster.formatAndStartAll();
+      LabClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
       client.createTopic("old", 12, 1, "leader.replication.throttled.replicas=*");
       client.produce("old", OLD_RECORDS);
-      client.alterBroker(0, COPY_RATE, "20000");
-      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
+      client.setBrokerConfig(0, THROTTLE_RATE_CONFIG, "20000");
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
 
-      cluster.change(three);
-      cluster.add(List.of("kafka-1", "kafka-2"));
-      kill("before the new controllers vote", victim, cluster, traffic);
+      cluster.switchKafkaYaml(three);
+      cluster.startNewPods(List.of("kafka-1", "kafka-2"));
+      killAndRestartNodeAndProvisioner("before the new controllers vote", victim, cluster, traffic);
 
       // Delay the third pod, so the quorum has two voters and needs both.
       BareNode late =
           cluster.node(victim.equals("kafka-2") ? "kafka-1" : "kafka-2").kill();
-      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
       client.awaitQuorum(2, 2);
-      kill("while two controllers vote", victim, cluster, traffic);
+      killAndRestartNodeAndProvisioner("while two controllers vote", victim, cluster, traffic);
       late.start();
       client.awaitQuorum(3, 3);
 
       while (client.partitions("old").stream().noneMatch(old -> old.replicas().size() == 3)) {
         Thread.sleep(100);
       }
-      kill("while replicas are copied", victim, cluster, traffic);
+      killAndRestartNodeAndProvisioner("while replicas are copied", victim, cluster, traffic);
       client.awaitQuorum(3, 3);
 
-      traffic.awaitSettled(60_000);
+      traffic.awaitReplicasAndVotersInSync(60_000);
       if (!victim.equals("kafka-0")) {
         cluster.node("kafka-0").stop();
-        kill("while kafka-0 restarts", victim, cluster, traffic);
+        killAndRestartNodeAndProvisioner("while kafka-0 restarts", victim, cluster, traffic);
         cluster.node("kafka-0").start();
         client.awaitQuorum(3, 3);
       }
@@ -86,28 +86,28 @@ class InterruptedGrowthConsequences {
           client.partitions("old").stream().anyMatch(old -> old.inSync().size() < 3),
           "the replicas caught up too early");
 
-      client.alterBroker(0, COPY_RATE, "100000000");
+      client.setBrokerConfig(0, THROTTLE_RATE_CONFIG, "100000000");
       program.join();
-      kill("at the end", victim, cluster, traffic);
+      killAndRestartNodeAndProvisioner("at the end", victim, cluster, traffic);
       assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
       for (LabClient.Partition partition : client.partitions("old")) {
         assertEquals(Set.of(0, 1, 2), partition.replicas());
       }
-      assertEquals("2", client.topicOptions("old").get("min.insync.replicas").value());
+      assertEquals("2", client.topicConfigs("old").get("min.insync.replicas").value());
       assertEquals(OLD_RECORDS, client.consume("old", "readers", OLD_RECORDS));
-      Traffic seen = GrowthConsequences.assertNothingLost(traffic);
+      Traffic seen = GrowthConsequences.stopTrafficAndAssertNoRecordsLost(traffic);
       System.out.printf("Kafka %s: acknowledged %s, lost 0%n", release, seen.acknowledged());
     }
   }
 
   /** Kills a node and the provisioner, restarts both, and prints the impact on writes. */
-  private static void kill(String when, String pod, EmittedCluster cluster, LiveTraffic traffic)
+  private static void killAndRestartNodeAndProvisioner(String when, String pod, GeneratedCluster cluster, LiveTraffic traffic)
       throws Exception {
     traffic.awaitWrites();
     traffic.takeLongestGapMillis();
-    cluster.killProvisioning();
+    cluster.killProvisioner();
     cluster.node(pod).kill();
-    boolean continues = traffic.writesWithin(MAX_FAILOVER);
+    boolean continues = traffic.tryAwaitWrites(MAX_FAILOVER_MILLIS);
     long pause = traffic.takeLongestGapMillis();
     cluster.node(pod).start();
     traffic.awaitWrites();

@@ -59,7 +59,7 @@ class PlannerPropertiesTest {
         if (hasFaults && random.nextInt(8) == 0) {
           cluster.stop(id);
         } else if (hasFaults && random.nextInt(4) == 0) {
-          cluster.setRoom(id, random.nextInt(5_000));
+          cluster.setUsableBytes(id, random.nextInt(5_000));
         }
       }
       goals = new PlacementGoals(new DesiredState(state));
@@ -78,7 +78,7 @@ class PlannerPropertiesTest {
         if (hasFaults && factor > 1 && random.nextInt(10) == 0) {
           inSync.remove(random.nextInt(factor));
         }
-        cluster.add(
+        cluster.addPartition(
             new Partition(new TopicPartition(name, number), replicas, inSync, true),
             random.nextInt(1_000));
       }
@@ -88,8 +88,8 @@ class PlannerPropertiesTest {
       }
     }
 
-    Plan settle(SimulatedCluster.BatchCheck check) {
-      return cluster.settle(underfilled, state, check);
+    ReassignmentPlan applyPlansUntilDone(SimulatedCluster.BatchCheck check) {
+      return cluster.applyPlansUntilDone(underfilled, state, check);
     }
 
     long rackCount(Collection<Integer> brokers) {
@@ -100,7 +100,7 @@ class PlannerPropertiesTest {
   @Property(seed = SEED)
   void neverLowersTheInSyncCountBelowTheReplicationFactor(@ForAll long seed) {
     Scenario scenario = new Scenario(seed);
-    scenario.settle(plan -> plan.moves().forEach((partition, target) -> {
+    scenario.applyPlansUntilDone(plan -> plan.moves().forEach((partition, target) -> {
       int factor = scenario.goals.replicationFactor(partition);
       int before = SimulatedCluster.inSyncReplicas(partition).size();
       int after = SimulatedCluster.inSyncReplicas(
@@ -121,12 +121,12 @@ class PlannerPropertiesTest {
   @Property(seed = SEED)
   void neverLowersRackDiversity(@ForAll long seed) {
     Scenario scenario = new Scenario(seed);
-    Set<Integer> running = scenario.cluster.layout().brokers();
+    Set<Integer> running = scenario.cluster.layout().runningBrokerIds();
     Set<String> usableRacks = running.stream()
         .filter(id -> !scenario.goals.isLeaving(id))
         .map(id -> scenario.racks[id])
         .collect(Collectors.toSet());
-    scenario.settle(plan -> plan.moves().forEach((partition, target) -> {
+    scenario.applyPlansUntilDone(plan -> plan.moves().forEach((partition, target) -> {
       List<Integer> keepable = new ArrayList<>(partition.replicas());
       keepable.removeIf(id -> !running.contains(id) || !usableRacks.contains(scenario.racks[id]));
       // A replica on a leaving or stopped broker that cannot be moved yet still counts toward the
@@ -142,17 +142,17 @@ class PlannerPropertiesTest {
   }
 
   @Property(seed = SEED)
-  void copiesOnlyToRunningBrokersThatStayAndHaveRoom(@ForAll long seed) {
+  void copiesOnlyToRunningRemainingBrokersWithDiskSpace(@ForAll long seed) {
     Scenario scenario = new Scenario(seed);
-    scenario.settle(plan -> {
-      Disks disks = scenario.cluster.disks();
+    scenario.applyPlansUntilDone(plan -> {
+      DiskUsage disks = scenario.cluster.disks();
       Map<Integer, Long> incoming = new HashMap<>();
       for (Partition partition : plan.moves().keySet()) {
-        plan.receiversOf(partition)
-            .forEach(id -> incoming.merge(id, disks.size(partition), Long::sum));
+        plan.receivingBrokersOf(partition)
+            .forEach(id -> incoming.merge(id, disks.partitionBytes(partition), Long::sum));
       }
       incoming.forEach((id, bytes) -> {
-        assertTrue(scenario.cluster.layout().brokers().contains(id));
+        assertTrue(scenario.cluster.layout().runningBrokerIds().contains(id));
         assertFalse(scenario.goals.isLeaving(id));
         assertTrue(bytes <= disks.usableBytes(id));
       });
@@ -162,7 +162,7 @@ class PlannerPropertiesTest {
   @Property(seed = SEED)
   void everyPartitionReachesItsGoalOrIsReported(@ForAll long seed) {
     Scenario scenario = new Scenario(seed);
-    Plan last = scenario.settle(plan -> {});
+    ReassignmentPlan last = scenario.applyPlansUntilDone(plan -> {});
     for (Partition partition : scenario.cluster.layout().partitions()) {
       boolean isInPlace = partition.replicas().size() == scenario.goals.replicationFactor(partition)
           && partition.replicas().stream().noneMatch(scenario.goals::isLeaving);
@@ -181,7 +181,7 @@ class PlannerPropertiesTest {
       cluster.addTopic("topic-" + topic, 1 + random.nextInt(30), 3, before, 1);
     }
     Set<Integer> added = IntStream.range(before, after).boxed().collect(Collectors.toSet());
-    cluster.settle(added);
+    cluster.applyPlansUntilDone(added);
     Map<Integer, Integer> counts = cluster.layout().replicaCounts();
     double share = cluster.layout().partitions().size() * 3.0 / after;
     for (int id : added) {

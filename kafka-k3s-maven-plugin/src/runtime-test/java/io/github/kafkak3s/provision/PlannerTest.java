@@ -9,26 +9,26 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class PlannerTest {
-  private static final Set<Integer> NONE = Set.of();
+  private static final Set<Integer> NO_BROKERS = Set.of();
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
   @Test
   void addedBrokerGetsItsShareOfReplicasAndLeaders() {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(4);
     cluster.addTopic("orders", 12, 3, 3, 100);
-    cluster.settle(Set.of(3));
+    cluster.applyPlansUntilDone(Set.of(3));
     assertEquals(Map.of(0, 9, 1, 9, 2, 9, 3, 9), cluster.layout().replicaCounts());
     assertEquals(Map.of(0, 3, 1, 3, 2, 3, 3, 3), cluster.preferredLeaderCounts());
     assertEquals(900, cluster.copiedBytes());
   }
 
   @Test
-  void spreadsTopicsWithOnePartitionByTheirTotal() {
+  void balancesSinglePartitionTopicsByTotalReplicaCount() {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(4);
     for (int topic = 0; topic < 12; topic++) {
-      cluster.add("topic-" + topic, topic % 3);
+      cluster.addPartition("topic-" + topic, topic % 3);
     }
-    cluster.settle(Set.of(3));
+    cluster.applyPlansUntilDone(Set.of(3));
     assertEquals(Map.of(0, 3, 1, 3, 2, 3, 3, 3), cluster.layout().replicaCounts());
   }
 
@@ -36,7 +36,7 @@ class PlannerTest {
   void brokersAddedToOneRackShareOnlyThatRacksReplicas() {
     SimulatedCluster cluster = SimulatedCluster.withRacks("a", "b", "c", "c", "c");
     cluster.addTopic("orders", 30, 3, 3, 100);
-    cluster.settle(Set.of(3, 4));
+    cluster.applyPlansUntilDone(Set.of(3, 4));
     assertEquals(Map.of(0, 30, 1, 30, 2, 10, 3, 10, 4, 10), cluster.layout().replicaCounts());
   }
 
@@ -45,16 +45,16 @@ class PlannerTest {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(4);
     cluster.addTopic("orders", 12, 2, 2, 100);
     Map<TopicPartition, List<Integer>> before = cluster.layout().assignment();
-    cluster.settle(NONE, "topic orders replicas=2");
+    cluster.applyPlansUntilDone(NO_BROKERS, "topic orders replicas=2");
     assertEquals(before, cluster.layout().assignment());
   }
 
   @Test
   void drainWithoutSpareBrokerMovesSingleReplicasAndLeadership() {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
-    cluster.add("orders", 2, 0, 1);
-    cluster.add("cache", 2);
-    Plan last = cluster.settle(NONE, "drain 2");
+    cluster.addPartition("orders", 2, 0, 1);
+    cluster.addPartition("cache", 2);
+    ReassignmentPlan last = cluster.applyPlansUntilDone(NO_BROKERS, "drain 2");
     assertEquals(List.of(0, 1, 2), cluster.replicas("orders"));
     assertEquals(1, cluster.replicas("cache").size());
     assertEquals(Map.of(Obstacle.NO_OTHER_BROKER, List.of(ORDERS)), last.obstacles());
@@ -63,30 +63,30 @@ class PlannerTest {
   @Test
   void fullDiskInTheOnlyUnusedRackBlocksTheMove() {
     SimulatedCluster cluster = SimulatedCluster.withRacks("a", "b", "b", "a");
-    cluster.add("orders", 0, 1);
-    cluster.setRoom(2, 99);
-    Plan last = cluster.settle(NONE, "drain 1");
+    cluster.addPartition("orders", 0, 1);
+    cluster.setUsableBytes(2, 99);
+    ReassignmentPlan last = cluster.applyPlansUntilDone(NO_BROKERS, "drain 1");
     assertEquals(List.of(0, 1), cluster.replicas("orders"));
     assertEquals(Map.of(Obstacle.NO_ROOM, List.of(ORDERS)), last.obstacles());
   }
 
   @Test
-  void reportsNewBrokerWithoutRoomForItsShare() {
+  void reportsNewBrokerWithTooLittleDiskSpace() {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(2);
     cluster.addTopic("orders", 4, 1, 1, 100);
-    cluster.setRoom(1, 99);
-    Plan last = cluster.settle(Set.of(1));
+    cluster.setUsableBytes(1, 99);
+    ReassignmentPlan last = cluster.applyPlansUntilDone(Set.of(1));
     assertEquals(Map.of(0, 4), cluster.layout().replicaCounts());
     assertEquals(Set.of(Obstacle.NO_ROOM_ON_NEW_BROKER), last.obstacles().keySet());
   }
 
   @Test
-  void lowersReplicationFactorOnlyWithShrinkLine() {
+  void lowersReplicationFactorOnlyIfExplicitlyAllowed() {
     SimulatedCluster cluster = SimulatedCluster.withRacks("a", "b", "a");
-    cluster.add("orders", 0, 1, 2);
-    cluster.settle(NONE, "topic orders replicas=2", "replicate * replicas=1");
+    cluster.addPartition("orders", 0, 1, 2);
+    cluster.applyPlansUntilDone(NO_BROKERS, "topic orders replicas=2", "replicate * replicas=1");
     assertEquals(List.of(0, 1, 2), cluster.replicas("orders"));
-    cluster.settle(NONE, "topic orders replicas=2", "shrink orders");
+    cluster.applyPlansUntilDone(NO_BROKERS, "topic orders replicas=2", "shrink orders");
     assertEquals(List.of(0, 1), cluster.replicas("orders"));
     assertEquals(0, cluster.copiedBytes());
   }
@@ -94,8 +94,8 @@ class PlannerTest {
   @Test
   void waitsToLowerReplicationFactorWhileAReplicaLags() {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
-    cluster.add(new Partition(ORDERS, List.of(0, 1, 2), List.of(2), true), 100);
-    Plan last = cluster.settle(NONE, "topic orders replicas=1", "shrink orders");
+    cluster.addPartition(new Partition(ORDERS, List.of(0, 1, 2), List.of(2), true), 100);
+    ReassignmentPlan last = cluster.applyPlansUntilDone(NO_BROKERS, "topic orders replicas=1", "shrink orders");
     assertEquals(Map.of(Obstacle.NOT_IN_SYNC, List.of(ORDERS)), last.obstacles());
   }
 
@@ -103,8 +103,8 @@ class PlannerTest {
   void raisingReplicationFactorSpreadsPreferredLeaders() {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
     cluster.addTopic("orders", 12, 1, 1, 100);
-    cluster.add("cache", 0);
-    cluster.settle(NONE, "replicate * replicas=3", "topic cache replicas=1");
+    cluster.addPartition("cache", 0);
+    cluster.applyPlansUntilDone(NO_BROKERS, "replicate * replicas=3", "topic cache replicas=1");
     assertEquals(Map.of(0, 13, 1, 12, 2, 12), cluster.layout().replicaCounts());
     assertEquals(Map.of(0, 5, 1, 4, 2, 4), cluster.preferredLeaderCounts());
   }
@@ -112,10 +112,10 @@ class PlannerTest {
   @Test
   void reportsPartitionWhoseOnlyReplicaIsOnARemovedBroker() {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
-    cluster.add("orders", 2);
-    cluster.add("payments", 2, 0);
+    cluster.addPartition("orders", 2);
+    cluster.addPartition("payments", 2, 0);
     cluster.stop(2);
-    Plan last = cluster.settle(NONE, "removed 2");
+    ReassignmentPlan last = cluster.applyPlansUntilDone(NO_BROKERS, "removed 2");
     assertEquals(List.of(2), cluster.replicas("orders"));
     assertEquals(Set.of(0, 1), Set.copyOf(cluster.replicas("payments")));
     assertEquals(Map.of(Obstacle.ONLY_ON_REMOVED_BROKER, List.of(ORDERS)), last.obstacles());
@@ -124,16 +124,16 @@ class PlannerTest {
   @Test
   void reportsFewerRemainingBrokersThanReplicas() {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
-    cluster.add("orders", 0, 1, 2);
+    cluster.addPartition("orders", 0, 1, 2);
     cluster.stop(2);
-    Plan last = cluster.settle(NONE, "removed 2");
+    ReassignmentPlan last = cluster.applyPlansUntilDone(NO_BROKERS, "removed 2");
     assertEquals(Map.of(Obstacle.NO_REPLACEMENT, List.of(ORDERS)), last.obstacles());
   }
 
   @Test
   void usesAtMostHalfOfFreeSpaceAndKeepsTenPercentFree() {
-    assertEquals(400, Disks.usableBytes(800, 1000));
-    assertEquals(50, Disks.usableBytes(150, 1000));
-    assertEquals(0, Disks.usableBytes(90, 1000));
+    assertEquals(400, DiskUsage.usableBytes(800, 1000));
+    assertEquals(50, DiskUsage.usableBytes(150, 1000));
+    assertEquals(0, DiskUsage.usableBytes(90, 1000));
   }
 }

@@ -31,13 +31,13 @@ import org.junit.jupiter.api.DynamicTest;
  * broker, but each case uses its own topics.
  */
 final class ProvisionCases {
-  private static final String DONE = "The cluster matches the declared state.\n";
-  private static final Path PROGRAM =
+  private static final String SUCCESS_MESSAGE = "The cluster matches the declared state.\n";
+  private static final Path PROVISIONER_JAR =
       Path.of("target/classes/io/github/kafkak3s/provision/provision.jar");
   private static final String MAIN = "io.github.kafkak3s.provision.Provision";
 
   /** The exit code that indicates an error in the desired state, which the user must correct. */
-  private static final int IMPOSSIBLE = 2;
+  private static final int EXIT_INVALID_STATE = 2;
 
   private final BareNodes nodes;
   private final Method program;
@@ -55,7 +55,7 @@ final class ProvisionCases {
   static Stream<DynamicTest> casesFor(String release) throws Exception {
     BareNodes nodes = BareNodes.of(release);
     URLClassLoader classes = new URLClassLoader(
-        Stream.concat(Stream.of(PROGRAM), Classpath.of("kafka-" + release).jars().stream())
+        Stream.concat(Stream.of(PROVISIONER_JAR), Classpath.of("kafka-" + release).jars().stream())
             .map(ProvisionCases::url)
             .toArray(URL[]::new),
         ClassLoader.getPlatformClassLoader());
@@ -66,17 +66,17 @@ final class ProvisionCases {
             dynamicTest(
                 "creates topics, and changes nothing in a second run", cases::createsTopics),
             dynamicTest("changes configs and removes undeclared overrides", cases::changesConfigs),
-            dynamicTest("adds partitions but refuses to remove them", cases::changesPartitions),
+            dynamicTest("adds partitions but refuses to remove them", cases::addsPartitionsButRefusesToRemoveThem),
             dynamicTest(
                 "refuses a lower replication factor but applies other changes",
                 cases::refusesLowerReplicationFactor),
             dynamicTest("deletes only topics that are declared absent", cases::deletesAbsentTopics),
             dynamicTest("accepts unusual topic names", cases::acceptsUnusualNames),
-            dynamicTest("applies other topics when one fails", cases::continuesAfterFailure),
+            dynamicTest("applies other topics when one fails", cases::createsOtherTopicsWhenOneIsRejected),
             dynamicTest("tolerates a concurrent run", cases::toleratesConcurrentRun),
-            dynamicTest("raises features by name", cases::raisesFeatures),
-            dynamicTest("waits until every node supports a feature level", cases::waitsForNodes),
-            dynamicTest("applies topics without waiting for replicas", cases::appliesWithoutMoving))
+            dynamicTest("raises features by name", cases::raisesButNeverLowersFeatureLevels),
+            dynamicTest("waits until every node supports a feature level", cases::createsTopicsWhileWaitingForFeatureSupport),
+            dynamicTest("applies topics without waiting for replicas", cases::applyOnlyRunFinishesWithoutMovingReplicas))
         .onClose(() -> {
           try {
             classes.close();
@@ -99,17 +99,17 @@ final class ProvisionCases {
             .with("transaction.state.log.replication.factor", "1")
             .with("transaction.state.log.min.isr", "1"));
     node.format("--release-version=3.9");
-    Path log = nodes.root().resolve("provision.log");
+    Path log = nodes.workingDirectory().resolve("provision.log");
     Process process = nodes
         .machine()
         .launch(
             nodes
                 .machine()
-                .command(
+                .buildCommandLine(
                     "-Xmx64m",
                     MAIN,
-                    List.of(arguments("kafka-0", "topic first partitions=2 replicas=1"))),
-            nodes.root(),
+                    List.of(prepareArguments("kafka-0", "topic first partitions=2 replicas=1"))),
+            nodes.workingDirectory(),
             Map.of(),
             log);
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
@@ -122,7 +122,7 @@ final class ProvisionCases {
     assertEquals(0, process.exitValue(), Files.readString(log));
     List<String> lines = Files.readAllLines(log);
     assertTrue(lines.contains("create topic first partitions=2 replicas=1"), lines::toString);
-    assertTrue(lines.contains(DONE.strip()), lines::toString);
+    assertTrue(lines.contains(SUCCESS_MESSAGE.strip()), lines::toString);
     client = nodes.startClient(0);
   }
 
@@ -136,72 +136,72 @@ final class ProvisionCases {
         all brokers: min.insync.replicas=1
         create topic orders.placed partitions=3 retention.ms=86400000
         create topic orders.audit
-        """ + DONE, run(0, state));
+        """ + SUCCESS_MESSAGE, runExpectingExitCode(0, state));
     assertEquals(new LabClient.Topic(3, 1), client.describeTopic("orders.placed"));
     assertEquals(new LabClient.Topic(1, 1), client.describeTopic("orders.audit"));
     assertEquals(
-        new LabClient.Option("86400000", "DYNAMIC_TOPIC_CONFIG"),
-        client.topicOptions("orders.placed").get("retention.ms"));
-    assertEquals(DONE, run(0, state));
+        new LabClient.ConfigValue("86400000", "DYNAMIC_TOPIC_CONFIG"),
+        client.topicConfigs("orders.placed").get("retention.ms"));
+    assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, state));
   }
 
   private void changesConfigs() throws Exception {
-    run(0, "topic changed retention.ms=1000000 segment.ms=600000");
+    runExpectingExitCode(0, "topic changed retention.ms=1000000 segment.ms=600000");
     assertEquals(
         "topic changed: cleanup.policy=compact,delete, retention.ms=2000000 (was 1000000),"
             + " segment.ms removed (was 600000)\n"
-            + DONE,
-        run(0, "topic changed cleanup.policy=compact,delete retention.ms=2000000"));
+            + SUCCESS_MESSAGE,
+        runExpectingExitCode(0, "topic changed cleanup.policy=compact,delete retention.ms=2000000"));
     assertEquals(
-        "DEFAULT_CONFIG", client.topicOptions("changed").get("segment.ms").source());
+        "DEFAULT_CONFIG", client.topicConfigs("changed").get("segment.ms").source());
     // Kafka returns values of every type exactly as they were written, so the second run must
     // change nothing.
     String all = "topic changed compression.type=zstd min.cleanable.dirty.ratio=0.25"
         + " preallocate=false retention.bytes=-1";
-    run(0, all);
-    assertEquals(DONE, run(0, all));
+    runExpectingExitCode(0, all);
+    assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, all));
   }
 
-  private void changesPartitions() throws Exception {
-    run(0, "topic wide partitions=2");
-    assertEquals("topic wide: 5 partitions (was 2)\n" + DONE, run(0, "topic wide partitions=5"));
-    assertEquals(DONE, run(0, "topic wide"));
+  private void addsPartitionsButRefusesToRemoveThem() throws Exception {
+    runExpectingExitCode(0, "topic wide partitions=2");
+    assertEquals("topic wide: 5 partitions (was 2)\n" + SUCCESS_MESSAGE, runExpectingExitCode(0, "topic wide partitions=5"));
+    assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, "topic wide"));
     assertEquals(
         "create topic made\n"
             + "Everything is applied, except:\n"
             + "Topic wide has 5 partitions, but 4 are declared. Kafka cannot remove partitions. Set"
             + " partitions: 5, or create a topic with another name and copy the records.\n",
-        run(IMPOSSIBLE, "topic wide partitions=4", "topic made"));
+        runExpectingExitCode(EXIT_INVALID_STATE, "topic wide partitions=4", "topic made"));
   }
 
   private void refusesLowerReplicationFactor() throws Exception {
-    run(0, "topic single replicas=1");
+    runExpectingExitCode(0, "topic single replicas=1");
     assertEquals(
         "topic single: retention.ms=5\n"
             + "Everything is applied, except:\n"
             + "Topic single has the replication factor 1, but 0 is declared. Set replicationFactor: 1."
             + " To remove replicas, lower it again in a later commit.\n",
-        run(IMPOSSIBLE, "topic single replicas=0 retention.ms=5"));
+        runExpectingExitCode(EXIT_INVALID_STATE, "topic single replicas=0 retention.ms=5"));
   }
 
   private void deletesAbsentTopics() throws Exception {
-    run(0, "topic kept", "topic gone.soon");
-    assertEquals(DONE, run(0, "topic kept"));
+    runExpectingExitCode(0, "topic kept", "topic gone.soon");
+    assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, "topic kept"));
     assertEquals(new LabClient.Topic(1, 1), client.describeTopic("gone.soon"));
     // Kafka treats the topic names gone.soon and gone_soon as colliding, so the old topic must be
     // deleted first.
     assertEquals(
-        "delete topic gone.soon\ncreate topic gone_soon\n" + DONE,
-        run(0, "topic gone.soon absent", "topic gone_soon"));
-    assertEquals(DONE, run(0, "topic gone.soon absent", "topic gone_soon"));
+        "delete topic gone.soon\ncreate topic gone_soon\n" + SUCCESS_MESSAGE,
+        runExpectingExitCode(0, "topic gone.soon absent", "topic gone_soon"));
+    assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, "topic gone.soon absent", "topic gone_soon"));
   }
 
   private void acceptsUnusualNames() throws Exception {
     String[] state = {
       "topic " + "x".repeat(249), "topic -", "topic ...", "topic _hidden", "topic --all", "topic 1"
     };
-    run(0, state);
-    assertEquals(DONE, run(0, state));
+    runExpectingExitCode(0, state);
+    assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, state));
     assertEquals(new LabClient.Topic(1, 1), client.describeTopic("--all"));
   }
 
@@ -209,39 +209,39 @@ final class ProvisionCases {
    * Uses a topic config value that the broker rejects. In a real project, the generate goal would
    * already have rejected the value.
    */
-  private void continuesAfterFailure() throws Exception {
-    String output = run(IMPOSSIBLE, "topic before", "topic broken retention.ms=x", "topic after");
+  private void createsOtherTopicsWhenOneIsRejected() throws Exception {
+    String output = runExpectingExitCode(EXIT_INVALID_STATE, "topic before", "topic broken retention.ms=x", "topic after");
     assertTrue(output.contains("create topic before\n"), output);
     assertTrue(output.contains("create topic after\n"), output);
     assertTrue(output.contains("failed: create topic broken retention.ms=x: "), output);
     assertEquals(
-        "create topic broken retention.ms=5\n" + DONE,
-        run(0, "topic before", "topic broken retention.ms=5", "topic after"));
+        "create topic broken retention.ms=5\n" + SUCCESS_MESSAGE,
+        runExpectingExitCode(0, "topic before", "topic broken retention.ms=5", "topic after"));
   }
 
   private void toleratesConcurrentRun() throws Exception {
     String[] state = Stream.iterate(0, i -> i < 30, i -> i + 1)
         .map(i -> "topic twice." + i + " partitions=2 retention.ms=100000")
         .toArray(String[]::new);
-    CompletableFuture<String> other = CompletableFuture.supplyAsync(() -> run(0, state));
-    run(0, state);
+    CompletableFuture<String> other = CompletableFuture.supplyAsync(() -> runExpectingExitCode(0, state));
+    runExpectingExitCode(0, state);
     other.get(180, TimeUnit.SECONDS);
-    assertEquals(DONE, run(0, state));
+    assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, state));
   }
 
-  private void raisesFeatures() throws Exception {
+  private void raisesButNeverLowersFeatureLevels() throws Exception {
     if (!nodes.isAtLeast("4.0")) {
       return;
     }
     String[] state = {"feature metadata.version=25", "feature group.version=1"};
     assertEquals(
-        "features: group.version=1 (was 0), metadata.version=25 (was 21)\n" + DONE, run(0, state));
-    assertEquals(DONE, run(0, state));
-    assertEquals(DONE, run(0, "feature metadata.version=21"));
+        "features: group.version=1 (was 0), metadata.version=25 (was 21)\n" + SUCCESS_MESSAGE, runExpectingExitCode(0, state));
+    assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, state));
+    assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, "feature metadata.version=21"));
   }
 
-  private void waitsForNodes() throws Exception {
-    runUntil("\nwaiting: features: ", "topic meanwhile", "feature metadata.version=99");
+  private void createsTopicsWhileWaitingForFeatureSupport() throws Exception {
+    runUntilOutputContains("\nwaiting: features: ", "topic meanwhile", "feature metadata.version=99");
     assertEquals(new LabClient.Topic(1, 1), client.describeTopic("meanwhile"));
   }
 
@@ -249,20 +249,20 @@ final class ProvisionCases {
    * The provisioner's init container must finish even if no broker is available yet for a topic's
    * second replica.
    */
-  private void appliesWithoutMoving() throws Exception {
-    run(0, "topic few replicas=1");
+  private void applyOnlyRunFinishesWithoutMovingReplicas() throws Exception {
+    runExpectingExitCode(0, "topic few replicas=1");
     String[] state = {"topic few replicas=2", "topic another"};
-    RunResult ended = start(new ByteArrayOutputStream(), List.of("--apply"), state);
+    RunResult ended = runProvisioner(new ByteArrayOutputStream(), List.of("--apply"), state);
     assertEquals(
         new RunResult(0, "create topic another\nTopics and users match the declared state.\n"),
         ended);
-    runUntil("waiting for brokers: ", state);
+    runUntilOutputContains("waiting for brokers: ", state);
   }
 
   /** Runs the provisioner until it prints the given text, then interrupts it. */
-  private String runUntil(String text, String... state) throws Exception {
+  private String runUntilOutputContains(String text, String... state) throws Exception {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
-    Thread run = new Thread(() -> start(output, List.of(), state));
+    Thread run = new Thread(() -> runProvisioner(output, List.of(), state));
     run.setUncaughtExceptionHandler((thread, interruption) -> {});
     run.start();
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
@@ -275,24 +275,24 @@ final class ProvisionCases {
     return output.toString(StandardCharsets.UTF_8);
   }
 
-  private String run(int exit, String... state) {
-    RunResult ended = start(state);
+  private String runExpectingExitCode(int exit, String... state) {
+    RunResult ended = runProvisioner(state);
     assertEquals(exit, ended.exit(), ended.output());
     return ended.output();
   }
 
-  private RunResult start(String... state) {
-    return start(new ByteArrayOutputStream(), List.of(), state);
+  private RunResult runProvisioner(String... state) {
+    return runProvisioner(new ByteArrayOutputStream(), List.of(), state);
   }
 
-  private RunResult start(ByteArrayOutputStream output, List<String> options, String... state) {
+  private RunResult runProvisioner(ByteArrayOutputStream output, List<String> options, String... state) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     // Set the context class loader, because Kafka uses it to load the classes named in its config.
     thread.setContextClassLoader(program.getDeclaringClass().getClassLoader());
     try (PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8)) {
       String[] arguments = Stream.concat(
-              options.stream(), Stream.of(arguments(nodes.address(0), state)))
+              options.stream(), Stream.of(prepareArguments(nodes.address(0), state)))
           .toArray(String[]::new);
       Object exit = program.invoke(null, arguments, out);
       return new RunResult((int) exit, output.toString(StandardCharsets.UTF_8));
@@ -303,8 +303,8 @@ final class ProvisionCases {
     }
   }
 
-  private String[] arguments(String host, String... state) throws IOException {
-    Path directory = Files.createTempDirectory(nodes.root(), "provision-");
+  private String[] prepareArguments(String host, String... state) throws IOException {
+    Path directory = Files.createTempDirectory(nodes.workingDirectory(), "provision-");
     Path file = Files.write(
         directory.resolve("cluster.state"),
         Stream.concat(Stream.of("# A comment.", ""), Stream.of(state)).toList());

@@ -12,32 +12,32 @@ import org.junit.jupiter.api.TestFactory;
 /** Runs the provisioner against every supported Kafka release. */
 class ProvisionConsequences {
   /** Returns the cases for a release. */
-  private interface Cases {
-    Stream<DynamicTest> on(String release) throws Exception;
+  private interface CaseFactory {
+    Stream<DynamicTest> casesFor(String release) throws Exception;
   }
 
   @TestFactory
-  Stream<DynamicContainer> topics() {
-    return onEach(ProvisionCases::casesFor);
+  Stream<DynamicContainer> provisionsTopics() {
+    return casesForEachRelease(ProvisionCases::casesFor);
   }
 
   @TestFactory
-  Stream<DynamicContainer> users() {
-    return onEach(ProvisionUserCases::casesFor);
+  Stream<DynamicContainer> provisionsUsers() {
+    return casesForEachRelease(ProvisionUserCases::casesFor);
   }
 
   @TestFactory
-  Stream<DynamicContainer> moves() {
-    return onEach(ProvisionMoveCases::casesFor);
+  Stream<DynamicContainer> movesReplicas() {
+    return casesForEachRelease(ProvisionMoveCases::casesFor);
   }
 
-  private static Stream<DynamicContainer> onEach(Cases cases) {
+  private static Stream<DynamicContainer> casesForEachRelease(CaseFactory cases) {
     String selected = System.getProperty("kafka-k3s.lab", "");
     return LabBundles.RELEASES.stream()
         .filter(release -> selected.isEmpty() || List.of(selected.split(",")).contains(release))
         .map(release -> {
           try {
-            return dynamicContainer("Kafka " + release, cases.on(release));
+            return dynamicContainer("Kafka " + release, cases.casesFor(release));
           } catch (Exception e) {
             throw new IllegalStateException(e);
           }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.BareOptions;
+import io.github.kafkak3s.lab.PropertiesLines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,16 +45,16 @@ import org.junit.jupiter.api.DynamicTest;
  */
 final class ProvisionMoveCases {
   private static final String MAIN = "io.github.kafkak3s.provision.Provision";
-  private static final String ORDERS = "topic orders partitions=4 replicas=3";
+  private static final String ORDERS_TOPIC_LINE = "topic orders partitions=4 replicas=3";
 
   /** Declares a topic with fewer replicas than the cluster's {@code min.insync.replicas}. */
-  private static final String CACHE = "topic cache partitions=4 replicas=1";
+  private static final String CACHE_TOPIC_LINE = "topic cache partitions=4 replicas=1";
 
   /**
    * A replication throttle that is low enough for a replica to still be copying when the test takes
    * its next step.
    */
-  private static final String SLOW = "throttle 10000";
+  private static final String SLOW_THROTTLE_LINE = "throttle 10000";
 
   private static final int RECORDS_PER_PARTITION = 30;
   private static final int RECORD_BYTES = 100_000;
@@ -78,25 +78,25 @@ final class ProvisionMoveCases {
   static Stream<DynamicTest> casesFor(String release) throws Exception {
     ProvisionMoveCases cases = new ProvisionMoveCases(BareNodes.of(release));
     return Stream.of(
-            dynamicTest("leaves an undeclared new broker empty", cases::leavesNewBrokerEmpty),
-            dynamicTest("fills an added broker although it is killed", cases::fillsAddedBroker),
+            dynamicTest("leaves an undeclared new broker empty", cases::movesNothingToBrokerThatIsNotDeclaredAsAdded),
+            dynamicTest("fills an added broker although it is killed", cases::movesReplicasToAddedBroker),
             dynamicTest("keeps a later manual placement", cases::keepsManualPlacement),
-            dynamicTest("cancels the copies of a reverted drain", cases::cancelsRevertedDrain),
+            dynamicTest("cancels the copies of a reverted drain", cases::cancelsMovesWhenDrainIsReverted),
             dynamicTest("keeps a draining broker empty", cases::keepsDrainingBrokerEmpty),
-            dynamicTest("refills a broker after its drain is reverted", cases::refillsAfterRevert),
+            dynamicTest("refills a broker after its drain is reverted", cases::refillsDrainedBrokerAfterRevert),
             dynamicTest("lowers and raises a replication factor", cases::changesReplicationFactor),
-            dynamicTest("reports a broker that was removed too early", cases::reportsEarlyRemoval),
+            dynamicTest("reports a broker that was removed too early", cases::reportsBrokerRemovedBeforeItWasDrained),
             dynamicTest("unregisters a drained and removed broker", cases::unregistersBroker))
         .onClose(cases::close);
   }
 
-  private void leavesNewBrokerEmpty() throws Exception {
+  private void movesNothingToBrokerThatIsNotDeclaredAsAdded() throws Exception {
     for (int id = 0; id < 4; id++) {
-      BareOptions options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(id, 0))
+      PropertiesLines options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(id, 0))
           .with("advertised.listeners", "PLAINTEXT://" + address(id));
       if (id == 3) {
         options =
-            options.with("log.dirs", options.get("log.dirs") + "," + nodes.root() + "/second");
+            options.with("log.dirs", options.get("log.dirs") + "," + nodes.workingDirectory() + "/second");
       }
       brokers.add(nodes.createNode(id, options).format().start());
     }
@@ -128,22 +128,22 @@ final class ProvisionMoveCases {
     for (Future<RecordMetadata> write : writes) {
       write.get();
     }
-    assertFalse(start(ORDERS, CACHE).awaitExit(0).contains("move "));
+    assertFalse(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0).contains("move "));
   }
 
-  private void fillsAddedBroker() throws Exception {
-    start(ORDERS, CACHE, "added 3", SLOW).killAfter("move ");
-    start(List.of("--apply"), ORDERS, CACHE, "added 3", SLOW).awaitExit(0);
-    assertCacheIsWritableDuringItsCopy();
+  private void movesReplicasToAddedBroker() throws Exception {
+    startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "added 3", SLOW_THROTTLE_LINE).killAfterLogLine("move ");
+    startProvisioner(List.of("--apply"), ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "added 3", SLOW_THROTTLE_LINE).awaitExit(0);
+    assertCacheTopicIsWritableDuringMove();
     // The temporary min.insync.replicas override must be removed even from an undeclared topic.
-    start(ORDERS, "added 3").awaitExit(0);
+    startProvisioner(ORDERS_TOPIC_LINE, "added 3").awaitExit(0);
     assertBalanced();
-    assertNoThrottlesOrMarks();
+    assertNoThrottlesOrMarkers();
     await(() -> partitions("orders").stream()
         .allMatch(each -> each.replicas().get(0).equals(each.leader())));
   }
 
-  private void assertCacheIsWritableDuringItsCopy() throws Exception {
+  private void assertCacheTopicIsWritableDuringMove() throws Exception {
     TopicPartition moving =
         admin.listPartitionReassignments().reassignments().get().keySet().stream()
             .filter(each -> each.topic().equals("cache"))
@@ -166,20 +166,20 @@ final class ProvisionMoveCases {
             Optional.of(new NewPartitionReassignment(List.of(0, 1, 2)))))
         .all()
         .get();
-    assertFalse(start(ORDERS, CACHE, "added 3").awaitExit(0).contains("move "));
+    assertFalse(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "added 3").awaitExit(0).contains("move "));
     assertEquals(2, replicaCounts("orders").get(3));
   }
 
-  private void cancelsRevertedDrain() throws Exception {
-    start(ORDERS, CACHE, "drain 3", SLOW).killAfter("move ");
-    String log = start(ORDERS, CACHE).awaitExit(0);
+  private void cancelsMovesWhenDrainIsReverted() throws Exception {
+    startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "drain 3", SLOW_THROTTLE_LINE).killAfterLogLine("move ");
+    String log = startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0);
     assertTrue(log.contains("cancel the copy of "), log);
     assertBalanced();
-    assertNoThrottlesOrMarks();
+    assertNoThrottlesOrMarkers();
   }
 
   private void keepsDrainingBrokerEmpty() throws Exception {
-    Run run = start(List.of("--move"), ORDERS, CACHE, "drain 3");
+    ProvisionerProcess run = startProvisioner(List.of("--move"), ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "drain 3");
     run.awaitLine("The cluster matches the declared state.");
     assertEquals(Set.of(0, 1, 2), replicaCounts("orders", "cache").keySet());
     admin
@@ -197,26 +197,26 @@ final class ProvisionMoveCases {
    * Tests that a drained broker gets replicas again even though the desired state has no
    * {@code added} line, as is the case after {@code git revert}.
    */
-  private void refillsAfterRevert() throws Exception {
-    start(ORDERS, CACHE).awaitExit(0);
+  private void refillsDrainedBrokerAfterRevert() throws Exception {
+    startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0);
     assertEquals(3, replicaCounts("orders").get(3));
     assertEquals(1, replicaCounts("cache").get(3));
-    assertNoThrottlesOrMarks();
+    assertNoThrottlesOrMarkers();
   }
 
   private void changesReplicationFactor() throws Exception {
     String lower = "topic orders partitions=4 replicas=2";
-    String refused = start(lower, CACHE).awaitExit(2);
+    String refused = startProvisioner(lower, CACHE_TOPIC_LINE).awaitExit(2);
     assertTrue(refused.contains("Topic orders has the replication factor 3, but 2 is"), refused);
-    start(lower, "shrink orders", CACHE).awaitExit(0);
+    startProvisioner(lower, "shrink orders", CACHE_TOPIC_LINE).awaitExit(0);
     partitions("orders").forEach(each -> assertEquals(2, each.replicas().size()));
-    start(ORDERS, CACHE).awaitExit(0);
+    startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0);
     partitions("orders").forEach(each -> assertEquals(3, each.isr().size()));
   }
 
-  private void reportsEarlyRemoval() throws Exception {
+  private void reportsBrokerRemovedBeforeItWasDrained() throws Exception {
     brokers.get(3).stop();
-    String log = start(ORDERS, CACHE, "removed 3").awaitExit(1);
+    String log = startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "removed 3").awaitExit(1);
     assertTrue(log.contains("Only a removed broker has the records of cache-"), log);
     assertFalse(log.contains("unregister broker"), log);
     assertEquals(Map.of(0, 4, 1, 4, 2, 4), replicaCounts("orders"));
@@ -224,10 +224,10 @@ final class ProvisionMoveCases {
 
   private void unregistersBroker() throws Exception {
     brokers.get(3).startAndAwaitClientPort();
-    assertTrue(start(ORDERS, CACHE, "drain 3").awaitExit(0).contains("broker 3 is empty"));
+    assertTrue(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "drain 3").awaitExit(0).contains("broker 3 is empty"));
     brokers.get(3).stop();
-    assertTrue(start(ORDERS, CACHE, "removed 3").awaitExit(0).contains("unregister broker 3"));
-    assertFalse(start(ORDERS, CACHE, "removed 3").awaitExit(0).contains("unregister broker"));
+    assertTrue(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "removed 3").awaitExit(0).contains("unregister broker 3"));
+    assertFalse(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "removed 3").awaitExit(0).contains("unregister broker"));
     for (String topic : List.of("orders", "cache")) {
       for (int number = 0; number < 4; number++) {
         TopicPartition id = new TopicPartition(topic, number);
@@ -246,7 +246,7 @@ final class ProvisionMoveCases {
     assertEquals(Map.of(0, 1, 1, 1, 2, 1, 3, 1), replicaCounts("cache"));
   }
 
-  private void assertNoThrottlesOrMarks() throws Exception {
+  private void assertNoThrottlesOrMarkers() throws Exception {
     List<ConfigResource> resources = new ArrayList<>();
     for (int id = 0; id < 4; id++) {
       resources.add(new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id)));
@@ -294,13 +294,13 @@ final class ProvisionMoveCases {
     }
   }
 
-  private Run start(String... state) throws IOException {
-    return start(List.of(), state);
+  private ProvisionerProcess startProvisioner(String... state) throws IOException {
+    return startProvisioner(List.of(), state);
   }
 
   /** Starts the provisioner as a process, with the client jars of the release. */
-  private Run start(List<String> options, String... state) throws IOException {
-    Path directory = Files.createDirectory(nodes.root().resolve("provision-" + runs));
+  private ProvisionerProcess startProvisioner(List<String> options, String... state) throws IOException {
+    Path directory = Files.createDirectory(nodes.workingDirectory().resolve("provision-" + runs));
     runs++;
     List<String> lines = new ArrayList<>(List.of(state));
     lines.add("default min.insync.replicas=2");
@@ -310,8 +310,8 @@ final class ProvisionMoveCases {
         Files.writeString(directory.resolve("client.properties"), "bootstrap.servers=" + address(0))
             .toString());
     Path log = directory.resolve("log");
-    List<String> command = nodes.machine().command("-Xmx64m", MAIN, arguments);
-    return new Run(nodes.machine().launch(command, directory, Map.of(), log), log);
+    List<String> command = nodes.machine().buildCommandLine("-Xmx64m", MAIN, arguments);
+    return new ProvisionerProcess(nodes.machine().launch(command, directory, Map.of(), log), log);
   }
 
   private void close() {
@@ -325,7 +325,7 @@ final class ProvisionMoveCases {
   }
 
   /** A running provisioner. */
-  private record Run(Process process, Path log) {
+  private record ProvisionerProcess(Process process, Path log) {
     void awaitLine(String text) throws Exception {
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
       while (!Files.readString(log).contains(text)) {
@@ -334,7 +334,7 @@ final class ProvisionMoveCases {
       }
     }
 
-    void killAfter(String text) throws Exception {
+    void killAfterLogLine(String text) throws Exception {
       awaitLine(text);
       kill();
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("slow")
 class ProvisionTest {
   @TestFactory
-  Stream<DynamicTest> topics() throws Exception {
+  Stream<DynamicTest> provisionsTopics() throws Exception {
     return ProvisionCases.casesFor(LabBundles.RELEASE);
   }
 }

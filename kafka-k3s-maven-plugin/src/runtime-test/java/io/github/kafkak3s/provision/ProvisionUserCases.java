@@ -12,9 +12,9 @@ import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.brokers.local.Provisioner;
 import io.github.kafkak3s.brokers.local.UserClient;
-import io.github.kafkak3s.core.certificates.Authority;
-import io.github.kafkak3s.core.certificates.Authority.KeyKind;
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
+import io.github.kafkak3s.core.certificates.CertificateAuthority.KeyType;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -49,9 +49,9 @@ import org.junit.jupiter.api.DynamicTest;
  */
 final class ProvisionUserCases {
   private static final String MAIN = "io.github.kafkak3s.provision.Provision";
-  private static final String DONE = "The cluster matches the declared state.";
-  private static final String REFUSED = "SaslAuthenticationException";
-  private static final int IMPOSSIBLE = 2;
+  private static final String SUCCESS_MESSAGE = "The cluster matches the declared state.";
+  private static final String AUTHENTICATION_ERROR = "SaslAuthenticationException";
+  private static final int EXIT_INVALID_STATE = 2;
 
   private final Path directory;
   private final LocalCluster cluster;
@@ -81,17 +81,17 @@ final class ProvisionUserCases {
             dynamicTest("creates a user, and changes nothing in a second run", cases::createsUser),
             dynamicTest("sets only the password that changed", cases::changesPassword),
             dynamicTest("grants and revokes permissions", cases::changesPermissions),
-            dynamicTest("denies access, optionally per host", cases::deniesAccess),
+            dynamicTest("denies access, optionally per host", cases::enforcesDenyAcls),
             dynamicTest("changes and removes quotas", cases::changesQuotas),
-            dynamicTest("adds deny rules first and removes them last", cases::changesDenials),
+            dynamicTest("adds deny rules first and removes them last", cases::neverWidensAccessWhileChangingDenyAcls),
             dynamicTest(
                 "deletes the password, ACLs and quotas of an absent user",
                 cases::deletesAbsentUser),
-            dynamicTest("deletes passwords of two mechanisms", cases::deletesBothMechanisms),
+            dynamicTest("deletes passwords of two mechanisms", cases::deletesCredentialsOfBothScramMechanisms),
             dynamicTest("reports an untrusted certificate", cases::reportsUntrustedCertificate),
             dynamicTest("accepts unusual names and passwords", cases::acceptsUnusualCredentials),
-            dynamicTest("refuses passwords that clients cannot send", cases::refusesPasswords),
-            dynamicTest("sets passwords when a topic fails", cases::continuesAfterFailure),
+            dynamicTest("refuses passwords that clients cannot send", cases::rejectsEmptyOrNonPrintablePasswords),
+            dynamicTest("sets passwords when a topic fails", cases::continuesAfterRejectedTopicConfig),
             dynamicTest("tolerates a concurrent run", cases::toleratesConcurrentRun),
             dynamicTest("creates a hundred topics", cases::createsManyTopics),
             dynamicTest("leaks no password", cases::leaksNoPassword),
@@ -115,15 +115,15 @@ final class ProvisionUserCases {
   }
 
   private void waitsForCluster() throws Exception {
-    declare("early", "first");
-    Run run = start("user early");
+    declarePassword("early", "first");
+    ProvisionerProcess run = startProvisioner("user early");
     run.awaitLine("waiting for the cluster: ");
     LocalBundles.startAndAwaitReady(cluster);
-    assertEquals(List.of("set the password of user early", DONE), run.awaitExit(0));
+    assertEquals(List.of("set the password of user early", SUCCESS_MESSAGE), run.awaitExit(0));
   }
 
   private void createsUser() throws Exception {
-    declare("shop", "secret of the shop");
+    declarePassword("shop", "secret of the shop");
     String[] state = {
       "topic placed",
       "topic billed",
@@ -139,45 +139,45 @@ final class ProvisionUserCases {
             "allow User:shop write topic placed",
             "allow User:shop write transactional-id shop-*",
             "set the password of user shop",
-            DONE),
-        run(0, state));
-    assertEquals(List.of(DONE), run(0, state));
+            SUCCESS_MESSAGE),
+        runExpectingExitCode(0, state));
+    assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, state));
     UserClient shop = client("shop", "secret of the shop");
-    assertEquals(UserClient.DONE, shop.write("placed", "one"));
-    assertEquals(UserClient.DONE, shop.transact("placed", "one", "shop-1"));
-    assertEquals("TransactionalIdAuthorizationException", shop.transact("placed", "one", "other"));
-    assertEquals("TopicAuthorizationException", shop.write("billed", "one"));
+    assertEquals(UserClient.SUCCESS, shop.produce("placed", "one"));
+    assertEquals(UserClient.SUCCESS, shop.produceInTransaction("placed", "one", "shop-1"));
+    assertEquals("TransactionalIdAuthorizationException", shop.produceInTransaction("placed", "one", "other"));
+    assertEquals("TopicAuthorizationException", shop.produce("billed", "one"));
   }
 
   private void changesPassword() throws Exception {
-    declare("changed", "before");
-    declare("same", "always");
+    declarePassword("changed", "before");
+    declarePassword("same", "always");
     String[] state = {"user changed", "user same", "allow changed write topic placed"};
-    run(0, state);
-    declare("changed", "after");
-    assertEquals(List.of("set the password of user changed", DONE), run(0, state));
-    assertEquals(REFUSED, client("changed", "before").write("placed", "one"));
-    assertEquals(UserClient.DONE, client("changed", "after").write("placed", "one"));
+    runExpectingExitCode(0, state);
+    declarePassword("changed", "after");
+    assertEquals(List.of("set the password of user changed", SUCCESS_MESSAGE), runExpectingExitCode(0, state));
+    assertEquals(AUTHENTICATION_ERROR, client("changed", "before").produce("placed", "one"));
+    assertEquals(UserClient.SUCCESS, client("changed", "after").produce("placed", "one"));
   }
 
   private void changesPermissions() throws Exception {
-    declare("reader", "reads");
-    run(0, "user reader", "allow reader read topic placed", "allow reader read group mine");
-    assertEquals("one", client("reader", "reads").read("placed", "mine"));
+    declarePassword("reader", "reads");
+    runExpectingExitCode(0, "user reader", "allow reader read topic placed", "allow reader read group mine");
+    assertEquals("one", client("reader", "reads").consumeFirstRecord("placed", "mine"));
     assertEquals(
         List.of(
-            DONE,
+            SUCCESS_MESSAGE,
             "allow User:reader read topic place*",
             "no longer allow User:reader read group mine",
             "no longer allow User:reader read topic placed"),
-        run(0, "user reader", "allow reader read topic place*").stream()
+        runExpectingExitCode(0, "user reader", "allow reader read topic place*").stream()
             .sorted()
             .toList());
-    assertEquals("GroupAuthorizationException", client("reader", "reads").read("placed", "mine"));
+    assertEquals("GroupAuthorizationException", client("reader", "reads").consumeFirstRecord("placed", "mine"));
   }
 
-  private void deniesAccess() throws Exception {
-    declare("guest_1@example.org", "guest");
+  private void enforcesDenyAcls() throws Exception {
+    declarePassword("guest_1@example.org", "guest");
     String user = "guest_1@example.org";
     String[] state = {
       "user " + user,
@@ -191,19 +191,19 @@ final class ProvisionUserCases {
             "deny User:" + user + " write topic placed from 192.0.2.9",
             "allow User:" + user + " write topic *",
             "set the password of user " + user,
-            DONE),
-        run(0, state));
-    assertEquals(List.of(DONE), run(0, state));
+            SUCCESS_MESSAGE),
+        runExpectingExitCode(0, state));
+    assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, state));
     UserClient guest = client(user, "guest");
-    assertEquals(UserClient.DONE, guest.write("placed", "one"));
-    assertEquals("TopicAuthorizationException", guest.write("billed", "one"));
+    assertEquals(UserClient.SUCCESS, guest.produce("placed", "one"));
+    assertEquals("TopicAuthorizationException", guest.produce("billed", "one"));
   }
 
   /**
    * While the ACLs change, the user must never have more access than before or after the change.
    */
-  private void changesDenials() throws Exception {
-    declare("partner", "partner");
+  private void neverWidensAccessWhileChangingDenyAcls() throws Exception {
+    declarePassword("partner", "partner");
     String[] state = {
       "user partner",
       "allow partner read topic place*",
@@ -211,46 +211,46 @@ final class ProvisionUserCases {
       "deny partner read topic placed 127.0.0.1",
       "deny partner read topic placed 192.0.2.1"
     };
-    List<String> changes = run(0, state);
+    List<String> changes = runExpectingExitCode(0, state);
     assertEquals(
         List.of(
             "deny User:partner read topic placed from 127.0.0.1",
             "deny User:partner read topic placed from 192.0.2.1"),
         changes.subList(0, 2));
-    assertEquals(List.of(DONE), run(0, state));
+    assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, state));
     assertEquals(
-        List.of("no longer deny User:partner read topic placed from 127.0.0.1", DONE),
-        run(0, state[0], state[1], state[2], state[4]));
-    assertEquals("one", client("partner", "partner").read("placed", "theirs"));
-    run(0, state[0], state[1], state[2], "deny partner read topic placed");
+        List.of("no longer deny User:partner read topic placed from 127.0.0.1", SUCCESS_MESSAGE),
+        runExpectingExitCode(0, state[0], state[1], state[2], state[4]));
+    assertEquals("one", client("partner", "partner").consumeFirstRecord("placed", "theirs"));
+    runExpectingExitCode(0, state[0], state[1], state[2], "deny partner read topic placed");
     assertEquals(
-        "TopicAuthorizationException", client("partner", "partner").read("placed", "theirs"));
+        "TopicAuthorizationException", client("partner", "partner").consumeFirstRecord("placed", "theirs"));
   }
 
   /**
    * Bitnami's image creates users with both SCRAM mechanisms, and Kafka rejects a request that
    * deletes both at once.
    */
-  private void deletesBothMechanisms() throws Exception {
-    declare("both", "both");
-    run(0, "user both");
+  private void deletesCredentialsOfBothScramMechanisms() throws Exception {
+    declarePassword("both", "both");
+    runExpectingExitCode(0, "user both");
     try (Admin admin = Admin.create(
-        UserClient.of(cluster.clientProperties(cluster.clientListener())).options())) {
+        UserClient.of(cluster.writeClientProperties(cluster.preferredClientListener())).options())) {
       admin
           .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
               "both", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "both")))
           .all()
           .get();
     }
-    assertEquals(List.of("delete the password of user both", DONE), run(0, "user both absent"));
-    assertEquals(List.of(DONE), run(0, "user both absent"));
+    assertEquals(List.of("delete the password of user both", SUCCESS_MESSAGE), runExpectingExitCode(0, "user both absent"));
+    assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, "user both absent"));
   }
 
   /** A failed TLS handshake must not be mistaken for a wrong password. */
   private void reportsUntrustedCertificate() throws Exception {
-    declare("named", "named");
-    run(0, "user named");
-    Identity other = Authority.createForTests(KeyKind.EC)
+    declarePassword("named", "named");
+    runExpectingExitCode(0, "user named");
+    TlsIdentity other = CertificateAuthority.createForTests(KeyType.EC)
         .issue(new X500Principal("CN=other"), List.of("localhost"), List.of());
     KeyStore keys = KeyStore.getInstance("PKCS12");
     keys.load(null, null);
@@ -276,7 +276,7 @@ final class ProvisionUserCases {
       answers.start();
       String servers = "localhost:" + server.getLocalPort();
       List<String> output =
-          startAt(servers, "user named", "topic named.anyway").awaitExit(IMPOSSIBLE);
+          startProvisionerWithServers(servers, "user named", "topic named.anyway").awaitExit(EXIT_INVALID_STATE);
       assertEquals("create topic named.anyway", output.get(0));
       String last = output.get(output.size() - 1);
       assertTrue(
@@ -287,30 +287,30 @@ final class ProvisionUserCases {
   }
 
   private void changesQuotas() throws Exception {
-    declare("quick", "quick");
-    run(0, "user quick consumer_byte_rate=1000 producer_byte_rate=20000000");
+    declarePassword("quick", "quick");
+    runExpectingExitCode(0, "user quick consumer_byte_rate=1000 producer_byte_rate=20000000");
     assertEquals(
         List.of(
             "user quick: consumer_byte_rate=7 (was 1000), producer_byte_rate removed"
                 + " (was 20000000)",
-            DONE),
-        run(0, "user quick consumer_byte_rate=7"));
-    assertEquals(List.of(DONE), run(0, "user quick consumer_byte_rate=7"));
+            SUCCESS_MESSAGE),
+        runExpectingExitCode(0, "user quick consumer_byte_rate=7"));
+    assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, "user quick consumer_byte_rate=7"));
   }
 
   private void deletesAbsentUser() throws Exception {
-    declare("gone", "gone");
-    run(0, "user gone request_percentage=50", "allow gone write topic placed");
-    List<String> changes = run(0, "user gone absent");
+    declarePassword("gone", "gone");
+    runExpectingExitCode(0, "user gone request_percentage=50", "allow gone write topic placed");
+    List<String> changes = runExpectingExitCode(0, "user gone absent");
     assertEquals(
         List.of(
-            DONE,
+            SUCCESS_MESSAGE,
             "delete the password of user gone",
             "no longer allow User:gone write topic placed",
             "user gone: request_percentage removed (was 50)"),
         changes.stream().sorted().toList());
-    assertEquals(List.of(DONE), run(0, "user gone absent"));
-    assertEquals(REFUSED, client("gone", "gone").write("placed", "one"));
+    assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, "user gone absent"));
+    assertEquals(AUTHENTICATION_ERROR, client("gone", "gone").produce("placed", "one"));
   }
 
   private void acceptsUnusualCredentials() throws Exception {
@@ -324,20 +324,20 @@ final class ProvisionUserCases {
     List<String> state = new ArrayList<>();
     for (String password : awkward) {
       String name = "0.a-" + state.size() + "x".repeat(58);
-      declare(name, password);
+      declarePassword(name, password);
       state.add("user " + name);
     }
-    declare("typed", "with the line feed of an editor\n");
+    declarePassword("typed", "with the line feed of an editor\n");
     state.add("user typed");
-    run(0, state.toArray(String[]::new));
+    runExpectingExitCode(0, state.toArray(String[]::new));
     // The second run authenticates with each password, so it proves that they work.
-    assertEquals(List.of(DONE), run(0, state.toArray(String[]::new)));
+    assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, state.toArray(String[]::new)));
     assertEquals(
         "TopicAuthorizationException",
-        client("typed", "with the line feed of an editor").write("placed", "one"));
+        client("typed", "with the line feed of an editor").produce("placed", "one"));
   }
 
-  private void refusesPasswords() throws Exception {
+  private void rejectsEmptyOrNonPrintablePasswords() throws Exception {
     List<byte[]> refused = List.of(
         new byte[0],
         "\n".getBytes(StandardCharsets.UTF_8),
@@ -351,7 +351,7 @@ final class ProvisionUserCases {
               "Everything is applied, except:",
               "The password of user wrong is empty or contains characters other than printable"
                   + " ASCII. Change the password in its Secret."),
-          run(IMPOSSIBLE, "user wrong"));
+          runExpectingExitCode(EXIT_INVALID_STATE, "user wrong"));
     }
   }
 
@@ -359,40 +359,40 @@ final class ProvisionUserCases {
    * Uses a topic config value that the broker rejects. In a real project, the generate goal would
    * already have rejected the value.
    */
-  private void continuesAfterFailure() throws Exception {
-    declare("patient", "patient");
-    List<String> output = run(
-        IMPOSSIBLE, "topic broken retention.ms=x", "user patient", "allow patient read group *");
+  private void continuesAfterRejectedTopicConfig() throws Exception {
+    declarePassword("patient", "patient");
+    List<String> output = runExpectingExitCode(
+        EXIT_INVALID_STATE, "topic broken retention.ms=x", "user patient", "allow patient read group *");
     assertTrue(output.contains("set the password of user patient"), output::toString);
     assertTrue(
         output.stream().anyMatch(line -> line.startsWith("failed: create topic broken ")),
         output::toString);
     assertEquals(
-        List.of("create topic broken retention.ms=5", DONE),
-        run(0, "topic broken retention.ms=5", "user patient", "allow patient read group *"));
+        List.of("create topic broken retention.ms=5", SUCCESS_MESSAGE),
+        runExpectingExitCode(0, "topic broken retention.ms=5", "user patient", "allow patient read group *"));
   }
 
   private void toleratesConcurrentRun() throws Exception {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      declare("twin-" + i, "twin " + i);
+      declarePassword("twin-" + i, "twin " + i);
       lines.add("user twin-" + i + " consumer_byte_rate=" + (i + 1));
       lines.add("allow twin-" + i + " read topic placed");
     }
     String[] state = lines.toArray(String[]::new);
-    Run one = start(state);
-    Run other = start(state);
+    ProvisionerProcess one = startProvisioner(state);
+    ProvisionerProcess other = startProvisioner(state);
     one.awaitExit(0);
     other.awaitExit(0);
-    assertEquals(List.of(DONE), run(0, state));
+    assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, state));
   }
 
   private void createsManyTopics() throws Exception {
     String[] state = Stream.iterate(0, i -> i < 100, i -> i + 1)
         .map(i -> "topic many." + i)
         .toArray(String[]::new);
-    assertEquals(101, run(0, state).size());
-    assertEquals(List.of(DONE), run(0, state));
+    assertEquals(101, runExpectingExitCode(0, state).size());
+    assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, state));
   }
 
   /** No password may appear in the provisioner's output or in a world-readable file. */
@@ -423,7 +423,7 @@ final class ProvisionUserCases {
       assertEquals(List.of(), provision(bundle, other));
       UserClient shop =
           UserClient.of(other.userConfigDirectory().orElseThrow().resolve("shop.properties"));
-      assertEquals("TopicAuthorizationException", shop.write("payments", "one"));
+      assertEquals("TopicAuthorizationException", shop.produce("payments", "one"));
     }
   }
 
@@ -437,7 +437,7 @@ final class ProvisionUserCases {
     return provisioner.stopAndGetChanges();
   }
 
-  private void declare(String user, String password) {
+  private void declarePassword(String user, String password) {
     passwords.put(user, password.getBytes(StandardCharsets.UTF_8));
     secrets.add(password.strip());
   }
@@ -445,7 +445,7 @@ final class ProvisionUserCases {
   /** Returns a client that has only the CA certificate, a user name and a password. */
   private UserClient client(String user, String password) throws Exception {
     Properties options =
-        UserClient.of(cluster.clientProperties(cluster.clientListener())).options();
+        UserClient.of(cluster.writeClientProperties(cluster.preferredClientListener())).options();
     options.keySet().removeIf(key -> key.toString().startsWith("ssl.keystore."));
     options.put(
         "sasl.jaas.config",
@@ -454,16 +454,16 @@ final class ProvisionUserCases {
     return new UserClient(options);
   }
 
-  private List<String> run(int exit, String... state) throws Exception {
-    return start(state).awaitExit(exit);
+  private List<String> runExpectingExitCode(int exit, String... state) throws Exception {
+    return startProvisioner(state).awaitExit(exit);
   }
 
   /** Starts the provisioner as a separate process, as in a pod. */
-  private Run start(String... state) throws Exception {
-    return startAt(cluster.bootstrapServers().get(cluster.clientListener()), state);
+  private ProvisionerProcess startProvisioner(String... state) throws Exception {
+    return startProvisionerWithServers(cluster.bootstrapServers().get(cluster.preferredClientListener()), state);
   }
 
-  private Run startAt(String servers, String... state) throws Exception {
+  private ProvisionerProcess startProvisionerWithServers(String servers, String... state) throws Exception {
     Path own = Files.createDirectories(directory.resolve("passwords").resolve("" + runs));
     runs++;
     for (Map.Entry<String, byte[]> password : passwords.entrySet()) {
@@ -472,14 +472,14 @@ final class ProvisionUserCases {
     Path file = directory.resolve("state-" + runs);
     Files.write(
         file, Stream.concat(Stream.of("login scram-sha-512"), Stream.of(state)).toList());
-    String listener = cluster.clientListener();
+    String listener = cluster.preferredClientListener();
     Path errors = directory.resolve("errors-" + runs);
     Process process = cluster.startChild(
         MAIN,
         "64m",
         List.of(
             file.toString(),
-            cluster.clientProperties(listener).toString(),
+            cluster.writeClientProperties(listener).toString(),
             own.toString(),
             servers),
         errors);
@@ -493,11 +493,11 @@ final class ProvisionUserCases {
     });
     Files.deleteIfExists(output);
     reader.start();
-    return new Run(process, reader, output);
+    return new ProvisionerProcess(process, reader, output);
   }
 
   /** A running provisioner process. */
-  private record Run(Process process, Thread reader, Path output) {
+  private record ProvisionerProcess(Process process, Thread reader, Path output) {
     void awaitLine(String start) throws Exception {
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(180);
       while (!Files.exists(output) || !Files.readString(output).contains(start)) {

@@ -29,7 +29,7 @@ final class SimulatedCluster {
 
   /** Checks a batch before it is applied. */
   interface BatchCheck {
-    void verify(Plan plan);
+    void verify(ReassignmentPlan plan);
   }
 
   /**
@@ -49,19 +49,19 @@ final class SimulatedCluster {
     return withRacks(new String[count]);
   }
 
-  void setRoom(int broker, long bytes) {
+  void setUsableBytes(int broker, long bytes) {
     room.put(broker, bytes);
   }
 
-  void add(Partition partition, long bytes) {
+  void addPartition(Partition partition, long bytes) {
     partitions.put(partition.id(), partition);
     sizes.put(partition.id(), bytes);
   }
 
   /** Adds a healthy partition of 100 bytes, as partition 0 of a topic. */
-  void add(String topic, Integer... replicas) {
+  void addPartition(String topic, Integer... replicas) {
     List<Integer> ids = Arrays.asList(replicas);
-    add(new Partition(new TopicPartition(topic, 0), ids, ids, true), 100);
+    addPartition(new Partition(new TopicPartition(topic, 0), ids, ids, true), 100);
   }
 
   /** Adds a healthy topic whose replicas are placed round-robin on the first brokers. */
@@ -72,7 +72,7 @@ final class SimulatedCluster {
       for (int replica = 0; replica < factor; replica++) {
         ids.add((start + number + replica) % brokers);
       }
-      add(new Partition(new TopicPartition(topic, number), ids, ids, true), partitionBytes);
+      addPartition(new Partition(new TopicPartition(topic, number), ids, ids, true), partitionBytes);
     }
   }
 
@@ -105,25 +105,25 @@ final class SimulatedCluster {
     return new Partition(partition.id(), target, inSync, true);
   }
 
-  Plan settle(Set<Integer> underfilled, String... state) {
-    return settle(underfilled, List.of(state), plan -> {});
+  ReassignmentPlan applyPlansUntilDone(Set<Integer> underfilled, String... state) {
+    return applyPlansUntilDone(underfilled, List.of(state), plan -> {});
   }
 
   /**
    * Plans and applies batches until the planner returns a batch without moves, and returns that
    * last plan.
    */
-  Plan settle(Set<Integer> underfilled, List<String> state, BatchCheck check) {
+  ReassignmentPlan applyPlansUntilDone(Set<Integer> underfilled, List<String> state, BatchCheck check) {
     PlacementGoals goals = new PlacementGoals(new DesiredState(state));
     for (int batch = 0; batch < MAX_BATCHES; batch++) {
-      Plan plan = Planner.plan(layout(), disks(), goals, underfilled, Mover.BATCH);
+      ReassignmentPlan plan = Planner.planNextBatch(layout(), disks(), goals, underfilled, ReplicaMover.BATCH_LIMIT);
       if (plan.moves().isEmpty()) {
         return plan;
       }
       check.verify(plan);
       plan.moves().forEach((partition, target) -> {
         long bytes = sizes.get(partition.id());
-        for (int receiver : plan.receiversOf(partition)) {
+        for (int receiver : plan.receivingBrokersOf(partition)) {
           copiedBytes += bytes;
           room.merge(receiver, -bytes, Long::sum);
         }
@@ -133,12 +133,12 @@ final class SimulatedCluster {
     throw new AssertionError("still moving after " + MAX_BATCHES + " batches");
   }
 
-  Layout layout() {
-    return new Layout(racks, new ArrayList<>(partitions.values()), Map.of());
+  ClusterLayout layout() {
+    return new ClusterLayout(racks, new ArrayList<>(partitions.values()), Map.of());
   }
 
-  Disks disks() {
-    return new Disks(sizes, room);
+  DiskUsage disks() {
+    return new DiskUsage(sizes, room);
   }
 
   long copiedBytes() {

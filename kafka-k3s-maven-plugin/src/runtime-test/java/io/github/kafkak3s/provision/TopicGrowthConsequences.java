@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak3s.lab.BareNode;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.Reproduces;
 import java.nio.file.Files;
@@ -28,54 +28,54 @@ class TopicGrowthConsequences {
   /**
    * Mounts a tmpfs with the given options on each disk. Returns false if mounting is not permitted.
    */
-  private static boolean resize(List<Path> disks, String options) throws Exception {
+  private static boolean mountTmpfs(List<Path> disks, String options) throws Exception {
     boolean may = true;
     for (Path disk : disks) {
-      may &= run("mount", "-t", "tmpfs", "-o", options, "tmpfs", disk.toString());
+      may &= runCommand("mount", "-t", "tmpfs", "-o", options, "tmpfs", disk.toString());
     }
     return may;
   }
 
-  private static boolean run(String... command) throws Exception {
+  private static boolean runCommand(String... command) throws Exception {
     return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
   }
 
-  private static int replicas(LabClient client, String topic) throws Exception {
+  private static int replicationFactorOf(LabClient client, String topic) throws Exception {
     return client.describeTopic(topic).replicationFactor();
   }
 
   @Reproduces({})
   void reassignmentWaitsUntilDiskIsLargeEnough(String release) throws Exception {
-    try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 1))) {
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, yaml(release, 1))) {
       // At least one of these disks must receive a new replica, wherever the first replica is.
-      List<Path> disks = List.of(cluster.volume("kafka-1"), cluster.volume("kafka-2"));
+      List<Path> disks = List.of(cluster.volumeDirectory("kafka-1"), cluster.volumeDirectory("kafka-2"));
       for (Path disk : disks) {
         Files.createDirectories(disk);
       }
-      assumeTrue(resize(disks, "size=12m"));
+      assumeTrue(mountTmpfs(disks, "size=12m"));
       try {
-        cluster.boot();
-        cluster.provision();
-        LabClient client = cluster.connectAs(cluster.plainClient(9092));
+        cluster.formatAndStartAll();
+        cluster.runProvisioner();
+        LabClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
         client.produce("large", RECORDS);
         client.produce("small", 1);
-        assertEquals(1, replicas(client, "small"));
+        assertEquals(1, replicationFactorOf(client, "small"));
 
-        cluster.change(yaml(release, 3));
-        CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
-        while (replicas(client, "small") < 3) {
+        cluster.switchKafkaYaml(yaml(release, 3));
+        CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+        while (replicationFactorOf(client, "small") < 3) {
           Thread.sleep(100);
         }
-        assertEquals(1, replicas(client, "large"));
-        resize(disks, "remount,size=512m");
+        assertEquals(1, replicationFactorOf(client, "large"));
+        mountTmpfs(disks, "remount,size=512m");
         program.join();
         assertEquals(Set.of(0, 1, 2), client.partitions("large").get(0).inSync());
         cluster.node("kafka-0").kill();
         assertEquals(RECORDS, client.consume("large", "readers", RECORDS));
       } finally {
-        cluster.pods().values().forEach(BareNode::kill);
+        cluster.nodesByPodName().values().forEach(BareNode::kill);
         for (Path disk : disks) {
-          run("umount", disk.toString());
+          runCommand("umount", disk.toString());
         }
       }
     }

@@ -38,7 +38,7 @@ final class Backup {
   void run() throws IOException, ExecutionException, InterruptedException {
     requireCompletedRestore();
     openRepository();
-    Capture capture = new Capture(admin, settings, disks);
+    PartitionCapture capture = new PartitionCapture(admin, settings, disks);
     Manifest manifest = capture.run();
     report.log(restic.backup(
         broker, disks.stream().map(Disk::linksDirectory).collect(Collectors.toList())));
@@ -66,7 +66,7 @@ final class Backup {
       throws BackupException, ExecutionException, InterruptedException {
     Optional<String> id = settings.awaitedRestoreId();
     if (id.isPresent()
-        && !Ledger.open(admin, settings).read().containsKey(Ledger.restoreKey(id.get()))) {
+        && !Ledger.open(admin, settings).readEntries().containsKey(Ledger.restoreKey(id.get()))) {
       throw new BackupException("No backup is made until the restore in kafka.yaml is complete."
           + " Let it finish, or remove restore.");
     }

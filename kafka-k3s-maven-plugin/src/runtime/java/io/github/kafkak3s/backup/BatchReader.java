@@ -17,20 +17,20 @@ import java.util.zip.CRC32C;
  */
 final class BatchReader implements Closeable {
   // The byte offsets of the fields in a record batch header.
-  private static final int LENGTH = 8;
-  private static final int LEADER_EPOCH = 12;
-  private static final int MAGIC = 16;
-  private static final int CRC = 17;
-  private static final int ATTRIBUTES = 21;
-  private static final int LAST_OFFSET_DELTA = 23;
-  private static final int MAX_TIMESTAMP = 35;
-  private static final int PRODUCER_ID = 43;
-  private static final int RECORD_COUNT = 57;
+  private static final int LENGTH_POSITION = 8;
+  private static final int LEADER_EPOCH_POSITION = 12;
+  private static final int MAGIC_POSITION = 16;
+  private static final int CRC_POSITION = 17;
+  private static final int ATTRIBUTES_POSITION = 21;
+  private static final int LAST_OFFSET_DELTA_POSITION = 23;
+  private static final int MAX_TIMESTAMP_POSITION = 35;
+  private static final int PRODUCER_ID_POSITION = 43;
+  private static final int RECORD_COUNT_POSITION = 57;
   private static final int HEADER_SIZE = 61;
 
   // Bit masks for the attributes field of a record batch header.
-  private static final int TRANSACTIONAL = 0x10;
-  private static final int CONTROL = 0x20;
+  private static final int TRANSACTIONAL_FLAG_MASK = 0x10;
+  private static final int CONTROL_FLAG_MASK = 0x20;
 
   /**
    * The largest accepted batch size, which is the default of {@code socket.request.max.bytes}. A
@@ -63,22 +63,22 @@ final class BatchReader implements Closeable {
 
   /** Moves to the next batch, and returns false if there is none. */
   boolean next() throws IOException {
-    int read = nextOffset < endOffset ? in.readNBytes(batch.array(), 0, ATTRIBUTES) : 0;
+    int read = nextOffset < endOffset ? in.readNBytes(batch.array(), 0, ATTRIBUTES_POSITION) : 0;
     if (read == 0) {
       return false;
     }
-    requireIntact(read == ATTRIBUTES);
-    if (batch.get(MAGIC) == 0 || batch.get(MAGIC) == 1) {
+    requireIntact(read == ATTRIBUTES_POSITION);
+    if (batch.get(MAGIC_POSITION) == 0 || batch.get(MAGIC_POSITION) == 1) {
       throw damagedSegmentException("is damaged, or has the message format of Kafka before 0.11,");
     }
-    size = LEADER_EPOCH + batch.getInt(LENGTH);
-    requireIntact(batch.get(MAGIC) == 2 && size >= HEADER_SIZE && size <= MAX_BATCH_SIZE);
+    size = LEADER_EPOCH_POSITION + batch.getInt(LENGTH_POSITION);
+    requireIntact(batch.get(MAGIC_POSITION) == 2 && size >= HEADER_SIZE && size <= MAX_BATCH_SIZE);
     if (size > batch.capacity()) {
       batch = ByteBuffer.wrap(Arrays.copyOf(batch.array(), size));
     }
-    requireIntact(in.readNBytes(batch.array(), ATTRIBUTES, size - ATTRIBUTES) == size - ATTRIBUTES);
-    requireIntact(batch.getInt(CRC) == checksum() && batch.getLong(0) >= nextOffset);
-    nextOffset = batch.getLong(0) + batch.getInt(LAST_OFFSET_DELTA) + 1;
+    requireIntact(in.readNBytes(batch.array(), ATTRIBUTES_POSITION, size - ATTRIBUTES_POSITION) == size - ATTRIBUTES_POSITION);
+    requireIntact(batch.getInt(CRC_POSITION) == checksum() && batch.getLong(0) >= nextOffset);
+    nextOffset = batch.getLong(0) + batch.getInt(LAST_OFFSET_DELTA_POSITION) + 1;
     requireIntact(nextOffset <= endOffset);
     return true;
   }
@@ -93,23 +93,23 @@ final class BatchReader implements Closeable {
   }
 
   long producerId() {
-    return batch.getLong(PRODUCER_ID);
+    return batch.getLong(PRODUCER_ID_POSITION);
   }
 
   long maxTimestamp() {
-    return batch.getLong(MAX_TIMESTAMP);
+    return batch.getLong(MAX_TIMESTAMP_POSITION);
   }
 
   boolean isEmpty() {
-    return batch.getInt(RECORD_COUNT) == 0;
+    return batch.getInt(RECORD_COUNT_POSITION) == 0;
   }
 
   boolean isTransactional() {
-    return (batch.getShort(ATTRIBUTES) & TRANSACTIONAL) != 0;
+    return (batch.getShort(ATTRIBUTES_POSITION) & TRANSACTIONAL_FLAG_MASK) != 0;
   }
 
   boolean isControl() {
-    return (batch.getShort(ATTRIBUTES) & CONTROL) != 0;
+    return (batch.getShort(ATTRIBUTES_POSITION) & CONTROL_FLAG_MASK) != 0;
   }
 
   /** Returns whether this control batch commits a transaction, as opposed to aborting it. */
@@ -130,10 +130,10 @@ final class BatchReader implements Closeable {
    */
   void removeRecords(long newMaxTimestamp) {
     size = HEADER_SIZE;
-    batch.putInt(LENGTH, size - LEADER_EPOCH);
-    batch.putShort(ATTRIBUTES, (short) 0);
-    batch.putLong(MAX_TIMESTAMP, newMaxTimestamp);
-    batch.putInt(RECORD_COUNT, 0);
+    batch.putInt(LENGTH_POSITION, size - LEADER_EPOCH_POSITION);
+    batch.putShort(ATTRIBUTES_POSITION, (short) 0);
+    batch.putLong(MAX_TIMESTAMP_POSITION, newMaxTimestamp);
+    batch.putInt(RECORD_COUNT_POSITION, 0);
   }
 
   /**
@@ -141,17 +141,17 @@ final class BatchReader implements Closeable {
    * transactional flag cleared.
    */
   void writeWithoutProducer(OutputStream out) throws IOException {
-    batch.putInt(LEADER_EPOCH, 0);
-    batch.putShort(ATTRIBUTES, (short) (batch.getShort(ATTRIBUTES) & ~TRANSACTIONAL));
+    batch.putInt(LEADER_EPOCH_POSITION, 0);
+    batch.putShort(ATTRIBUTES_POSITION, (short) (batch.getShort(ATTRIBUTES_POSITION) & ~TRANSACTIONAL_FLAG_MASK));
     // Set the producer id, producer epoch and base sequence to -1, which means "no producer".
-    Arrays.fill(batch.array(), PRODUCER_ID, RECORD_COUNT, (byte) -1);
-    batch.putInt(CRC, checksum());
+    Arrays.fill(batch.array(), PRODUCER_ID_POSITION, RECORD_COUNT_POSITION, (byte) -1);
+    batch.putInt(CRC_POSITION, checksum());
     out.write(batch.array(), 0, size);
   }
 
   private int checksum() {
     CRC32C crc = new CRC32C();
-    crc.update(batch.array(), ATTRIBUTES, size - ATTRIBUTES);
+    crc.update(batch.array(), ATTRIBUTES_POSITION, size - ATTRIBUTES_POSITION);
     return (int) crc.getValue();
   }
 

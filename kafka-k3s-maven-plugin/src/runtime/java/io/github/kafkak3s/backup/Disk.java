@@ -67,7 +67,7 @@ final class Disk {
     return usable - total / 100 * RESERVED_PERCENT;
   }
 
-  void requireReserve() throws BackupException {
+  void requireReservedSpaceFree() throws BackupException {
     if (spareBytes() < 0) {
       throw new BackupException("Less than " + RESERVED_PERCENT + "% of the disk " + volume
           + " is free. Stopped to keep the broker running. Free space or enlarge the disk.");

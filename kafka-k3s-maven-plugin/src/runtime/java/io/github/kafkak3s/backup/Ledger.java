@@ -69,7 +69,7 @@ final class Ledger {
     return "v1/restored/" + topicId;
   }
 
-  Map<String, String> read() {
+  Map<String, String> readEntries() {
     Map<String, String> entries = new HashMap<>();
     try (Consumer<String, String> consumer = new KafkaConsumer<>(
         settings.clientConfig(), new StringDeserializer(), new StringDeserializer())) {

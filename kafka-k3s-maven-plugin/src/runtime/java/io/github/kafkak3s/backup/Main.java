@@ -112,7 +112,7 @@ public final class Main {
           new Report(work.resolve(command + ".report"), settings.restoreId(), System.out);
       try {
         cleanUp();
-        execute(report);
+        executeCommand(report);
         report.markSucceeded("The " + command + " is complete.");
         return EXIT_SUCCESS;
       } catch (IOException | ExecutionException | InterruptedException | KafkaException e) {
@@ -128,7 +128,7 @@ public final class Main {
     }
   }
 
-  private void execute(Report report) throws IOException, ExecutionException, InterruptedException {
+  private void executeCommand(Report report) throws IOException, ExecutionException, InterruptedException {
     // This marker file reveals that an earlier attempt was killed, because it survives a container
     // restart (but not the deletion of the pod). The restarted container only removes the hard
     // links. It does not retry the backup, because a second kill would leave the links in place

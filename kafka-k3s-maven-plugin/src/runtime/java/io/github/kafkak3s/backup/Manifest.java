@@ -11,19 +11,19 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  * The table of contents of a snapshot. It lists every topic of the cluster, and the partitions
  * whose segments are in this snapshot.
  *
- * <p>This is a stored format: later releases must read it. Increase {@link #FORMAT} for any change
+ * <p>This is a stored format: later releases must read it. Increase {@link #FORMAT_VERSION} for any change
  * that an earlier release would misread.
  */
 final class Manifest {
   static final String FILE = "manifest.properties";
 
-  private static final String FORMAT = "1";
+  private static final String FORMAT_VERSION = "1";
 
   private final PropertyTree tree;
 
   Manifest() {
     this(new PropertyTree());
-    tree.put("format", FORMAT);
+    tree.put("format", FORMAT_VERSION);
   }
 
   private Manifest(PropertyTree tree) {
@@ -32,16 +32,16 @@ final class Manifest {
 
   static Manifest parse(String text) throws IOException {
     PropertyTree tree = PropertyTree.parse(text);
-    if (!tree.getString("format").equals(FORMAT)) {
+    if (!tree.getString("format").equals(FORMAT_VERSION)) {
       throw new BackupException("The backup has format version \"" + tree.getString("format")
-          + "\", but this release reads version " + FORMAT + ". Upgrade the plugin and run"
+          + "\", but this release reads version " + FORMAT_VERSION + ". Upgrade the plugin and run"
           + " mvn kafka-k3s:generate.");
     }
     return new Manifest(tree);
   }
 
-  String format() throws IOException {
-    return tree.format();
+  String toPropertiesText() throws IOException {
+    return tree.toPropertiesText();
   }
 
   Set<String> topicNames() {
@@ -123,7 +123,7 @@ final class Manifest {
      * Returns the parent of this partition's directory, as a path inside the snapshot. The
      * partition's directory is named after the partition number.
      */
-    String parent() {
+    String parentDirectory() {
       return tree.getString("parent");
     }
 
@@ -141,7 +141,7 @@ final class Manifest {
       return tree.has("segments") ? tree.getLong("segments") : 0;
     }
 
-    long bytes() {
+    long sizeInBytes() {
       return tree.getLong("bytes");
     }
 

@@ -74,7 +74,7 @@ final class PropertyTree {
   }
 
   /** Returns the entries in the format of a properties file. */
-  String format() throws IOException {
+  String toPropertiesText() throws IOException {
     Properties properties = new Properties();
     properties.putAll(toMap());
     StringWriter text = new StringWriter();

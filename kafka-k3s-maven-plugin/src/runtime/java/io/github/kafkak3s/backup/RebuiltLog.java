@@ -26,12 +26,12 @@ final class RebuiltLog {
    */
   static RebuiltLog build(Path sourceDirectory, long endOffset, Path target) throws IOException {
     List<Path> segments = Disk.list(sourceDirectory);
-    Transactions transactions = new Transactions();
+    TransactionTracker transactions = new TransactionTracker();
     long reached = 0;
     for (Path segment : segments) {
       try (BatchReader batch = new BatchReader(segment, endOffset)) {
         while (batch.next()) {
-          transactions.track(batch);
+          transactions.trackAndCheckCommitted(batch);
         }
         reached = batch.nextOffset();
       }
@@ -41,7 +41,7 @@ final class RebuiltLog {
           + " end at offset " + reached + " instead of " + endOffset
           + ". Set restore.before to an earlier restore point.");
     }
-    transactions.rewind();
+    transactions.startSecondPass();
     Files.createDirectories(target);
     RebuiltLog log = new RebuiltLog();
     for (Path segment : segments) {
@@ -59,12 +59,12 @@ final class RebuiltLog {
     return log;
   }
 
-  private void rewrite(Path segment, long endOffset, Transactions transactions, Path target)
+  private void rewrite(Path segment, long endOffset, TransactionTracker transactions, Path target)
       throws IOException {
     try (BatchReader batch = new BatchReader(segment, endOffset);
         SegmentWriter writer = new SegmentWriter(target, BatchReader.baseOffsetOf(segment))) {
       while (batch.next()) {
-        if (transactions.track(batch)) {
+        if (transactions.trackAndCheckCommitted(batch)) {
           maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp());
         } else {
           // Give the emptied batch the highest timestamp seen so far. If it were newer than all
@@ -97,7 +97,7 @@ final class RebuiltLog {
     return bytes - firstSegmentBytes;
   }
 
-  long bytes() {
+  long sizeInBytes() {
     return bytes;
   }
 }

@@ -17,13 +17,13 @@ import org.apache.kafka.common.TopicPartition;
 /** Spreads the replicas of a restored topic over all brokers and racks. */
 final class ReplicaAssignment {
   private final Admin admin;
-  private final RestoredTopic topic;
+  private final TopicToRestore topic;
   private final Map<TopicPartition, List<Integer>> replicas = new HashMap<>();
 
-  ReplicaAssignment(Admin admin, RestoredTopic topic, Collection<Node> brokers) {
+  ReplicaAssignment(Admin admin, TopicToRestore topic, Collection<Node> brokers) {
     this.admin = admin;
     this.topic = topic;
-    List<Integer> ring = alternateRacks(brokers);
+    List<Integer> ring = interleaveByRack(brokers);
     // Choose the first broker from a hash of the topic name, so that small topics do not all get
     // the same leader.
     int first = Math.floorMod(topic.name().hashCode(), ring.size());
@@ -40,7 +40,7 @@ final class ReplicaAssignment {
    * Returns the broker ids interleaved by rack: the first broker of each rack, then the second
    * broker of each rack, and so on.
    */
-  static List<Integer> alternateRacks(Collection<Node> brokers) {
+  static List<Integer> interleaveByRack(Collection<Node> brokers) {
     List<Node> sorted = new ArrayList<>(brokers);
     sorted.sort(
         Comparator.comparing((Node node) -> String.valueOf(node.rack())).thenComparing(Node::id));
@@ -59,7 +59,7 @@ final class ReplicaAssignment {
   void requireDiskSpace() throws BackupException, ExecutionException, InterruptedException {
     Map<Integer, Long> needed = new HashMap<>();
     replicas.forEach(
-        (partition, ids) -> ids.forEach(id -> needed.merge(id, topic.bytes(partition), Long::sum)));
+        (partition, ids) -> ids.forEach(id -> needed.merge(id, topic.sizeInBytes(partition), Long::sum)));
     var directories = admin.describeLogDirs(needed.keySet()).allDescriptions().get();
     for (Map.Entry<Integer, Long> broker : needed.entrySet()) {
       long spare = 0;

@@ -43,11 +43,11 @@ final class Report {
   }
 
   void markRunning(String message) {
-    update("running", message);
+    writeStatus("running", message);
   }
 
   void markWaiting(String message) {
-    update("waiting", message);
+    writeStatus("waiting", message);
   }
 
   /** Adds a warning that is reported when the command has succeeded. */
@@ -58,14 +58,14 @@ final class Report {
   void markSucceeded(String message) {
     warnings.forEach(this::log);
     fields.put("warnings", String.join(" ", warnings));
-    update("succeeded", message);
+    writeStatus("succeeded", message);
   }
 
   void markFailed(String message) {
-    update("failed", message);
+    writeStatus("failed", message);
   }
 
-  private void update(String state, String message) {
+  private void writeStatus(String state, String message) {
     if (message.equals(lastMessage)) {
       return;
     }
@@ -75,7 +75,7 @@ final class Report {
     fields.put("message", message);
     fields.put("time", Instant.now().truncatedTo(ChronoUnit.SECONDS));
     try {
-      Path next = Files.writeString(Path.of(file + ".next"), fields.format());
+      Path next = Files.writeString(Path.of(file + ".next"), fields.toPropertiesText());
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       log("Cannot write " + file + ": " + e.getMessage());

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 /** Runs restic, which takes its password and the storage credentials from the environment. */
 final class Restic {
   // The exit codes that restic uses since version 0.17.1.
-  private static final int NO_REPOSITORY = 10;
-  private static final int LOCKED = 11;
-  private static final int WRONG_PASSWORD = 12;
+  private static final int EXIT_NO_REPOSITORY = 10;
+  private static final int EXIT_LOCKED = 11;
+  private static final int EXIT_WRONG_PASSWORD = 12;
 
   /**
    * The timeout for opening the repository. Without it, restic would retry an unreachable
@@ -29,7 +29,7 @@ final class Restic {
    */
   private static final Duration NO_TIMEOUT = Duration.ofDays(365);
 
-  private static final int ERROR_LINES = 3;
+  private static final int MAX_ERROR_LINES = 3;
 
   private final Settings settings;
   private final List<Disk> disks;
@@ -43,7 +43,7 @@ final class Restic {
   /** Returns whether the repository exists. Fails if it is unreachable or the password is wrong. */
   boolean repositoryExists() throws IOException, InterruptedException {
     Result result = execute(List.of("cat", "config", "--no-lock"), CONNECT_TIMEOUT);
-    if (result.exitCode == NO_REPOSITORY) {
+    if (result.exitCode == EXIT_NO_REPOSITORY) {
       return false;
     }
     result.requireSuccess();
@@ -108,7 +108,7 @@ final class Restic {
 
   private String runWithLock(List<String> arguments) throws IOException, InterruptedException {
     Result result = execute(arguments, NO_TIMEOUT);
-    if (result.exitCode != LOCKED) {
+    if (result.exitCode != EXIT_LOCKED) {
       return result.requireSuccess();
     }
     // "restic unlock" removes only stale locks, such as those left behind by a killed restic
@@ -138,7 +138,7 @@ final class Restic {
       Instant deadline = Instant.now().plus(timeout);
       while (!process.waitFor(200, TimeUnit.MILLISECONDS)) {
         for (Disk disk : disks) {
-          disk.requireReserve();
+          disk.requireReservedSpaceFree();
         }
         if (Instant.now().isAfter(deadline)) {
           throw new IOException(unreachableRepositoryMessage() + readLastLines(errors));
@@ -171,7 +171,7 @@ final class Restic {
 
   private static String readLastLines(Path errors) throws IOException {
     List<String> lines = List.of(Files.readString(errors).strip().split("\\R+"));
-    return String.join("\n", lines.subList(Math.max(0, lines.size() - ERROR_LINES), lines.size()));
+    return String.join("\n", lines.subList(Math.max(0, lines.size() - MAX_ERROR_LINES), lines.size()));
   }
 
   private final class Result {
@@ -192,7 +192,7 @@ final class Restic {
       if (exitCode == 0) {
         return output;
       }
-      if (exitCode == WRONG_PASSWORD) {
+      if (exitCode == EXIT_WRONG_PASSWORD) {
         throw new BackupException("The password does not open the repository "
             + settings.repository() + ". Delete the Secret with the backup password, and create it"
             + " again from your copy of the original.");

@@ -28,15 +28,15 @@ import org.apache.kafka.common.errors.UnknownMemberIdException;
 final class Restore {
   // The states that the ledger records for a topic during a restore, in the order in which they
   // occur.
-  private static final String CREATING = "creating";
-  private static final String REPLICATING = "replicating";
-  private static final String DONE = "done";
+  private static final String STATE_CREATING = "creating";
+  private static final String STATE_REPLICATING = "replicating";
+  private static final String STATE_DONE = "done";
 
   private static final long POLL_MILLIS = 500;
   private static final int MAX_ATTEMPTS = 60;
 
   /** An operation that sends idempotent requests to Kafka, so it can be retried. */
-  private interface Step {
+  private interface RetriableOperation {
     void run() throws ExecutionException, InterruptedException;
   }
 
@@ -61,12 +61,12 @@ final class Restore {
   void run() throws IOException, ExecutionException, InterruptedException {
     awaitBrokers();
     ledger = Ledger.open(admin, settings);
-    progress = ledger.read();
-    if (DONE.equals(progress.get(restoreKey))) {
+    progress = ledger.readEntries();
+    if (STATE_DONE.equals(progress.get(restoreKey))) {
       report.log("This restore has already run. To repeat it, change restore.before.");
       return;
     }
-    Adoption.deleteOrphans(disks, admin.listTopics().names().get());
+    PartitionAdoption.deleteOrphanedDirectories(disks, admin.listTopics().names().get());
     RestorePlan plan = createPlan();
     Map<String, String> pending = new TreeMap<>(settings.topicsToRestore());
     if (pending.isEmpty()) {
@@ -78,8 +78,8 @@ final class Restore {
       Set<String> blockingGroups = new TreeSet<>();
       for (String savedName : List.copyOf(pending.keySet())) {
         try {
-          RestoredTopic topic =
-              new RestoredTopic(savedName, pending.get(savedName), plan, settings);
+          TopicToRestore topic =
+              new TopicToRestore(savedName, pending.get(savedName), plan, settings);
           if (restoreUnlessBlocked(topic, blockingGroups)) {
             pending.remove(savedName);
           }
@@ -95,7 +95,7 @@ final class Restore {
     if (!failures.isEmpty()) {
       throw new BackupException(String.join("\n", failures));
     }
-    ledger.write(Map.of(restoreKey, DONE));
+    ledger.write(Map.of(restoreKey, STATE_DONE));
   }
 
   private RestorePlan createPlan() throws IOException, InterruptedException {
@@ -118,11 +118,11 @@ final class Restore {
    * Restores a topic and returns true. If consumers of the topic are running, adds their groups to
    * {@code blockingGroups} and returns false instead.
    */
-  private boolean restoreUnlessBlocked(RestoredTopic topic, Set<String> blockingGroups)
+  private boolean restoreUnlessBlocked(TopicToRestore topic, Set<String> blockingGroups)
       throws IOException, ExecutionException, InterruptedException {
     String key = restoreKey + "/" + topic.name();
     String state = progress.get(key);
-    if (DONE.equals(state)) {
+    if (STATE_DONE.equals(state)) {
       return true;
     }
     TopicListing existing = admin.listTopics().namesToListings().get().get(topic.name());
@@ -130,25 +130,25 @@ final class Restore {
       skipExistingTopic(existing, topic);
       return true;
     }
-    Adoption adoption = new Adoption(admin, topic, disks);
+    PartitionAdoption adoption = new PartitionAdoption(admin, topic, disks);
     if (existing == null) {
-      Set<String> running = runningGroups(topic);
+      Set<String> running = findActiveConsumerGroups(topic);
       if (!running.isEmpty()) {
         blockingGroups.addAll(running);
         return false;
       }
-      create(topic, adoption, key);
+      createTopicFromBackup(topic, adoption, key);
     }
-    if (existing == null || CREATING.equals(state)) {
-      adoption.verify(settings.allowsPartialRestore());
+    if (existing == null || STATE_CREATING.equals(state)) {
+      adoption.awaitPartitionsAdopted(settings.allowsPartialRestore());
       runWithRetries(adoption::restoreStartOffsets);
       runWithRetries(() -> commitGroupOffsets(topic));
-      ledger.write(Map.of(key, REPLICATING));
+      ledger.write(Map.of(key, STATE_REPLICATING));
     }
     adoption.removeMarkers();
     replicate(topic);
     Uuid id = admin.listTopics().namesToListings().get().get(topic.name()).topicId();
-    ledger.write(Map.of(key, DONE, Ledger.restoredTopicKey(id), settings.restoreId()));
+    ledger.write(Map.of(key, STATE_DONE, Ledger.restoredTopicKey(id), settings.restoreId()));
     topic.gap().ifPresent(gap -> report.addWarning("Topic " + topic.name() + ": " + gap));
     report.log("Restored topic " + topic.name() + " from "
         + String.join(", ", topic.snapshotDescriptions())
@@ -163,7 +163,7 @@ final class Restore {
    * restore of all topics may skip a topic: one that was never lost, or one that an earlier,
    * unfinished restore has created.
    */
-  private void skipExistingTopic(TopicListing existing, RestoredTopic topic)
+  private void skipExistingTopic(TopicListing existing, TopicToRestore topic)
       throws BackupException, ExecutionException, InterruptedException {
     boolean restoresAll = settings.topicsToRestore().isEmpty();
     String topicKey = Ledger.restoredTopicKey(existing.topicId());
@@ -184,33 +184,33 @@ final class Restore {
    * Returns whether the topic is the one in the backup and reaches the backup's end offsets. The id
    * alone proves nothing, because a topic keeps its id when its disks are lost.
    */
-  private boolean wasNeverLost(TopicListing existing, RestoredTopic topic)
+  private boolean wasNeverLost(TopicListing existing, TopicToRestore topic)
       throws ExecutionException, InterruptedException {
     if (!existing.topicId().toString().equals(topic.backedUpTopic().id())) {
       return false;
     }
-    return Capture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest()).entrySet().stream()
+    return PartitionCapture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest()).entrySet().stream()
         .allMatch(end -> end.getValue() >= topic.endOffset(end.getKey()));
   }
 
-  private void create(RestoredTopic topic, Adoption adoption, String key)
+  private void createTopicFromBackup(TopicToRestore topic, PartitionAdoption adoption, String key)
       throws IOException, ExecutionException, InterruptedException {
     if (topic.gap().isPresent() && !settings.allowsPartialRestore()) {
       throw new BackupException(
           topic.gap().get() + " To restore it anyway, set restore.allowPartial: true.");
     }
-    Config config = adoption.validate();
+    Config config = adoption.validateTopicCreation();
     for (Disk disk : disks) {
       Disk.deleteRecursively(disk.downloadsDirectory());
     }
     new ReplicaAssignment(admin, topic, awaitBrokers()).requireDiskSpace();
-    Download download = new Download(topic, disks);
+    TopicDownload download = new TopicDownload(topic, disks);
     report.markRunning("Downloading topic " + topic.name() + ".");
     download.run(restic);
     if (!settings.allowsPartialRestore()) {
       RetentionCheck.run(
           topic.name(),
-          download.logs(),
+          download.rebuiltLogs(),
           config,
           topic.backedUpTopic().config(),
           System.currentTimeMillis());
@@ -220,7 +220,7 @@ final class Restore {
       throw new BackupException("A client created the topic during the download. Stop that client,"
           + " delete the topic, and run the restore again.");
     }
-    ledger.write(Map.of(key, CREATING));
+    ledger.write(Map.of(key, STATE_CREATING));
     adoption.createTopic(download);
   }
 
@@ -228,7 +228,7 @@ final class Restore {
    * Runs a step and retries it on retriable errors, because other brokers reject requests about a
    * new topic until they have received its metadata.
    */
-  private static void runWithRetries(Step step) throws ExecutionException, InterruptedException {
+  private static void runWithRetries(RetriableOperation step) throws ExecutionException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
         step.run();
@@ -242,7 +242,7 @@ final class Restore {
     }
   }
 
-  private void commitGroupOffsets(RestoredTopic topic)
+  private void commitGroupOffsets(TopicToRestore topic)
       throws ExecutionException, InterruptedException {
     for (var group : topic.groupOffsets().entrySet()) {
       while (true) {
@@ -263,7 +263,7 @@ final class Restore {
     }
   }
 
-  private void replicate(RestoredTopic topic) throws ExecutionException, InterruptedException {
+  private void replicate(TopicToRestore topic) throws ExecutionException, InterruptedException {
     ReplicaAssignment assignment = new ReplicaAssignment(admin, topic, awaitBrokers());
     assignment.start();
     report.markRunning("Replicating topic " + topic.name() + ".");
@@ -272,11 +272,11 @@ final class Restore {
     }
   }
 
-  private void awaitStoppedConsumers(RestoredTopic topic)
+  private void awaitStoppedConsumers(TopicToRestore topic)
       throws ExecutionException, InterruptedException {
-    for (Set<String> groups = runningGroups(topic);
+    for (Set<String> groups = findActiveConsumerGroups(topic);
         !groups.isEmpty();
-        groups = runningGroups(topic)) {
+        groups = findActiveConsumerGroups(topic)) {
       waitForConsumers(Set.of(topic.name()), groups);
     }
   }
@@ -285,7 +285,7 @@ final class Restore {
    * Returns the topic's consumer groups that have active members. A running consumer would keep its
    * current position, which may be beyond the end of the backup.
    */
-  private Set<String> runningGroups(RestoredTopic topic)
+  private Set<String> findActiveConsumerGroups(TopicToRestore topic)
       throws ExecutionException, InterruptedException {
     Set<String> running = new TreeSet<>();
     var groups = admin.describeConsumerGroups(topic.groupOffsets().keySet()).describedGroups();

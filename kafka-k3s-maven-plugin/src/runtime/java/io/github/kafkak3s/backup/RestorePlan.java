@@ -23,11 +23,11 @@ final class RestorePlan {
   }
 
   /** The backup of one partition, and the snapshot that contains it. */
-  static final class Source {
+  static final class PartitionBackup {
     final Snapshot snapshot;
     final Manifest.Partition partition;
 
-    private Source(Snapshot snapshot, Manifest.Partition partition) {
+    private PartitionBackup(Snapshot snapshot, Manifest.Partition partition) {
       this.snapshot = snapshot;
       this.partition = partition;
     }
@@ -89,9 +89,9 @@ final class RestorePlan {
    * Returns the snapshot to restore each partition from, keyed by partition number. Partitions that
    * are in no snapshot are omitted.
    */
-  Map<Integer, Source> sources(String name) throws IOException, InterruptedException {
+  Map<Integer, PartitionBackup> findPartitionBackups(String name) throws IOException, InterruptedException {
     Manifest.Topic newest = topic(name);
-    Map<Integer, Source> sources = new TreeMap<>();
+    Map<Integer, PartitionBackup> sources = new TreeMap<>();
     for (Snapshot snapshot : candidates) {
       Optional<Manifest.Topic> topic = loadManifest(snapshot).topic(name);
       if (topic.isEmpty() || !topic.get().id().equals(newest.id())) {
@@ -100,7 +100,7 @@ final class RestorePlan {
       for (int number = 0; number < newest.partitionCount(); number++) {
         Optional<Manifest.Partition> partition = topic.get().partition(number);
         if (partition.isPresent()) {
-          sources.putIfAbsent(number, new Source(snapshot, partition.get()));
+          sources.putIfAbsent(number, new PartitionBackup(snapshot, partition.get()));
         }
       }
       if (sources.size() == newest.partitionCount()) {
@@ -112,7 +112,7 @@ final class RestorePlan {
 
   /** Describes the partitions of a topic that have no backup or only an outdated one. */
   Optional<String> describeGap(String name) throws IOException, InterruptedException {
-    Map<Integer, Source> sources = sources(name);
+    Map<Integer, PartitionBackup> sources = findPartitionBackups(name);
     List<String> gaps = new ArrayList<>();
     int partitionCount = topic(name).partitionCount();
     if (sources.size() < partitionCount) {

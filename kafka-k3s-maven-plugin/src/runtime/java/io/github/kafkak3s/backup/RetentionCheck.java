@@ -7,12 +7,12 @@ import org.apache.kafka.clients.admin.Config;
 
 /** Refuses to restore records that Kafka's retention would delete within minutes. */
 final class RetentionCheck {
-  private static final String ALTERNATIVE_HELP =
+  private static final String PARTIAL_RESTORE_HELP =
       ". To restore only the newer records, set restore.allowPartial: true.";
 
   private RetentionCheck() {}
 
-  static boolean deletesRecords(Config config) {
+  static boolean hasDeleteCleanupPolicy(Config config) {
     return config.get("cleanup.policy").value().contains("delete");
   }
 
@@ -29,7 +29,7 @@ final class RetentionCheck {
       Map<String, String> savedConfig,
       long nowMillis)
       throws BackupException {
-    if (!deletesRecords(config)) {
+    if (!hasDeleteCleanupPolicy(config)) {
       return;
     }
     long millis = Long.parseLong(config.get("retention.ms").value());
@@ -39,7 +39,7 @@ final class RetentionCheck {
       long enough = Duration.ofDays(Duration.ofMillis(age).toDays() + 2).toMillis();
       throw new BackupException("Kafka would delete restored records at once, since they are older"
           + " than retention.ms=" + millis + ". Set retention.ms: " + enough + " in topics." + topic
-          + ".config of kafka.yaml" + ALTERNATIVE_HELP);
+          + ".config of kafka.yaml" + PARTIAL_RESTORE_HELP);
     }
     String limit = config.get("retention.bytes").value();
     long bytes = Long.parseLong(limit);
@@ -48,10 +48,10 @@ final class RetentionCheck {
     if (bytes >= 0
         && !limit.equals(savedConfig.get("retention.bytes"))
         && logs.stream().anyMatch(log -> log.bytesAfterFirstSegment() >= bytes)) {
-      long enough = logs.stream().mapToLong(RebuiltLog::bytes).max().orElse(0);
+      long enough = logs.stream().mapToLong(RebuiltLog::sizeInBytes).max().orElse(0);
       throw new BackupException("Kafka would delete restored records at once, since they exceed"
           + " retention.bytes=" + limit + ". Set retention.bytes: " + enough + " or more in topics."
-          + topic + ".config of kafka.yaml" + ALTERNATIVE_HELP);
+          + topic + ".config of kafka.yaml" + PARTIAL_RESTORE_HELP);
     }
   }
 }

@@ -58,14 +58,14 @@ final class Snapshot {
 
   private static Snapshot parse(String object) {
     return new Snapshot(
-        firstString(object, "id"),
-        OffsetDateTime.parse(firstString(object, "time")).toInstant(),
-        firstString(object, "hostname"),
-        firstString(object, "tags"),
-        firstString(object, "paths"));
+        firstStringValue(object, "id"),
+        OffsetDateTime.parse(firstStringValue(object, "time")).toInstant(),
+        firstStringValue(object, "hostname"),
+        firstStringValue(object, "tags"),
+        firstStringValue(object, "paths"));
   }
 
-  private static String firstString(String object, String key) {
+  private static String firstStringValue(String object, String key) {
     Matcher value = Pattern.compile("\"" + key + "\"\\s*:[\\s\\[]*\"([^\"]*)\"").matcher(object);
     return value.find() ? value.group(1) : "";
   }

@@ -23,7 +23,7 @@ import org.apache.kafka.clients.admin.Admin;
  * standard input closes or a timeout expires.
  */
 public final class Inspect {
-  private static final long MAX_SECONDS = 40;
+  private static final long TIMEOUT_SECONDS = 40;
 
   /** The exit code if the caller has disconnected. */
   private static final int EXIT_CALLER_DISCONNECTED = 3;
@@ -54,50 +54,50 @@ public final class Inspect {
     }
     Properties client = new Properties();
     client.load(new StringReader(options.toString()));
-    start(() -> {
+    runInDaemonThread(() -> {
           while (input.read() >= 0) {
             // Keep waiting: as long as standard input is open, the caller is still connected.
           }
           return "";
         })
         .whenComplete((end, error) -> Runtime.getRuntime().halt(EXIT_CALLER_DISCONNECTED));
-    start(() -> {
-          TimeUnit.SECONDS.sleep(MAX_SECONDS);
+    runInDaemonThread(() -> {
+          TimeUnit.SECONDS.sleep(TIMEOUT_SECONDS);
           return "";
         })
         .whenComplete((end, error) -> Runtime.getRuntime().halt(EXIT_TIMEOUT));
     // Discard standard error, because Kafka's client would log every failed connection attempt
     // there.
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
-    print(client, System.out);
+    printClusterState(client, System.out);
     System.out.flush();
     Runtime.getRuntime().halt(0);
   }
 
   /** Prints the state of the cluster without exiting the JVM. */
-  public static void print(Properties client, PrintStream out) {
-    CompletableFuture<String> names = start(() -> {
+  public static void printClusterState(Properties client, PrintStream out) {
+    CompletableFuture<String> names = runInDaemonThread(() -> {
       InetAddress.getByName(API_SERVER_HOST);
       return "Host names resolve.\n";
     });
     try (Admin admin = Admin.create(client)) {
-      Answers answers = new Answers(admin);
-      CompletableFuture<String> quorum = start(answers::describeQuorum);
-      CompletableFuture<String> options = start(answers::describeDynamicConfigs);
-      CompletableFuture<String> brokers = start(answers::describeBrokers);
-      CompletableFuture<String> logDirs = start(answers::describeLogDirs);
-      print(start(answers::describeTopics), out);
-      print(quorum, out);
-      print(options, out);
-      print(brokers, out);
-      print(logDirs, out);
+      ClusterDescriptions answers = new ClusterDescriptions(admin);
+      CompletableFuture<String> quorum = runInDaemonThread(answers::describeQuorum);
+      CompletableFuture<String> options = runInDaemonThread(answers::describeDynamicConfigs);
+      CompletableFuture<String> brokers = runInDaemonThread(answers::describeBrokers);
+      CompletableFuture<String> logDirs = runInDaemonThread(answers::describeLogDirs);
+      printResultOrError(runInDaemonThread(answers::describeTopics), out);
+      printResultOrError(quorum, out);
+      printResultOrError(options, out);
+      printResultOrError(brokers, out);
+      printResultOrError(logDirs, out);
     } catch (RuntimeException e) {
       e.printStackTrace(out);
     }
-    print(names, out);
+    printResultOrError(names, out);
   }
 
-  private static void print(CompletableFuture<String> answer, PrintStream out) {
+  private static void printResultOrError(CompletableFuture<String> answer, PrintStream out) {
     try {
       out.print(answer.join());
     } catch (CompletionException e) {
@@ -106,7 +106,7 @@ public final class Inspect {
     out.flush();
   }
 
-  private static CompletableFuture<String> start(Callable<String> task) {
+  private static CompletableFuture<String> runInDaemonThread(Callable<String> task) {
     CompletableFuture<String> answer = new CompletableFuture<>();
     Thread thread = new Thread(() -> {
       try {

@@ -48,17 +48,17 @@ final class CertificateFiles {
   /**
    * Polls the files, so that the log and the state file stay up to date even if no client connects.
    */
-  private void watch() {
+  private void pollPeriodically() {
     latestValidCertificate();
-    CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS).execute(this::watch);
+    CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS).execute(this::pollPeriodically);
   }
 
   /** Returns the watcher for the keystore directory in a listener's config. */
-  static CertificateFiles of(Map<String, ?> options) {
+  static CertificateFiles watcherFor(Map<String, ?> options) {
     return WATCHERS.computeIfAbsent(
         Path.of((String) options.get(PemCertificate.KEYSTORE_LOCATION)), directory -> {
           CertificateFiles files = new CertificateFiles(directory, options);
-          files.watch();
+          files.pollPeriodically();
           return files;
         });
   }
@@ -69,15 +69,15 @@ final class CertificateFiles {
    */
   synchronized PemCertificate latestValidCertificate() {
     try {
-      List<String> now = read();
+      List<String> now = readPemFiles();
       if (!now.equals(texts)) {
         // Read the files again, because the kubelet may have replaced them partway through the
         // first read.
-        now = read();
+        now = readPemFiles();
         PemCertificate next = new PemCertificate(now.get(0), now.get(1), now.get(2));
         if (used != null) {
-          next.checkAsSuccessorOf(used, options);
-          if (next.changesCaOf(used)) {
+          next.checkCanReplace(used, options);
+          if (next.isUntrustedByCasOf(used)) {
             recordCaChange();
           }
         }
@@ -85,7 +85,7 @@ final class CertificateFiles {
         texts = now;
       }
       String line = "New connections use the certificate in " + directory + ": " + used;
-      if (recordIfChanged(line)) {
+      if (writeStateIfChanged(line)) {
         LOG.info(line);
       }
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
@@ -93,7 +93,7 @@ final class CertificateFiles {
       if (used == null) {
         throw new KafkaException(line, e);
       }
-      if (recordIfChanged(line + ". New connections still use " + used)) {
+      if (writeStateIfChanged(line + ". New connections still use " + used)) {
         LOG.error(lastMessage);
       }
     }
@@ -111,14 +111,14 @@ final class CertificateFiles {
     caChange = Instant.now() + " " + line + "\n";
   }
 
-  private List<String> read() throws IOException {
+  private List<String> readPemFiles() throws IOException {
     return List.of(
-        read(directory.resolve("tls.crt")),
-        read(directory.resolve("tls.key")),
-        read(Path.of((String) options.get(PemCertificate.TRUSTSTORE_LOCATION))));
+        readPemFile(directory.resolve("tls.crt")),
+        readPemFile(directory.resolve("tls.key")),
+        readPemFile(Path.of((String) options.get(PemCertificate.TRUSTSTORE_LOCATION))));
   }
 
-  private static String read(Path file) throws IOException {
+  private static String readPemFile(Path file) throws IOException {
     String text = Files.readString(file);
     if (text.isBlank()) {
       throw new IOException(file.getFileName() + " is empty");
@@ -134,7 +134,7 @@ final class CertificateFiles {
    * Writes the message to the state file if it differs from the previous message, and returns
    * whether it did.
    */
-  private boolean recordIfChanged(String line) {
+  private boolean writeStateIfChanged(String line) {
     if (line.equals(lastMessage)) {
       return false;
     }

@@ -27,14 +27,14 @@ final class ControllerRequests {
    *
    * @throws IOException if the connection fails or the response contains an error
    */
-  static ApiMessage send(ControllerFile node, String address, AbstractRequest request)
+  static ApiMessage send(NodeProperties node, String address, AbstractRequest request)
       throws IOException {
     RequestHeader header = new RequestHeader(request.apiKey(), request.version(), "format", 0);
     ByteBuffer body = request.serializeWithHeader(header);
     ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + body.remaining());
     try (Socket plain = new Socket();
         Socket socket = wrapInTlsIfConfigured(
-            ControllerPort.connect(plain, address),
+            ControllerHandshake.connect(plain, address),
             address,
             new AdminClientConfig(node.clientProperties()))) {
       socket.getOutputStream().write(frame.putInt(body.remaining()).put(body).array());
@@ -61,7 +61,7 @@ final class ControllerRequests {
       tls.configure(options.values());
       SSLSocketFactory sockets = tls.sslContext().getSocketFactory();
       SSLSocket socket = (SSLSocket)
-          sockets.createSocket(plain, ControllerPort.host(address), plain.getPort(), true);
+          sockets.createSocket(plain, ControllerHandshake.host(address), plain.getPort(), true);
       SSLParameters checks = socket.getSSLParameters();
       checks.setEndpointIdentificationAlgorithm(
           options.getString("ssl.endpoint.identification.algorithm"));

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.node;
 
-import io.github.kafkak3s.node.Answer.Disk;
+import io.github.kafkak3s.node.HandshakeReply.DiskState;
 import io.github.kafkak3s.node.FormatPermission.Reason;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
  * could confirm that all disks are empty.
  */
 public final class EmptyDisk {
-  private static final String METADATA = "__cluster_metadata-0";
+  private static final String METADATA_LOG_DIRECTORY = "__cluster_metadata-0";
   private static final long PAUSE_MILLIS = 500;
 
   /**
@@ -45,21 +45,21 @@ public final class EmptyDisk {
   /** How long a controller waits before its log messages start to refer to the runbook. */
   private static final long RUNBOOK_HINT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  private final ControllerFile file;
+  private final NodeProperties file;
   private final Path policy;
   private final Path disk;
   private final FormatPermission permission;
-  private final ControllerPort port;
+  private final ControllerHandshake port;
   private final RunningQuorum quorum;
   private final long start = System.nanoTime();
   private String lastMessage = "";
 
   private EmptyDisk(Path file, Path policy) throws IOException {
-    this.file = new ControllerFile(file);
+    this.file = new NodeProperties(file);
     this.policy = policy;
     this.disk = this.file.logDirectories().get(0);
     this.permission = new FormatPermission(disk);
-    this.port = new ControllerPort(this.file.otherControllerAddresses());
+    this.port = new ControllerHandshake(this.file.otherControllerAddresses());
     this.quorum = new RunningQuorum(this.file);
   }
 
@@ -86,13 +86,13 @@ public final class EmptyDisk {
 
   private void awaitFormatPermission() throws InterruptedException, IOException {
     Files.createDirectories(disk);
-    port.open(file.bindAddress(), file.address(), this::diskState);
-    Map<String, Answer> before = Map.of();
-    Map<String, Answer> now = port.queryOtherControllers();
-    while (!isPermitted(now)) {
+    port.startListening(file.bindAddress(), file.controllerAddress(), this::diskState);
+    Map<String, HandshakeReply> before = Map.of();
+    Map<String, HandshakeReply> now = port.queryOtherControllers();
+    while (!mayFormatNow(now)) {
       List<String> running = runningControllerAddresses(now);
       if (running.isEmpty()) {
-        tryNewCluster(before, now);
+        tryToFormNewCluster(before, now);
       } else {
         tryRejoin(running, now);
       }
@@ -103,11 +103,11 @@ public final class EmptyDisk {
     awaitMajority();
     Optional<VoterIdentity> identity = permission.identity();
     if (identity.isPresent()) {
-      VoterDisk.format(file, identity.get());
+      VoterDiskFormatter.format(file, identity.get());
     }
     // Create the metadata directory to mark the disk as formatted. Then delete the may-format file,
     // which must be gone before this controller votes for the first time.
-    Files.createDirectories(disk.resolve(METADATA));
+    Files.createDirectories(disk.resolve(METADATA_LOG_DIRECTORY));
     permission.delete();
   }
 
@@ -117,42 +117,42 @@ public final class EmptyDisk {
    * node would elect itself. That node also needs a {@link VoterIdentity}, unless no other
    * controller has metadata.
    */
-  private boolean isPermitted(Map<String, Answer> answers) throws IOException {
+  private boolean mayFormatNow(Map<String, HandshakeReply> answers) throws IOException {
     return permission.exists()
-        && (!file.isScaledUp()
+        && (!file.isOriginalVoterOfScaledUpQuorum()
             || permission.identity().isPresent()
             || permission.hasReason(Reason.NEW_CLUSTER)
-            || answers.values().stream().allMatch(Answer::isUnformatted));
+            || answers.values().stream().allMatch(HandshakeReply::isUnformatted));
   }
 
-  private void tryRejoin(List<String> runningAddresses, Map<String, Answer> answers)
+  private void tryRejoin(List<String> runningAddresses, Map<String, HandshakeReply> answers)
       throws IOException {
-    RejoinCheck check = quorum.check(runningAddresses);
+    RejoinCheck check = quorum.checkRejoinSafety(runningAddresses);
     if (check.outcome() == RejoinCheck.Outcome.SAFE) {
-      grantFormatPermission(Reason.QUORUM_CAUGHT_UP, quorum.identity());
-    } else if (file.isScaledUp() && permission.isBlank()) {
+      grantFormatPermission(Reason.QUORUM_CAUGHT_UP, quorum.findVoterIdentity());
+    } else if (file.isOriginalVoterOfScaledUpQuorum() && permission.isBlank()) {
       grantFormatPermission(
           Reason.ADMINISTRATOR, Optional.of(quorum.identityWithoutLeader(runningAddresses.get(0))));
     } else {
-      log("has an empty disk, and waits until " + check.pendingCondition(), answers);
+      logWaitReason("has an empty disk, and waits until " + check.pendingCondition(), answers);
     }
   }
 
-  private void tryNewCluster(
-      Map<String, Answer> previousAnswers, Map<String, Answer> currentAnswers) throws IOException {
+  private void tryToFormNewCluster(
+      Map<String, HandshakeReply> previousAnswers, Map<String, HandshakeReply> currentAnswers) throws IOException {
     boolean mayBootstrap = Files.readAllLines(policy).contains("bootstrap=true");
-    switch (NewClusterCheck.of(diskState(), mayBootstrap, previousAnswers, currentAnswers)) {
+    switch (NewClusterCheck.evaluate(diskState(), mayBootstrap, previousAnswers, currentAnswers)) {
       case SAFE:
         grantFormatPermission(Reason.NEW_CLUSTER, Optional.empty());
         break;
       case CONTROLLER_MAY_HAVE_METADATA:
-        log("has an empty disk, and waits until all controllers answer", currentAnswers);
+        logWaitReason("has an empty disk, and waits until all controllers answer", currentAnswers);
         break;
       case RECORDS_EXIST:
-        log("cannot form a new cluster: disks hold records of a lost one", currentAnswers);
+        logWaitReason("cannot form a new cluster: disks hold records of a lost one", currentAnswers);
         break;
       case BOOTSTRAP_DISABLED:
-        log(
+        logWaitReason(
             "cannot form a new cluster: all controllers have empty disks, but bootstrap is false",
             currentAnswers);
         break;
@@ -165,9 +165,9 @@ public final class EmptyDisk {
     int majority = (file.otherControllerAddresses().size() + 1) / 2 + 1;
     long end = 0;
     while (true) {
-      Map<String, Answer> now = port.queryOtherControllers();
+      Map<String, HandshakeReply> now = port.queryOtherControllers();
       long permitted =
-          now.values().stream().filter(each -> each.disk() == Disk.PERMITTED).count();
+          now.values().stream().filter(each -> each.disk() == DiskState.PERMITTED).count();
       int running = runningControllerAddresses(now).size();
       if (1 + permitted + running >= majority) {
         end = end == 0 ? System.nanoTime() + MINORITY_WAIT_NANOS : end;
@@ -178,15 +178,15 @@ public final class EmptyDisk {
           return;
         }
       }
-      log("may format its disk, and waits until most controllers may", now);
+      logWaitReason("may format its disk, and waits until most controllers may", now);
       Thread.sleep(PAUSE_MILLIS);
     }
   }
 
-  private List<String> runningControllerAddresses(Map<String, Answer> answers) {
+  private List<String> runningControllerAddresses(Map<String, HandshakeReply> answers) {
     List<String> running = new ArrayList<>();
     file.otherControllerAddresses().forEach((pod, address) -> {
-      if (answers.get(pod).disk() == Disk.RUNNING) {
+      if (answers.get(pod).disk() == DiskState.RUNNING) {
         running.add(address);
       }
     });
@@ -194,22 +194,22 @@ public final class EmptyDisk {
   }
 
   /** Returns the state of this controller's disks. */
-  private Disk diskState() {
+  private DiskState diskState() {
     if (permission.exists()) {
-      return Disk.PERMITTED;
+      return DiskState.PERMITTED;
     }
     for (Path directory : file.logDirectories()) {
       if (Files.isDirectory(directory)) {
         try (DirectoryStream<Path> partitions = Files.newDirectoryStream(directory, "*-[0-9]*")) {
           if (partitions.iterator().hasNext()) {
-            return Disk.LOST;
+            return DiskState.LOST;
           }
         } catch (IOException e) {
           throw new UncheckedIOException(e);
         }
       }
     }
-    return Disk.EMPTY;
+    return DiskState.EMPTY;
   }
 
   private void grantFormatPermission(Reason reason, Optional<VoterIdentity> identity)
@@ -222,7 +222,7 @@ public final class EmptyDisk {
    * Logs why this controller is waiting, together with the other controllers' states. Does not
    * repeat an unchanged message.
    */
-  private void log(String reason, Map<String, Answer> answers) {
+  private void logWaitReason(String reason, Map<String, HandshakeReply> answers) {
     StringBuilder text = new StringBuilder(file.pod() + " " + reason + ".");
     answers.forEach(
         (pod, answer) -> text.append(' ').append(pod).append(' ').append(answer).append('.'));

@@ -22,11 +22,11 @@ public final class MountedCertificate implements SslEngineFactory {
   @Override
   public synchronized void configure(Map<String, ?> all) {
     options = all;
-    files = CertificateFiles.of(all);
-    engines();
+    files = CertificateFiles.watcherFor(all);
+    currentEngineFactory();
   }
 
-  private synchronized SslEngineFactory engines() {
+  private synchronized SslEngineFactory currentEngineFactory() {
     PemCertificate now = files.latestValidCertificate();
     if (!now.equals(used)) {
       engines = now.createEngineFactory(options);
@@ -37,22 +37,22 @@ public final class MountedCertificate implements SslEngineFactory {
 
   @Override
   public SSLEngine createClientSslEngine(String host, int port, String identification) {
-    return engines().createClientSslEngine(host, port, identification);
+    return currentEngineFactory().createClientSslEngine(host, port, identification);
   }
 
   @Override
   public SSLEngine createServerSslEngine(String host, int port) {
-    return engines().createServerSslEngine(host, port);
+    return currentEngineFactory().createServerSslEngine(host, port);
   }
 
   @Override
   public KeyStore keystore() {
-    return engines().keystore();
+    return currentEngineFactory().keystore();
   }
 
   @Override
   public KeyStore truststore() {
-    return engines().truststore();
+    return currentEngineFactory().truststore();
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.node;
 
-import io.github.kafkak3s.node.Answer.Disk;
+import io.github.kafkak3s.node.HandshakeReply.DiskState;
 import java.util.Map;
 
 /**
@@ -32,16 +32,16 @@ enum NewClusterCheck {
    * @param previous the other controllers' answers in the first round, keyed by pod name
    * @param current their answers in the second round
    */
-  static NewClusterCheck of(
-      Disk localDisk,
+  static NewClusterCheck evaluate(
+      DiskState localDisk,
       boolean mayBootstrap,
-      Map<String, Answer> previous,
-      Map<String, Answer> current) {
-    if (!current.values().stream().allMatch(Answer::isUnformatted)) {
+      Map<String, HandshakeReply> previous,
+      Map<String, HandshakeReply> current) {
+    if (!current.values().stream().allMatch(HandshakeReply::isUnformatted)) {
       return CONTROLLER_MAY_HAVE_METADATA;
     }
-    if (localDisk == Disk.LOST
-        || current.values().stream().anyMatch(answer -> answer.disk() == Disk.LOST)) {
+    if (localDisk == DiskState.LOST
+        || current.values().stream().anyMatch(answer -> answer.disk() == DiskState.LOST)) {
       return RECORDS_EXIST;
     }
     if (!mayBootstrap) {

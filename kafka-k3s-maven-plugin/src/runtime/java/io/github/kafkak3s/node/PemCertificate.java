@@ -72,7 +72,7 @@ final class PemCertificate {
     this.key = (PrivateKey) read.keystore().getKey(alias, null);
     this.authorities = read.truststore();
     this.authorityCount = this.authorities.size();
-    this.trustError = trustError(this.chain, read.truststore());
+    this.trustError = findTrustError(this.chain, read.truststore());
   }
 
   /**
@@ -94,7 +94,7 @@ final class PemCertificate {
    * Trust is checked only if the previous certificate was trusted, because an external listener may
    * use a different CA.
    */
-  void checkAsSuccessorOf(PemCertificate previous, Map<String, ?> options)
+  void checkCanReplace(PemCertificate previous, Map<String, ?> options)
       throws GeneralSecurityException {
     rejectIf(!keyMatchesCertificate(), "tls.key is not the key of tls.crt");
     Instant start = chain[0].getNotBefore().toInstant();
@@ -121,9 +121,9 @@ final class PemCertificate {
    * Returns whether this certificate would be rejected by clients that trust only the CAs of the
    * previous certificate.
    */
-  boolean changesCaOf(PemCertificate previous) {
+  boolean isUntrustedByCasOf(PemCertificate previous) {
     return previous.trustError.isEmpty()
-        && trustError(chain, previous.authorities).isPresent();
+        && findTrustError(chain, previous.authorities).isPresent();
   }
 
   private static void rejectIf(boolean condition, String reason) throws GeneralSecurityException {
@@ -145,7 +145,7 @@ final class PemCertificate {
     }
   }
 
-  private static Optional<String> trustError(X509Certificate[] chain, KeyStore authorities) {
+  private static Optional<String> findTrustError(X509Certificate[] chain, KeyStore authorities) {
     try {
       TrustManagerFactory managers =
           TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -25,16 +25,16 @@ public final class ReadinessAgent {
   /** Starts the agent. The JVM calls this before Kafka's main method. */
   public static void premain(String arguments) throws IOException {
     int comma = arguments.lastIndexOf(',');
-    ControllerFile broker = new ControllerFile(Path.of(arguments.substring(0, comma)));
+    NodeProperties broker = new NodeProperties(Path.of(arguments.substring(0, comma)));
     Path state = Path.of(arguments.substring(comma + 1));
     // Clear the status left by the previous run of the container.
-    write(state, "");
-    Thread thread = new Thread(() -> watch(new OwnReplicas(broker), state), "readiness");
+    writeStatusFile(state, "");
+    Thread thread = new Thread(() -> pollUntilInSync(new LocalReplicaSyncCheck(broker), state), "readiness");
     thread.setDaemon(true);
     thread.start();
   }
 
-  private static void watch(OwnReplicas replicas, Path state) {
+  private static void pollUntilInSync(LocalReplicaSyncCheck replicas, Path state) {
     String written = "";
     boolean isReady = false;
     while (!isReady) {
@@ -43,7 +43,7 @@ public final class ReadinessAgent {
         Optional<String> reason = replicas.reasonNotReady();
         String status = reason.orElse(READY);
         if (!status.equals(written)) {
-          write(state, status);
+          writeStatusFile(state, status);
           written = status;
         }
         isReady = reason.isEmpty();
@@ -58,7 +58,7 @@ public final class ReadinessAgent {
   }
 
   /** Replaces the status file atomically. */
-  private static void write(Path state, String text) throws IOException {
+  private static void writeStatusFile(Path state, String text) throws IOException {
     Path next = state.resolveSibling(state.getFileName() + ".next");
     Files.writeString(next, text + "\n");
     Files.move(next, state, StandardCopyOption.ATOMIC_MOVE);

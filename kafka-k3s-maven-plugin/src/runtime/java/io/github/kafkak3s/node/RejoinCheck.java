@@ -36,7 +36,7 @@ final class RejoinCheck {
    *
    * @param nodeId the id of the controller with the empty disk
    */
-  static RejoinCheck of(int nodeId, PartitionData first, PartitionData latest) {
+  static RejoinCheck evaluate(int nodeId, PartitionData first, PartitionData latest) {
     long firstEnd = leaderEndOffset(first);
     if (leaderEndOffset(latest) == firstEnd) {
       return new RejoinCheck(

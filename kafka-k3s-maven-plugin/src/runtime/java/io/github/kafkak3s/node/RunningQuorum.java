@@ -34,14 +34,14 @@ import org.apache.kafka.common.requests.DescribeQuorumRequest;
  * every 500 ms.
  */
 final class RunningQuorum {
-  private final ControllerFile file;
+  private final NodeProperties file;
   private String leader;
   private PartitionData first;
   private PartitionData last;
   private DescribeQuorumResponseData.NodeCollection nodes;
 
   /** Creates a check for the controller with the empty disk, given that controller's config. */
-  RunningQuorum(ControllerFile file) {
+  RunningQuorum(NodeProperties file) {
     this.file = file;
   }
 
@@ -50,12 +50,12 @@ final class RunningQuorum {
    *
    * @param runningAddresses the addresses of the running controllers
    */
-  RejoinCheck check(List<String> runningAddresses) {
+  RejoinCheck checkRejoinSafety(List<String> runningAddresses) {
     String failure = "";
     for (String address : runningAddresses) {
       try {
         fetchQuorumState(address);
-        return RejoinCheck.of(file.nodeId(), first, last);
+        return RejoinCheck.evaluate(file.nodeId(), first, last);
       } catch (IOException e) {
         failure = e.getMessage();
       }
@@ -85,7 +85,7 @@ final class RunningQuorum {
    * Returns the identity that lets the new disk replace the lost disk in a dynamic quorum. Returns
    * empty for a static quorum, and if this node is not a voter.
    */
-  Optional<VoterIdentity> identity() throws IOException {
+  Optional<VoterIdentity> findVoterIdentity() throws IOException {
     List<String> voters = new ArrayList<>();
     boolean isVoter = false;
     for (ReplicaState voter : last.currentVoters()) {
@@ -110,7 +110,7 @@ final class RunningQuorum {
   VoterIdentity identityWithoutLeader(String controllerAddress) throws IOException {
     return new VoterIdentity(
         fetchClusterId(controllerAddress),
-        formatVoter(file.nodeId(), file.address(), Uuid.randomUuid()) + ","
+        formatVoter(file.nodeId(), file.controllerAddress(), Uuid.randomUuid()) + ","
             + formatVoter(Integer.MAX_VALUE, controllerAddress, Uuid.randomUuid()));
   }
 

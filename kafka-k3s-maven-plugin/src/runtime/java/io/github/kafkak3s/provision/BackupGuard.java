@@ -27,8 +27,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 final class BackupGuard {
   private static final TopicPartition LEDGER = new TopicPartition("__kafka_k3s_backup", 0);
-  private static final String TOPIC_KEY = "v1/topic/";
-  private static final String RESTORE_KEY = "v1/restore/";
+  private static final String TOPIC_KEY_PREFIX = "v1/topic/";
+  private static final String RESTORE_KEY_PREFIX = "v1/restore/";
   private static final long POLL_MILLIS = 3_000;
 
   private final DesiredState state;
@@ -42,7 +42,7 @@ final class BackupGuard {
   /** Waits until the restore that kafka.yaml requests, if any, is complete. */
   void awaitRestore(Admin admin, Log log) throws ExecutionException, InterruptedException {
     for (Item restore : state.itemsOfKind("restore")) {
-      while (!readLedger(admin).containsKey(RESTORE_KEY + restore.name())) {
+      while (!readLedger(admin).containsKey(RESTORE_KEY_PREFIX + restore.name())) {
         log.printOnce("waiting until the restore in kafka.yaml is complete");
         Thread.sleep(POLL_MILLIS);
       }
@@ -53,7 +53,7 @@ final class BackupGuard {
    * Returns the declared topics, excluding topics that have a backup but no longer exist in the
    * cluster. Reports each excluded topic as a refused change.
    */
-  List<Item> withoutVanishedTopics(Admin admin, Changes changes)
+  List<Item> excludeMissingTopicsWithBackup(Admin admin, ChangeSet changes)
       throws ExecutionException, InterruptedException {
     List<Item> topics = state.itemsOfKind("topic");
     if (state.itemsOfKind("backup").isEmpty()) {
@@ -62,15 +62,15 @@ final class BackupGuard {
     Map<String, String> ledger = readLedger(admin);
     Set<String> existing = admin.listTopics().names().get();
     List<Item> backedUp = topics.stream()
-        .filter(topic -> ledger.get(TOPIC_KEY + topic.name()) != null)
+        .filter(topic -> ledger.get(TOPIC_KEY_PREFIX + topic.name()) != null)
         .collect(Collectors.toList());
     for (Item topic : backedUp) {
-      Instant expiry = Instant.parse(ledger.get(TOPIC_KEY + topic.name()));
+      Instant expiry = Instant.parse(ledger.get(TOPIC_KEY_PREFIX + topic.name()));
       if (topic.isAbsent()) {
         removeFromLedger(topic.name());
       } else if (!existing.contains(topic.name()) && expiry.isAfter(Instant.now())) {
         topics.remove(topic);
-        changes.refuse("Topic " + topic.name() + " has vanished, and is not created empty because"
+        changes.recordRefusal("Topic " + topic.name() + " has vanished, and is not created empty because"
             + " it has a backup. Restore it (mvn kafka-k3s:explain -Dpage=backup), or create it"
             + " with kafka-topics to start empty.");
       }
@@ -86,7 +86,7 @@ final class BackupGuard {
     try (Producer<String, String> producer =
         new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
       producer
-          .send(new ProducerRecord<>(LEDGER.topic(), 0, TOPIC_KEY + topic, null))
+          .send(new ProducerRecord<>(LEDGER.topic(), 0, TOPIC_KEY_PREFIX + topic, null))
           .get();
     }
   }

@@ -58,25 +58,25 @@ final class ClusterChanges {
   }
 
   /** Returns the topics that need more replicas, each with its current replication factor. */
-  Map<String, Integer> growingTopics(Admin admin) throws ExecutionException, InterruptedException {
-    Map<String, Integer> growing = Layout.read(admin).growingTopics(goals);
+  Map<String, Integer> topicsNeedingMoreReplicas(Admin admin) throws ExecutionException, InterruptedException {
+    Map<String, Integer> growing = ClusterLayout.read(admin).topicsNeedingMoreReplicas(goals);
     hasPostponedConfigs |= !growing.isEmpty();
     return growing;
   }
 
-  Changes compareAll(Admin admin) throws ExecutionException, InterruptedException, IOException {
-    Changes changes = new Changes();
-    List<Item> topics = new BackupGuard(state, client).withoutVanishedTopics(admin, changes);
-    compareInheritedConfigs(admin, changes, growingTopics(admin)).compare(topics);
+  ChangeSet compareAll(Admin admin) throws ExecutionException, InterruptedException, IOException {
+    ChangeSet changes = new ChangeSet();
+    List<Item> topics = new BackupGuard(state, client).excludeMissingTopicsWithBackup(admin, changes);
+    compareInheritedConfigs(admin, changes, topicsNeedingMoreReplicas(admin)).compare(topics);
     compareUsers(admin, changes);
-    new FeatureChanges(admin, changes).compare(state.options("feature"));
+    new FeatureChanges(admin, changes).compare(state.mergedOptionsOfKind("feature"));
     return changes;
   }
 
   /** Compares only the configs of brokers and of existing topics. */
-  Changes compareConfigs(Admin admin, Map<String, Integer> growing)
+  ChangeSet compareConfigs(Admin admin, Map<String, Integer> growing)
       throws ExecutionException, InterruptedException {
-    Changes changes = new Changes();
+    ChangeSet changes = new ChangeSet();
     compareInheritedConfigs(admin, changes, growing).compareConfigs(state.itemsOfKind("topic"));
     return changes;
   }
@@ -87,13 +87,13 @@ final class ClusterChanges {
    * Cluster-wide defaults that are not declared stay unchanged.
    */
   private TopicChanges compareInheritedConfigs(
-      Admin admin, Changes changes, Map<String, Integer> growing)
+      Admin admin, ChangeSet changes, Map<String, Integer> growing)
       throws ExecutionException, InterruptedException {
     ConfigResource brokers = new ConfigResource(ConfigResource.Type.BROKER, "");
     Config config = admin.describeConfigs(List.of(brokers)).all().get().get(brokers);
     Map<String, String> actual =
-        DynamicConfigs.overrides(config, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
-    Map<String, String> desired = state.options("default");
+        DynamicConfigs.overridesAtLevel(config, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
+    Map<String, String> desired = state.mergedOptionsOfKind("default");
     actual.keySet().retainAll(desired.keySet());
     boolean allTopicsGrow =
         state.itemsOfKind("replicate").stream().anyMatch(line -> line.name().equals("*"));
@@ -113,7 +113,7 @@ final class ClusterChanges {
    * Compares {@code min.insync.replicas} of Kafka's internal topics, which otherwise keep the value
    * that they were created with when the cluster had fewer brokers.
    */
-  private void compareInternalTopics(Admin admin, Changes changes)
+  private void compareInternalTopics(Admin admin, ChangeSet changes)
       throws ExecutionException, InterruptedException {
     Set<String> topics =
         admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
@@ -123,7 +123,7 @@ final class ClusterChanges {
         ConfigResource resource = DynamicConfigs.topicResource(topic.name());
         Map<String, String> desired = Map.of(MIN_IN_SYNC_REPLICAS_CONFIG, minIsr);
         Map<String, String> actual =
-            new DynamicConfigs(admin).overrides(List.of(resource)).get(resource);
+            new DynamicConfigs(admin).fetchOverrides(List.of(resource)).get(resource);
         actual.keySet().retainAll(desired.keySet());
         new ConfigChanges(admin, changes)
             .compare(resource, "topic " + topic.name(), desired, actual);
@@ -131,7 +131,7 @@ final class ClusterChanges {
     }
   }
 
-  private void compareUsers(Admin admin, Changes changes)
+  private void compareUsers(Admin admin, ChangeSet changes)
       throws ExecutionException, InterruptedException, IOException {
     List<Item> users = state.itemsOfKind("user");
     if (users.isEmpty()) {
@@ -143,7 +143,7 @@ final class ClusterChanges {
       userChanges.comparePasswords(users, passwords, userServers);
     }
     userChanges.compareQuotas(users);
-    new PermissionChanges(admin, changes, byCertificate)
+    new AclChanges(admin, changes, byCertificate)
         .compare(users, state.itemsOfKind("allow"), state.itemsOfKind("deny"));
   }
 }

@@ -12,9 +12,9 @@ import org.apache.kafka.common.config.ConfigResource;
 /** Compares the config overrides of one resource, such as a topic. */
 final class ConfigChanges {
   private final Admin admin;
-  private final Changes changes;
+  private final ChangeSet changes;
 
-  ConfigChanges(Admin admin, Changes changes) {
+  ConfigChanges(Admin admin, ChangeSet changes) {
     this.admin = admin;
     this.changes = changes;
   }
@@ -48,7 +48,7 @@ final class ConfigChanges {
     });
     if (!operations.isEmpty()) {
       changes.add(
-          Changes.Stage.SET,
+          ChangeSet.Stage.SET,
           owner + ": " + String.join(", ", differences),
           () -> admin.incrementalAlterConfigs(Map.of(resource, operations)).all());
     }

@@ -107,7 +107,7 @@ final class DesiredState {
   }
 
   /** Merges the options of items that have no name, such as {@code feature group.version=1}. */
-  Map<String, String> options(String kind) {
+  Map<String, String> mergedOptionsOfKind(String kind) {
     Map<String, String> options = new TreeMap<>();
     for (Item item : itemsOfKind(kind)) {
       options.putAll(item.options(1));

@@ -43,7 +43,7 @@ final class DynamicConfigs {
    * Returns the config properties that are set at the given level, such as the topic, excluding
    * inherited properties.
    */
-  static Map<String, String> overrides(Config config, ConfigSource level) {
+  static Map<String, String> overridesAtLevel(Config config, ConfigSource level) {
     Map<String, String> overrides = new TreeMap<>();
     for (ConfigEntry entry : config.entries()) {
       if (entry.source() == level && entry.value() != null) {
@@ -54,7 +54,7 @@ final class DynamicConfigs {
   }
 
   /** Returns the config overrides of each of the given topics or running brokers. */
-  Map<ConfigResource, Map<String, String>> overrides(Collection<ConfigResource> resources)
+  Map<ConfigResource, Map<String, String>> fetchOverrides(Collection<ConfigResource> resources)
       throws ExecutionException, InterruptedException {
     Map<ConfigResource, Map<String, String>> overrides = new HashMap<>();
     List<ConfigResource> all = new ArrayList<>(resources);
@@ -64,7 +64,7 @@ final class DynamicConfigs {
         ConfigSource level = resource.type() == ConfigResource.Type.TOPIC
             ? ConfigSource.DYNAMIC_TOPIC_CONFIG
             : ConfigSource.DYNAMIC_BROKER_CONFIG;
-        overrides.put(resource, overrides(config, level));
+        overrides.put(resource, overridesAtLevel(config, level));
       });
     }
     return overrides;

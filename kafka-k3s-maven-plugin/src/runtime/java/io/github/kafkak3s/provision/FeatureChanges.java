@@ -14,9 +14,9 @@ import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 /** Raises feature levels such as {@code metadata.version}. It never lowers a level. */
 final class FeatureChanges {
   private final Admin admin;
-  private final Changes changes;
+  private final ChangeSet changes;
 
-  FeatureChanges(Admin admin, Changes changes) {
+  FeatureChanges(Admin admin, ChangeSet changes) {
     this.admin = admin;
     this.changes = changes;
   }
@@ -39,7 +39,7 @@ final class FeatureChanges {
     });
     if (!updates.isEmpty()) {
       changes.add(
-          Changes.Stage.FEATURES,
+          ChangeSet.Stage.FEATURES,
           "features: " + String.join(", ", differences),
           () -> admin.updateFeatures(updates, new UpdateFeaturesOptions()).all());
     }

@@ -32,7 +32,7 @@ final class MinIsrCaps {
    * The value that is saved as the original if the topic had no {@code min.insync.replicas}
    * override.
    */
-  private static final String INHERITED = "0";
+  private static final String NO_OVERRIDE_VALUE = "0";
 
   private final Map<String, String> declared = new HashMap<>();
   private final Map<String, String> originals = new TreeMap<>();
@@ -43,7 +43,7 @@ final class MinIsrCaps {
     this.log = log;
     for (DesiredState.Item topic : state.itemsOfKind("topic")) {
       declared.put(
-          topic.name(), topic.options().getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, INHERITED));
+          topic.name(), topic.options().getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, NO_OVERRIDE_VALUE));
     }
   }
 
@@ -53,7 +53,7 @@ final class MinIsrCaps {
   }
 
   /** Takes over the caps that an interrupted mover has left behind. */
-  void adopt(Map<ConfigResource, Map<String, String>> topicOverrides) {
+  void adoptExistingCaps(Map<ConfigResource, Map<String, String>> topicOverrides) {
     topicOverrides.forEach((topic, overrides) -> {
       if (isCapped(overrides)) {
         originals.put(
@@ -63,7 +63,7 @@ final class MinIsrCaps {
     });
   }
 
-  boolean areSet() {
+  boolean hasActiveCaps() {
     return !originals.isEmpty();
   }
 
@@ -71,19 +71,19 @@ final class MinIsrCaps {
    * Lowers {@code min.insync.replicas}, if necessary, for each topic that is about to get new
    * replicas.
    */
-  void set(DynamicConfigs configs, Plan plan) throws ExecutionException, InterruptedException {
+  void capTopicsInPlan(DynamicConfigs configs, ReassignmentPlan plan) throws ExecutionException, InterruptedException {
     Map<String, Integer> factors = new TreeMap<>();
     for (Partition partition : plan.moves().keySet()) {
-      if (!plan.receiversOf(partition).isEmpty()) {
+      if (!plan.receivingBrokersOf(partition).isEmpty()) {
         factors.merge(partition.id().topic(), partition.replicas().size(), Math::min);
       }
     }
     for (Map.Entry<String, Integer> factor : factors.entrySet()) {
-      cap(configs, factor.getKey(), factor.getValue());
+      capTopic(configs, factor.getKey(), factor.getValue());
     }
   }
 
-  private void cap(DynamicConfigs configs, String topic, int replicas)
+  private void capTopic(DynamicConfigs configs, String topic, int replicas)
       throws ExecutionException, InterruptedException {
     ConfigResource resource = DynamicConfigs.topicResource(topic);
     ConfigEntry minIsr = configs.effectiveConfigEntry(resource, MIN_IN_SYNC_REPLICAS_CONFIG);
@@ -91,12 +91,12 @@ final class MinIsrCaps {
       return;
     }
     originals.putIfAbsent(
-        topic, minIsr.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG ? minIsr.value() : INHERITED);
+        topic, minIsr.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG ? minIsr.value() : NO_OVERRIDE_VALUE);
     Map<String, String> overrides = new HashMap<>();
     overrides.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(replicas));
     // Never overwrite a throttle list that the user or another tool has set.
     if (!configs
-        .overrides(List.of(resource))
+        .fetchOverrides(List.of(resource))
         .get(resource)
         .containsKey(Throttles.LEADER_REPLICAS)) {
       overrides.put(Throttles.LEADER_REPLICAS, SAVED_PREFIX + originals.get(topic));
@@ -111,11 +111,11 @@ final class MinIsrCaps {
    * Removes all caps. A declared topic gets its declared value, which a commit may have changed
    * during the move.
    */
-  void restore(DynamicConfigs configs) throws ExecutionException, InterruptedException {
+  void removeCaps(DynamicConfigs configs) throws ExecutionException, InterruptedException {
     for (Map.Entry<String, String> topic : originals.entrySet()) {
       String value = declared.getOrDefault(topic.getKey(), topic.getValue());
       Map<String, String> overrides = new HashMap<>();
-      overrides.put(MIN_IN_SYNC_REPLICAS_CONFIG, value.equals(INHERITED) ? null : value);
+      overrides.put(MIN_IN_SYNC_REPLICAS_CONFIG, value.equals(NO_OVERRIDE_VALUE) ? null : value);
       if (topicsWithSavedOriginal.contains(topic.getKey())) {
         overrides.put(Throttles.LEADER_REPLICAS, null);
       }

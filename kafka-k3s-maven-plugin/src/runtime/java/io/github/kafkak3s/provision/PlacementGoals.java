@@ -37,8 +37,8 @@ final class PlacementGoals {
   private final long throttle;
 
   PlacementGoals(DesiredState state) {
-    state.itemsOfKind("replicate").forEach(this::readFactor);
-    state.itemsOfKind("topic").forEach(this::readFactor);
+    state.itemsOfKind("replicate").forEach(this::readReplicationFactor);
+    state.itemsOfKind("topic").forEach(this::readReplicationFactor);
     state.itemsOfKind("shrink").forEach(topic -> shrinking.add(topic.name()));
     added = brokerIds(state, "added");
     draining = brokerIds(state, "drain");
@@ -49,7 +49,7 @@ final class PlacementGoals {
         .orElse(DEFAULT_THROTTLE);
   }
 
-  private void readFactor(Item topic) {
+  private void readReplicationFactor(Item topic) {
     String factor = topic.isAbsent() ? "0" : topic.options().get("replicas");
     if (factor != null) {
       factors.put(topic.name(), Integer.valueOf(factor));
@@ -66,7 +66,7 @@ final class PlacementGoals {
   int replicationFactor(Partition partition) {
     String topic = partition.id().topic();
     int declared = factors.getOrDefault(topic, factors.getOrDefault(ALL_OTHER_TOPICS, 0));
-    return declared > 0 && mayShrink(topic)
+    return declared > 0 && mayLowerReplicationFactor(topic)
         ? declared
         : Math.max(declared, partition.replicas().size());
   }
@@ -75,7 +75,7 @@ final class PlacementGoals {
    * Returns whether replicas may be removed from a topic, because its replication factor was
    * explicitly lowered in kafka.yaml.
    */
-  boolean mayShrink(String topic) {
+  boolean mayLowerReplicationFactor(String topic) {
     return shrinking.contains(topic);
   }
 
@@ -84,20 +84,20 @@ final class PlacementGoals {
     return draining.contains(broker) || removed.contains(broker);
   }
 
-  Set<Integer> added() {
+  Set<Integer> addedBrokers() {
     return added;
   }
 
-  Set<Integer> draining() {
+  Set<Integer> drainingBrokers() {
     return draining;
   }
 
-  Set<Integer> removed() {
+  Set<Integer> removedBrokers() {
     return removed;
   }
 
   /** Returns the replication throttle for each receiving broker, in bytes per second. */
-  long throttle() {
+  long throttleBytesPerSecond() {
     return throttle;
   }
 }

@@ -12,25 +12,25 @@ import java.util.stream.Collectors;
  * Plans the next batch of reassignments. Planning is deterministic and does no I/O.
  *
  * <p>Required moves come first: replicas leave draining and removed brokers, and partitions get
- * their declared replication factor. After that, {@link Spreader} gives new brokers their share of
+ * their declared replication factor. After that, {@link ReplicaBalancer} gives new brokers their share of
  * the replicas. No other partition changes, so manual placements are kept.
  *
  * <p>Kafka removes a replica only after its replacement is in sync, so a move never shrinks the
  * ISR. A replication factor is lowered only while all remaining replicas are in sync.
  */
 final class Planner {
-  private final Layout layout;
+  private final ClusterLayout layout;
   private final PlacementGoals goals;
-  private final Plan plan;
+  private final ReassignmentPlan plan;
 
   /** The running brokers that may receive replicas. */
   private final List<Integer> available;
 
-  private Planner(Layout layout, PlacementGoals goals, Plan plan) {
+  private Planner(ClusterLayout layout, PlacementGoals goals, ReassignmentPlan plan) {
     this.layout = layout;
     this.goals = goals;
     this.plan = plan;
-    this.available = withoutLeavingBrokers(new ArrayList<>(layout.brokers()));
+    this.available = withoutLeavingBrokers(new ArrayList<>(layout.runningBrokerIds()));
   }
 
   /**
@@ -38,13 +38,13 @@ final class Planner {
    *
    * @param underfilled the brokers that should receive their share of replicas and leaders
    */
-  static Plan plan(
-      Layout layout,
-      Disks disks,
+  static ReassignmentPlan planNextBatch(
+      ClusterLayout layout,
+      DiskUsage disks,
       PlacementGoals goals,
       Set<Integer> underfilled,
-      Plan.Limit limit) {
-    Plan plan = new Plan(layout, disks, limit);
+      ReassignmentPlan.BatchLimit limit) {
+    ReassignmentPlan plan = new ReassignmentPlan(layout, disks, limit);
     Planner planner = new Planner(layout, goals, plan);
     for (Partition partition : layout.partitions()) {
       if (!plan.isFull()) {
@@ -52,7 +52,7 @@ final class Planner {
       }
     }
     if (plan.moves().isEmpty() && !underfilled.isEmpty() && planner.checkAllInSync()) {
-      new Spreader(layout, plan, planner.available, underfilled).spread();
+      new ReplicaBalancer(layout, plan, planner.available, underfilled).balanceReplicasAndLeaders();
     }
     return plan;
   }
@@ -69,15 +69,15 @@ final class Planner {
       return;
     }
     if (!partition.hasLeader()) {
-      boolean isLost = goals.removed().containsAll(current)
-          || goals.removed().stream().anyMatch(partition::isInSync);
+      boolean isLost = goals.removedBrokers().containsAll(current)
+          || goals.removedBrokers().stream().anyMatch(partition::isInSync);
       plan.recordObstacle(isLost ? Obstacle.ONLY_ON_REMOVED_BROKER : Obstacle.NO_LEADER, partition);
       return;
     }
     boolean areAllInSync = target.stream().allMatch(partition::isInSync);
     removeSurplus(partition, target, factor);
     boolean isOutOfRoom = !addReplicas(partition, target, factor);
-    List<Integer> stuck = keepLeavingReplicas(partition, target, factor);
+    List<Integer> stuck = keepUnreplacedReplicas(partition, target, factor);
     if (factor < current.size()
         && !(areAllInSync && stuck.stream().allMatch(partition::isInSync))) {
       plan.recordObstacle(Obstacle.NOT_IN_SYNC, partition);
@@ -86,7 +86,7 @@ final class Planner {
     if (isOutOfRoom) {
       plan.recordObstacle(Obstacle.NO_ROOM, partition);
     } else if (!stuck.isEmpty()) {
-      boolean isRemoved = !Collections.disjoint(stuck, goals.removed());
+      boolean isRemoved = !Collections.disjoint(stuck, goals.removedBrokers());
       plan.recordObstacle(
           isRemoved ? Obstacle.NO_REPLACEMENT : Obstacle.NO_OTHER_BROKER, partition);
     }
@@ -95,7 +95,7 @@ final class Planner {
         || target.size() > current.size()) {
       choosePreferredLeader(partition, target);
     }
-    plan.assign(partition, target);
+    plan.assignReplicas(partition, target);
   }
 
   private List<Integer> withoutLeavingBrokers(List<Integer> brokers) {
@@ -111,12 +111,12 @@ final class Planner {
    */
   private void removeSurplus(Partition partition, List<Integer> target, int factor) {
     int leaving = partition.replicas().size() - target.size();
-    while (target.size() > factor || (target.size() + leaving > factor && canGainRack(target))) {
+    while (target.size() > factor || (target.size() + leaving > factor && canImproveRackDiversity(target))) {
       target.remove(chooseReplicaToRemove(partition, target));
     }
   }
 
-  private boolean canGainRack(List<Integer> replicas) {
+  private boolean canImproveRackDiversity(List<Integer> replicas) {
     return replicas.stream().anyMatch(broker -> layout.sharesRack(broker, replicas))
         && available.stream()
             .anyMatch(broker -> !replicas.contains(broker) && !layout.sharesRack(broker, replicas));
@@ -131,7 +131,7 @@ final class Planner {
         replicas,
         Comparator.comparing((Integer broker) -> layout.sharesRack(broker, replicas))
             .thenComparing(broker -> !broker.equals(partition.replicas().get(0)))
-            .thenComparing(plan.replicas().leastLoadedFirst(partition.id().topic())));
+            .thenComparing(plan.replicaLoad().leastLoadedFirst(partition.id().topic())));
   }
 
   /**
@@ -149,8 +149,8 @@ final class Planner {
         candidates.removeIf(broker -> layout.sharesRack(broker, target));
       }
       Optional<Integer> next = candidates.stream()
-          .filter(broker -> plan.fits(partition, broker))
-          .min(plan.replicas().leastLoadedFirst(partition.id().topic()));
+          .filter(broker -> plan.fitsOnBroker(partition, broker))
+          .min(plan.replicaLoad().leastLoadedFirst(partition.id().topic()));
       if (next.isEmpty()) {
         return false;
       }
@@ -163,7 +163,7 @@ final class Planner {
    * Keeps the replicas on leaving brokers for which no replacement was found: adds those brokers to
    * the target list and returns them.
    */
-  private List<Integer> keepLeavingReplicas(Partition partition, List<Integer> target, int factor) {
+  private List<Integer> keepUnreplacedReplicas(Partition partition, List<Integer> target, int factor) {
     List<Integer> leaving = new ArrayList<>(partition.replicas());
     leaving.removeIf(broker -> !goals.isLeaving(broker));
     boolean keepsAll = target.size() + leaving.size() <= factor;
@@ -192,7 +192,7 @@ final class Planner {
     int current = partition.replicas().get(0);
     Optional<Integer> best = withoutLeavingBrokers(target).stream()
         .min(Comparator.comparingInt(
-            broker -> plan.leaders().total(broker) - (broker == current ? 1 : 0)));
+            broker -> plan.leaderLoad().total(broker) - (broker == current ? 1 : 0)));
     if (best.isPresent()) {
       target.remove(best.get());
       target.add(0, best.get());

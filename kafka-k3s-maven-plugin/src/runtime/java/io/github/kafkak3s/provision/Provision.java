@@ -1,7 +1,7 @@
 package io.github.kafkak3s.provision;
 
-import io.github.kafkak3s.provision.Changes.Failure;
-import io.github.kafkak3s.provision.Mover.Progress;
+import io.github.kafkak3s.provision.ChangeSet.Failure;
+import io.github.kafkak3s.provision.ReplicaMover.Progress;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -34,7 +34,7 @@ import org.apache.kafka.common.KafkaException;
  */
 public final class Provision {
   /** The result of a run. */
-  private enum Exit {
+  private enum ExitStatus {
     /** The cluster matches the desired state. */
     DONE(0),
     /** The cluster does not match the desired state yet, but a later run may succeed. */
@@ -44,19 +44,19 @@ public final class Provision {
 
     private final int code;
 
-    Exit(int code) {
+    ExitStatus(int code) {
       this.code = code;
     }
   }
 
   /** Finds the differences between the desired state and the cluster. */
   private interface Comparison {
-    Changes run(Admin admin) throws ExecutionException, InterruptedException, IOException;
+    ChangeSet run(Admin admin) throws ExecutionException, InterruptedException, IOException;
   }
 
   private static final String APPLY_ONLY = "--apply";
   private static final String MOVE_ONLY = "--move";
-  private static final String MATCHES = "The cluster matches the declared state.";
+  private static final String SUCCESS_MESSAGE = "The cluster matches the declared state.";
 
   /** How long the provisioner retries changes that fail with a temporary error. */
   private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(15);
@@ -65,7 +65,7 @@ public final class Provision {
    * How long to keep watching after a broker was removed. The broker can register again if its
    * container restarts before its pod is deleted.
    */
-  private static final Duration REMOVAL_WATCH = Duration.ofMinutes(3);
+  private static final Duration WATCH_PERIOD_AFTER_REMOVAL = Duration.ofMinutes(3);
 
   private static final int CONNECT_MILLIS = 10_000;
   private static final long RETRY_MILLIS = 3_000;
@@ -102,7 +102,7 @@ public final class Provision {
     PrintStream errors = System.err;
     // Discard stderr, because the Kafka client logs every connection attempt there.
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
-    int exit = Exit.NOT_YET.code;
+    int exit = ExitStatus.NOT_YET.code;
     try {
       exit = run(arguments, System.out);
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -125,22 +125,22 @@ public final class Provision {
     }
   }
 
-  private Exit applyOnly() throws InterruptedException, IOException {
-    Exit exit = applyAll();
-    if (exit == Exit.DONE) {
+  private ExitStatus applyOnly() throws InterruptedException, IOException {
+    ExitStatus exit = applyDesiredState();
+    if (exit == ExitStatus.DONE) {
       log.printLine("Topics and users match the declared state.");
     }
     return exit;
   }
 
-  private Exit applyAndMove() throws InterruptedException, IOException {
-    Exit exit = applyAll();
-    return exit == Exit.DONE ? move(new Mover(state, goals, log)) : exit;
+  private ExitStatus applyAndMove() throws InterruptedException, IOException {
+    ExitStatus exit = applyDesiredState();
+    return exit == ExitStatus.DONE ? moveReplicas(new ReplicaMover(state, goals, log)) : exit;
   }
 
-  private Exit applyAll() throws InterruptedException, IOException {
-    QuorumGrowth quorum = new QuorumGrowth(state.itemsOfKind("controller"), log);
-    return apply(admin -> {
+  private ExitStatus applyDesiredState() throws InterruptedException, IOException {
+    QuorumScaleUp quorum = new QuorumScaleUp(state.itemsOfKind("controller"), log);
+    return applyWithRetries(admin -> {
       quorum.awaitVoters(admin);
       new BackupGuard(state, client).awaitRestore(admin, log);
       return cluster.compareAll(admin);
@@ -151,39 +151,39 @@ public final class Provision {
    * Moves replicas and then keeps watching the cluster. Kafka also places new topics on a draining
    * broker, so watching continues for as long as any broker is draining.
    */
-  private Exit moveAndWatch() throws InterruptedException, IOException {
-    Mover mover = new Mover(state, goals, log);
+  private ExitStatus moveAndWatch() throws InterruptedException, IOException {
+    ReplicaMover mover = new ReplicaMover(state, goals, log);
     // If this container has restarted, restore the lowered min.insync.replicas values that the init
     // container had set for copying replicas.
-    Exit exit = apply(admin -> cluster.compareConfigs(admin, cluster.growingTopics(admin)));
-    exit = exit == Exit.DONE ? move(mover) : exit;
-    long end = System.nanoTime() + (goals.removed().isEmpty() ? 0 : REMOVAL_WATCH.toNanos());
-    while (exit == Exit.DONE && (!goals.draining().isEmpty() || System.nanoTime() - end < 0)) {
+    ExitStatus exit = applyWithRetries(admin -> cluster.compareConfigs(admin, cluster.topicsNeedingMoreReplicas(admin)));
+    exit = exit == ExitStatus.DONE ? moveReplicas(mover) : exit;
+    long end = System.nanoTime() + (goals.removedBrokers().isEmpty() ? 0 : WATCH_PERIOD_AFTER_REMOVAL.toNanos());
+    while (exit == ExitStatus.DONE && (!goals.drainingBrokers().isEmpty() || System.nanoTime() - end < 0)) {
       boolean wasWatchingRemoval = System.nanoTime() - end < 0;
       Thread.sleep(WATCH_POLL_MILLIS);
       if (wasWatchingRemoval && System.nanoTime() - end >= 0) {
         mover.forgetUnregisteredBrokers();
       }
-      exit = report(runMoverUntilIdle(mover), mover);
+      exit = reportMoveResult(runMoverUntilIdle(mover), mover);
     }
     return exit;
   }
 
-  private Exit move(Mover mover) throws InterruptedException, IOException {
+  private ExitStatus moveReplicas(ReplicaMover mover) throws InterruptedException, IOException {
     Progress progress = runMoverUntilIdle(mover);
     // The new replicas exist now, so apply the min.insync.replicas increases that were postponed.
-    Exit exit = cluster.hasPostponedConfigs()
-        ? apply(admin -> cluster.compareConfigs(admin, Map.of()))
-        : Exit.DONE;
-    exit = exit == Exit.DONE ? report(progress, mover) : exit;
-    if (exit == Exit.DONE) {
-      log.printLine(MATCHES);
+    ExitStatus exit = cluster.hasPostponedConfigs()
+        ? applyWithRetries(admin -> cluster.compareConfigs(admin, Map.of()))
+        : ExitStatus.DONE;
+    exit = exit == ExitStatus.DONE ? reportMoveResult(progress, mover) : exit;
+    if (exit == ExitStatus.DONE) {
+      log.printLine(SUCCESS_MESSAGE);
     }
     return exit;
   }
 
   /** Runs the mover until all moves have completed or are blocked. */
-  private Progress runMoverUntilIdle(Mover mover) throws InterruptedException {
+  private Progress runMoverUntilIdle(ReplicaMover mover) throws InterruptedException {
     while (true) {
       try (Admin admin = connect()) {
         Progress progress = mover.runRound(admin);
@@ -199,37 +199,37 @@ public final class Provision {
     }
   }
 
-  private Exit report(Progress progress, Mover mover) {
+  private ExitStatus reportMoveResult(Progress progress, ReplicaMover mover) {
     if (progress == Progress.SETTLED) {
-      return Exit.DONE;
+      return ExitStatus.DONE;
     }
-    logRemaining(mover.failures());
-    return Exit.NOT_YET;
+    logUnappliedChanges(mover.blockingReasons());
+    return ExitStatus.NOT_YET;
   }
 
   /**
    * Repeats a comparison and applies its changes until all succeed, a failure is permanent, or the
    * retry timeout expires.
    */
-  private Exit apply(Comparison comparison) throws InterruptedException, IOException {
+  private ExitStatus applyWithRetries(Comparison comparison) throws InterruptedException, IOException {
     Set<String> failedBefore = Set.of();
     OptionalLong firstFailureNanos = OptionalLong.empty();
     while (true) {
       try (Admin admin = connect()) {
-        Changes changes = comparison.run(admin);
+        ChangeSet changes = comparison.run(admin);
         List<Failure> failures = changes.apply(log);
         if (failures.isEmpty()) {
-          logRemaining(changes.refused());
-          return changes.refused().isEmpty() ? Exit.DONE : Exit.IMPOSSIBLE;
+          logUnappliedChanges(changes.refusalMessages());
+          return changes.refusalMessages().isEmpty() ? ExitStatus.DONE : ExitStatus.IMPOSSIBLE;
         }
         boolean isPermanent = logFailures(failures, failedBefore);
         firstFailureNanos = OptionalLong.of(firstFailureNanos.orElse(System.nanoTime()));
         if (isPermanent
             || System.nanoTime() - firstFailureNanos.getAsLong() > RETRY_TIMEOUT.toNanos()) {
-          changes.refused().forEach(log::printLine);
-          return isPermanent ? Exit.IMPOSSIBLE : Exit.NOT_YET;
+          changes.refusalMessages().forEach(log::printLine);
+          return isPermanent ? ExitStatus.IMPOSSIBLE : ExitStatus.NOT_YET;
         }
-        failedBefore = failures.stream().map(Failure::change).collect(Collectors.toSet());
+        failedBefore = failures.stream().map(Failure::changeDescription).collect(Collectors.toSet());
       } catch (ExecutionException | KafkaException e) {
         log.reportWaitingForCluster(e);
       }
@@ -243,7 +243,7 @@ public final class Provision {
    */
   private boolean logFailures(List<Failure> failures, Set<String> failedBefore) {
     boolean isPermanent = failures.stream()
-        .anyMatch(failure -> failedBefore.contains(failure.change())
+        .anyMatch(failure -> failedBefore.contains(failure.changeDescription())
             && !failure.isTemporary()
             && !failure.isAlreadyApplied());
     for (Failure failure : failures) {
@@ -254,7 +254,7 @@ public final class Provision {
     return isPermanent;
   }
 
-  private void logRemaining(List<String> problems) {
+  private void logUnappliedChanges(List<String> problems) {
     if (!problems.isEmpty()) {
       log.printLine("Everything is applied, except:");
       problems.forEach(log::printLine);

@@ -21,8 +21,8 @@ import org.apache.kafka.common.config.ConfigResource;
 final class Throttles {
   static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
 
-  private static final String RATE = "follower.replication.throttled.rate";
-  private static final String REPLICAS = "follower.replication.throttled.replicas";
+  private static final String FOLLOWER_RATE_CONFIG = "follower.replication.throttled.rate";
+  private static final String FOLLOWER_REPLICAS_CONFIG = "follower.replication.throttled.replicas";
   private static final String LEADER_RATE = "leader.replication.throttled.rate";
 
   private final String rate;
@@ -39,7 +39,7 @@ final class Throttles {
   Throttles(long bytesPerSecond, DesiredState state) {
     this.rate = Long.toString(bytesPerSecond);
     this.declaredTopics = state.itemsOfKind("topic").stream()
-        .filter(topic -> topic.options().containsKey(REPLICAS))
+        .filter(topic -> topic.options().containsKey(FOLLOWER_REPLICAS_CONFIG))
         .map(DesiredState.Item::name)
         .collect(Collectors.toSet());
   }
@@ -48,24 +48,24 @@ final class Throttles {
    * Takes over the broker throttles that an interrupted mover has left behind, and updates them to
    * the currently configured rate.
    */
-  void adoptBrokers(
+  void adoptBrokerThrottles(
       DynamicConfigs configs, Map<ConfigResource, Map<String, String>> brokerOverrides)
       throws ExecutionException, InterruptedException {
     for (Map.Entry<ConfigResource, Map<String, String>> broker : brokerOverrides.entrySet()) {
       Map<String, String> overrides = broker.getValue();
-      if (overrides.containsKey(RATE)
+      if (overrides.containsKey(FOLLOWER_RATE_CONFIG)
           && !overrides.containsKey(LEADER_RATE)
           && !brokers.contains(broker.getKey())) {
-        configs.set(broker.getKey(), RATE, rate);
+        configs.set(broker.getKey(), FOLLOWER_RATE_CONFIG, rate);
         brokers.add(broker.getKey());
       }
     }
   }
 
   /** Takes over the topic throttles that an interrupted mover has left behind. */
-  void adoptTopics(Map<ConfigResource, Map<String, String>> topicOverrides) {
+  void adoptTopicThrottles(Map<ConfigResource, Map<String, String>> topicOverrides) {
     topicOverrides.forEach((topic, overrides) -> {
-      if (overrides.containsKey(REPLICAS)
+      if (overrides.containsKey(FOLLOWER_REPLICAS_CONFIG)
           && (!overrides.containsKey(LEADER_REPLICAS) || MinIsrCaps.isCapped(overrides))
           && !declaredTopics.contains(topic.name())) {
         topics.add(topic);
@@ -74,21 +74,21 @@ final class Throttles {
   }
 
   /** Returns whether the mover has set any throttles, which means that a move is in progress. */
-  boolean areSet() {
+  boolean hasActiveThrottles() {
     return !brokers.isEmpty() || !topics.isEmpty();
   }
 
   /** Throttles the new replicas of a batch, replacing the throttles of the previous batch. */
-  void set(DynamicConfigs configs, Plan plan) throws ExecutionException, InterruptedException {
+  void throttleNewReplicas(DynamicConfigs configs, ReassignmentPlan plan) throws ExecutionException, InterruptedException {
     removeFromTopics(configs);
     Map<String, List<String>> copies = new TreeMap<>();
     for (Partition partition : plan.moves().keySet()) {
-      for (int id : plan.receiversOf(partition)) {
+      for (int id : plan.receivingBrokersOf(partition)) {
         copies
             .computeIfAbsent(partition.id().topic(), topic -> new ArrayList<>())
             .add(partition.id().partition() + ":" + id);
         if (!brokers.contains(DynamicConfigs.brokerResource(id))) {
-          configs.set(DynamicConfigs.brokerResource(id), RATE, rate);
+          configs.set(DynamicConfigs.brokerResource(id), FOLLOWER_RATE_CONFIG, rate);
           brokers.add(DynamicConfigs.brokerResource(id));
         }
       }
@@ -97,7 +97,7 @@ final class Throttles {
     for (Map.Entry<String, List<String>> topic : copies.entrySet()) {
       ConfigResource resource = DynamicConfigs.topicResource(topic.getKey());
       topics.add(resource);
-      configs.set(resource, REPLICAS, String.join(",", topic.getValue()));
+      configs.set(resource, FOLLOWER_REPLICAS_CONFIG, String.join(",", topic.getValue()));
     }
   }
 
@@ -105,12 +105,12 @@ final class Throttles {
    * Removes the throttles. A stopped broker keeps its throttle rate setting, which has no effect
    * unless a topic lists throttled replicas.
    */
-  void remove(DynamicConfigs configs, Set<Integer> runningBrokers)
+  void removeAllThrottles(DynamicConfigs configs, Set<Integer> runningBrokers)
       throws ExecutionException, InterruptedException {
     removeFromTopics(configs);
     for (int id : runningBrokers) {
       if (brokers.contains(DynamicConfigs.brokerResource(id))) {
-        configs.delete(DynamicConfigs.brokerResource(id), RATE);
+        configs.delete(DynamicConfigs.brokerResource(id), FOLLOWER_RATE_CONFIG);
       }
     }
     brokers.clear();
@@ -119,7 +119,7 @@ final class Throttles {
   private void removeFromTopics(DynamicConfigs configs)
       throws ExecutionException, InterruptedException {
     for (ConfigResource topic : topics) {
-      configs.delete(topic, REPLICAS);
+      configs.delete(topic, FOLLOWER_REPLICAS_CONFIG);
     }
     topics.clear();
   }

@@ -2,7 +2,7 @@ package io.github.kafkak3s.provision;
 
 import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
 
-import io.github.kafkak3s.provision.Changes.Stage;
+import io.github.kafkak3s.provision.ChangeSet.Stage;
 import io.github.kafkak3s.provision.DesiredState.Item;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class TopicChanges {
   private static final String REPLICAS = "replicas";
 
   private final Admin admin;
-  private final Changes changes;
+  private final ChangeSet changes;
   private final PlacementGoals goals;
   private final Map<String, Integer> growing;
   private final String defaultMinIsr;
@@ -43,7 +43,7 @@ final class TopicChanges {
    */
   TopicChanges(
       Admin admin,
-      Changes changes,
+      ChangeSet changes,
       PlacementGoals goals,
       Map<String, Integer> growing,
       String defaultMinIsr) {
@@ -62,7 +62,7 @@ final class TopicChanges {
       String name = topic.name();
       if (!existing.contains(name)) {
         if (!topic.isAbsent()) {
-          create(topic);
+          addTopicCreation(topic);
         }
       } else if (topic.isAbsent()) {
         changes.add(
@@ -85,7 +85,7 @@ final class TopicChanges {
   private void compareConfigs(List<Item> declared, Set<String> existing)
       throws ExecutionException, InterruptedException {
     Map<ConfigResource, Map<String, String>> overrides = new DynamicConfigs(admin)
-        .overrides(
+        .fetchOverrides(
             existing.stream().map(DynamicConfigs::topicResource).collect(Collectors.toList()));
     for (Item topic : declared) {
       if (existing.contains(topic.name()) && !topic.isAbsent()) {
@@ -102,7 +102,7 @@ final class TopicChanges {
     return names;
   }
 
-  private void create(Item topic) {
+  private void addTopicCreation(Item topic) {
     Map<String, String> options = topic.options();
     Optional<Integer> partitions =
         Optional.ofNullable(options.remove(PARTITIONS)).map(Integer::valueOf);
@@ -117,7 +117,7 @@ final class TopicChanges {
     int actual = topic.partitions().size();
     int desired = Integer.parseInt(options.getOrDefault(PARTITIONS, Integer.toString(actual)));
     if (desired < actual) {
-      changes.refuse("Topic " + name + " has " + actual + " partitions, but " + desired
+      changes.recordRefusal("Topic " + name + " has " + actual + " partitions, but " + desired
           + (desired == 1 ? " is" : " are") + " declared. Kafka cannot remove partitions. Set"
           + " partitions: " + actual
           + ", or create a topic with another name and copy the records.");
@@ -163,7 +163,7 @@ final class TopicChanges {
    */
   private void checkReplicationFactor(TopicDescription topic, Map<String, String> options)
       throws ExecutionException, InterruptedException {
-    if (!options.containsKey(REPLICAS) || goals.mayShrink(topic.name())) {
+    if (!options.containsKey(REPLICAS) || goals.mayLowerReplicationFactor(topic.name())) {
       return;
     }
     int desired = Integer.parseInt(options.get(REPLICAS));
@@ -171,7 +171,7 @@ final class TopicChanges {
       int actual = partition.replicas().size();
       if (actual > desired
           && actual - countReplicasBeingRemoved(topic.name(), partition.partition()) > desired) {
-        changes.refuse("Topic " + topic.name() + " has the replication factor " + actual + ", but "
+        changes.recordRefusal("Topic " + topic.name() + " has the replication factor " + actual + ", but "
             + desired + " is declared. Set replicationFactor: " + actual + ". To remove replicas,"
             + " lower it again in a later commit.");
         return;

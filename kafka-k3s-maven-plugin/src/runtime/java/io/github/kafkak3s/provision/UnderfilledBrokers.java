@@ -17,7 +17,7 @@ import org.apache.kafka.common.config.ConfigResource;
  */
 final class UnderfilledBrokers {
   private static final String MARKER_CONFIG = "replica.alter.log.dirs.io.max.bytes.per.second";
-  private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
+  private static final String MARKER_VALUE = Long.toString(Long.MAX_VALUE);
 
   private final PlacementGoals goals;
   private final Set<Integer> seen = new HashSet<>();
@@ -31,20 +31,20 @@ final class UnderfilledBrokers {
    * Reads the marker of each running broker that this instance has not checked yet. Sets the marker
    * if the broker is draining, or was added and is nearly empty.
    */
-  void update(
-      DynamicConfigs configs, Layout layout, Map<ConfigResource, Map<String, String>> brokerConfigs)
+  void readAndSetMarkers(
+      DynamicConfigs configs, ClusterLayout layout, Map<ConfigResource, Map<String, String>> brokerConfigs)
       throws ExecutionException, InterruptedException {
-    for (int id : layout.brokers()) {
+    for (int id : layout.runningBrokerIds()) {
       if (seen.contains(id)) {
         continue;
       }
       String value = brokerConfigs.get(DynamicConfigs.brokerResource(id)).get(MARKER_CONFIG);
-      boolean needsShare = goals.draining().contains(id)
-          || (goals.added().contains(id) && isNearlyEmpty(id, layout));
+      boolean needsShare = goals.drainingBrokers().contains(id)
+          || (goals.addedBrokers().contains(id) && isNearlyEmpty(id, layout));
       if (needsShare && value == null) {
-        configs.set(DynamicConfigs.brokerResource(id), MARKER_CONFIG, UNLIMITED);
+        configs.set(DynamicConfigs.brokerResource(id), MARKER_CONFIG, MARKER_VALUE);
       }
-      if ((needsShare || UNLIMITED.equals(value)) && !goals.isLeaving(id)) {
+      if ((needsShare || MARKER_VALUE.equals(value)) && !goals.isLeaving(id)) {
         underfilled.add(id);
       }
       seen.add(id);
@@ -55,10 +55,10 @@ final class UnderfilledBrokers {
    * Returns whether a broker has fewer than half the average number of replicas. An added broker
    * with at least half is assumed to have received its share in an earlier run.
    */
-  private boolean isNearlyEmpty(int id, Layout layout) {
+  private boolean isNearlyEmpty(int id, ClusterLayout layout) {
     Map<Integer, Integer> counts = layout.replicaCounts();
     long total = counts.values().stream().mapToLong(Integer::longValue).sum();
-    return 2L * counts.getOrDefault(id, 0) * layout.brokers().size() < total;
+    return 2L * counts.getOrDefault(id, 0) * layout.runningBrokerIds().size() < total;
   }
 
   Set<Integer> ids() {
@@ -66,14 +66,14 @@ final class UnderfilledBrokers {
   }
 
   /** Removes the markers from the running brokers once they have received their share. */
-  void clear(DynamicConfigs configs, Map<ConfigResource, Map<String, String>> brokerConfigs)
+  void removeMarkers(DynamicConfigs configs, Map<ConfigResource, Map<String, String>> brokerConfigs)
       throws ExecutionException, InterruptedException {
     for (int id : underfilled) {
       ConfigResource broker = DynamicConfigs.brokerResource(id);
       // Delete the config only if it has the marker value, because any other value is a real limit
       // that the user has set.
       if (brokerConfigs.containsKey(broker)
-          && brokerConfigs.get(broker).getOrDefault(MARKER_CONFIG, UNLIMITED).equals(UNLIMITED)) {
+          && brokerConfigs.get(broker).getOrDefault(MARKER_CONFIG, MARKER_VALUE).equals(MARKER_VALUE)) {
         configs.delete(broker, MARKER_CONFIG);
       }
     }

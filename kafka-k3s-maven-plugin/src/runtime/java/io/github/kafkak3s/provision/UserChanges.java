@@ -37,7 +37,7 @@ final class UserChanges {
       new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
 
   private final Admin admin;
-  private final Changes changes;
+  private final ChangeSet changes;
   private final Properties client;
   private final boolean byCertificate;
 
@@ -48,7 +48,7 @@ final class UserChanges {
    * @param byCertificate whether users authenticate with client certificates, in which case the
    *     certificate's subject is the user name
    */
-  UserChanges(Admin admin, Changes changes, Properties client, boolean byCertificate) {
+  UserChanges(Admin admin, ChangeSet changes, Properties client, boolean byCertificate) {
     this.admin = admin;
     this.changes = changes;
     this.client = client;
@@ -77,13 +77,13 @@ final class UserChanges {
       }
       String password = readPassword(passwords.resolve(name));
       if (!password.matches("[ -~]+")) {
-        changes.refuse("The password of user " + name + " is empty or contains characters other"
+        changes.recordRefusal("The password of user " + name + " is empty or contains characters other"
             + " than printable ASCII. Change the password in its Secret.");
       } else if (!known.containsKey(name)) {
         different.put(name, password);
       } else if (isReachable) {
         try {
-          if (!authenticates(name, password, servers)) {
+          if (!canAuthenticate(name, password, servers)) {
             different.put(name, password);
           }
         } catch (ExecutionException e) {
@@ -91,7 +91,7 @@ final class UserChanges {
             throw e;
           }
           isReachable = false;
-          changes.fail(Changes.Stage.PASSWORDS, "users cannot connect to " + servers, e.getCause());
+          changes.recordFailure(ChangeSet.Stage.PASSWORDS, "users cannot connect to " + servers, e.getCause());
         }
       }
     }
@@ -110,13 +110,13 @@ final class UserChanges {
         alterations.add(new UserScramCredentialUpsertion(name, SCRAM, password)));
     String last = new ArrayList<>(changedPasswords.keySet()).get(changedPasswords.size() - 1);
     changes.add(
-        Changes.Stage.PASSWORDS,
+        ChangeSet.Stage.PASSWORDS,
         (changedPasswords.size() == 1 ? "set the password of user " : "set the passwords of users ")
             + String.join(", ", changedPasswords.keySet()),
         () -> admin.alterUserScramCredentials(alterations).all(),
         () -> {
           for (String server : servers) {
-            if (!authenticates(last, changedPasswords.get(last), server)) {
+            if (!canAuthenticate(last, changedPasswords.get(last), server)) {
               return false;
             }
           }
@@ -130,7 +130,7 @@ final class UserChanges {
    */
   private void deletePasswords(UserScramCredentialsDescription user) {
     changes.add(
-        Changes.Stage.SET,
+        ChangeSet.Stage.SET,
         "delete the password of user " + user.name(),
         () -> KafkaFuture.allOf(user.credentialInfos().stream()
             .map(credential -> new UserScramCredentialDeletion(user.name(), credential.mechanism()))
@@ -145,7 +145,7 @@ final class UserChanges {
     return text.replaceFirst("\\r?\\n$", "");
   }
 
-  private boolean authenticates(String name, String password, String servers)
+  private boolean canAuthenticate(String name, String password, String servers)
       throws ExecutionException, InterruptedException {
     Properties options = new Properties();
     options.putAll(client);
@@ -204,7 +204,7 @@ final class UserChanges {
     });
     if (!operations.isEmpty()) {
       changes.add(
-          Changes.Stage.SET,
+          ChangeSet.Stage.SET,
           "user " + user.name() + ": " + String.join(", ", differences),
           () -> admin
               .alterClientQuotas(List.of(new ClientQuotaAlteration(entity, operations)))

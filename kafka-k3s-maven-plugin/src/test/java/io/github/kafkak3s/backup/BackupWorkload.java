@@ -31,25 +31,25 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 public final class BackupWorkload {
   /** The topic that is written with compression and without transactions. */
-  public static final String PLAIN = "orders";
+  public static final String NON_TRANSACTIONAL_TOPIC = "orders";
 
   /**
    * The topic that is written in transactions. Every third transaction is aborted, and one
    * transaction is left open.
    */
-  public static final String TRANSACTIONAL = "payments";
+  public static final String TRANSACTIONAL_TOPIC = "payments";
 
   /** The compacted topic, which is written with only a few distinct keys. */
-  public static final String COMPACTED = "customers";
+  public static final String COMPACTED_TOPIC = "customers";
 
-  public static final List<String> TOPICS = List.of(PLAIN, TRANSACTIONAL, COMPACTED);
+  public static final List<String> TOPICS = List.of(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC);
   public static final String GROUP = "billing";
   public static final int PARTITIONS = 4;
 
   /** The line that the writer prints once the group has committed its offsets. */
-  public static final String READY = "ready";
+  public static final String READY_MESSAGE = "ready";
 
-  private static final int READY_ROUND = 30;
+  private static final int ROUNDS_UNTIL_READY = 30;
 
   private final Properties client = new Properties();
 
@@ -68,47 +68,47 @@ public final class BackupWorkload {
     BackupWorkload workload = new BackupWorkload(Path.of(arguments[0]));
     List<String> topics = List.of(arguments).subList(2, arguments.length);
     if (arguments[1].equals("write")) {
-      workload.write(topics);
+      workload.produceUntilKilled(topics);
     } else {
-      workload.read(topics);
+      workload.readAndPrintRecords(topics);
     }
   }
 
-  private void write(List<String> topics) throws ExecutionException, InterruptedException {
+  private void produceUntilKilled(List<String> topics) throws ExecutionException, InterruptedException {
     Producer<String, String> plain = createProducer(Map.of("compression.type", "gzip"));
     Producer<String, String> transactional = null;
-    if (topics.contains(TRANSACTIONAL)) {
+    if (topics.contains(TRANSACTIONAL_TOPIC)) {
       transactional = transactionalProducer(GROUP + "-writer");
     }
     Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
     for (int round = 0; ; round++) {
       for (String topic : topics) {
-        boolean isAborted = topic.equals(TRANSACTIONAL) && round % 3 == 0;
+        boolean isAborted = topic.equals(TRANSACTIONAL_TOPIC) && round % 3 == 0;
         List<String> lines;
-        if (topic.equals(TRANSACTIONAL)) {
+        if (topic.equals(TRANSACTIONAL_TOPIC)) {
           transactional.beginTransaction();
-          lines = send(transactional, topic, round, isAborted, positions);
+          lines = sendToEachPartition(transactional, topic, round, isAborted, positions);
           if (isAborted) {
             transactional.abortTransaction();
           } else {
             transactional.commitTransaction();
           }
         } else {
-          lines = send(plain, topic, round, false, positions);
+          lines = sendToEachPartition(plain, topic, round, false, positions);
         }
         lines.forEach(line -> System.out.println((isAborted ? "aborted " : "acked ") + line));
       }
-      if (round == READY_ROUND) {
-        commit(positions);
-        if (topics.contains(TRANSACTIONAL)) {
+      if (round == ROUNDS_UNTIL_READY) {
+        commitGroupOffsets(positions);
+        if (topics.contains(TRANSACTIONAL_TOPIC)) {
           Producer<String, String> unfinished = transactionalProducer(GROUP + "-unfinished");
           unfinished.beginTransaction();
-          send(unfinished, TRANSACTIONAL, round, true, new HashMap<>())
+          sendToEachPartition(unfinished, TRANSACTIONAL_TOPIC, round, true, new HashMap<>())
               .forEach(line -> System.out.println("aborted " + line));
         }
-        System.out.println(READY);
+        System.out.println(READY_MESSAGE);
       }
-      Thread.sleep(round < READY_ROUND ? 0 : 200);
+      Thread.sleep(round < ROUNDS_UNTIL_READY ? 0 : 200);
     }
   }
 
@@ -116,14 +116,14 @@ public final class BackupWorkload {
    * Sends one record to each partition, waits for the acknowledgements, and returns a line that
    * describes each record.
    */
-  private static List<String> send(
+  private static List<String> sendToEachPartition(
       Producer<String, String> producer,
       String topic,
       int round,
       boolean isAborted,
       Map<TopicPartition, OffsetAndMetadata> positions)
       throws ExecutionException, InterruptedException {
-    String key = "key-" + (topic.equals(COMPACTED) ? round % 7 : round);
+    String key = "key-" + (topic.equals(COMPACTED_TOPIC) ? round % 7 : round);
     String value = (isAborted ? "aborted-" : "value-") + round + "-" + "x".repeat(100);
     List<Future<RecordMetadata>> results = new ArrayList<>();
     for (int partition = 0; partition < PARTITIONS; partition++) {
@@ -132,7 +132,7 @@ public final class BackupWorkload {
     List<String> lines = new ArrayList<>();
     for (Future<RecordMetadata> result : results) {
       RecordMetadata stored = result.get();
-      lines.add(describe(topic, stored.partition(), stored.offset(), key, value));
+      lines.add(describeRecord(topic, stored.partition(), stored.offset(), key, value));
       positions.put(
           new TopicPartition(topic, stored.partition()),
           new OffsetAndMetadata(stored.offset() * 2 / 3, "round " + round));
@@ -140,7 +140,7 @@ public final class BackupWorkload {
     return lines;
   }
 
-  private void commit(Map<TopicPartition, OffsetAndMetadata> positions) {
+  private void commitGroupOffsets(Map<TopicPartition, OffsetAndMetadata> positions) {
     try (Consumer<String, String> consumer = createConsumer()) {
       consumer.commitSync(positions);
     }
@@ -151,7 +151,7 @@ public final class BackupWorkload {
    * Reads the topics to their end and prints each record. Uncommitted records are read too, so that
    * the test can check that a restored topic has none.
    */
-  private void read(List<String> topics) {
+  private void readAndPrintRecords(List<String> topics) {
     try (Consumer<String, String> consumer = createConsumer()) {
       List<TopicPartition> partitions = new ArrayList<>();
       for (String topic : topics) {
@@ -167,7 +167,7 @@ public final class BackupWorkload {
         consumer
             .poll(Duration.ofMillis(200))
             .forEach(each -> System.out.println("read "
-                + describe(
+                + describeRecord(
                     each.topic(), each.partition(), each.offset(), each.key(), each.value())));
       }
     }
@@ -180,7 +180,7 @@ public final class BackupWorkload {
     }
   }
 
-  private static String describe(
+  private static String describeRecord(
       String topic, int partition, long offset, String key, String value) {
     String label = value.substring(0, value.lastIndexOf('-'));
     return topic + " " + partition + " " + offset + " " + key + " " + label;

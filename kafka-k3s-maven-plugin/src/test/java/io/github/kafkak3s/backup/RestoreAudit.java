@@ -12,25 +12,25 @@ import java.util.stream.Collectors;
 /**
  * Compares the output of {@link BackupWorkload} before a backup and after a restore.
  *
- * @param acknowledged the number of records that were acknowledged before the backup started
+ * @param acknowledgedRecords the number of records that were acknowledged before the backup started
  * @param matchingRecords the number of acknowledged records read back with the same offset, key and
  *     value
- * @param superseded the number of acknowledged records that compaction replaced with a newer record
- * @param aborted the number of records in aborted and open transactions before the backup
- * @param abortedVisible the number of records from aborted and open transactions that were read
+ * @param supersededRecords the number of acknowledged records that compaction replaced with a newer record
+ * @param abortedRecords the number of records in aborted and open transactions before the backup
+ * @param visibleAbortedRecords the number of records from aborted and open transactions that were read
  *     back
- * @param positions the number of partitions in which the group had committed an offset
- * @param matchingPositions the number of partitions whose committed offset and metadata were
+ * @param committedOffsets the number of partitions in which the group had committed an offset
+ * @param matchingCommittedOffsets the number of partitions whose committed offset and metadata were
  *     restored
  */
 public record RestoreAudit(
-    long acknowledged,
+    long acknowledgedRecords,
     long matchingRecords,
-    long superseded,
-    long aborted,
-    long abortedVisible,
-    long positions,
-    long matchingPositions) {
+    long supersededRecords,
+    long abortedRecords,
+    long visibleAbortedRecords,
+    long committedOffsets,
+    long matchingCommittedOffsets) {
 
   /**
    * Audits the given topics by comparing the writer's output from before the backup with the
@@ -42,15 +42,15 @@ public record RestoreAudit(
     Set<List<String>> acknowledged = parseLines(complete, "acked", topics);
     Set<List<String>> records = parseLines(readerOutput, "read", topics);
     Map<List<String>, Long> newestOffsets = new HashMap<>();
-    records.forEach(record -> newestOffsets.merge(key(record), offset(record), Math::max));
+    records.forEach(record -> newestOffsets.merge(partitionAndKeyOf(record), offset(record), Math::max));
     Set<List<String>> positions = parseLines(complete, "position", topics);
     return new RestoreAudit(
         acknowledged.size(),
         acknowledged.stream().filter(records::contains).count(),
         acknowledged.stream()
-            .filter(record -> record.get(0).equals(BackupWorkload.COMPACTED)
+            .filter(record -> record.get(0).equals(BackupWorkload.COMPACTED_TOPIC)
                 && !records.contains(record)
-                && newestOffsets.getOrDefault(key(record), -1L) > offset(record))
+                && newestOffsets.getOrDefault(partitionAndKeyOf(record), -1L) > offset(record))
             .count(),
         parseLines(complete, "aborted", topics).size(),
         records.stream().filter(record -> record.get(4).startsWith("aborted")).count(),
@@ -73,7 +73,7 @@ public record RestoreAudit(
         .collect(Collectors.toSet());
   }
 
-  private static List<String> key(List<String> record) {
+  private static List<String> partitionAndKeyOf(List<String> record) {
     return List.of(record.get(0), record.get(1), record.get(3));
   }
 
@@ -82,13 +82,13 @@ public record RestoreAudit(
   }
 
   public long lostRecordCount() {
-    return acknowledged - matchingRecords - superseded;
+    return acknowledgedRecords - matchingRecords - supersededRecords;
   }
 
   public void assertNothingLost() {
-    assertTrue(acknowledged > 0 && positions > 0, this::toString);
+    assertTrue(acknowledgedRecords > 0 && committedOffsets > 0, this::toString);
     assertEquals(0, lostRecordCount(), this::toString);
-    assertEquals(0, abortedVisible, this::toString);
-    assertEquals(positions, matchingPositions, this::toString);
+    assertEquals(0, visibleAbortedRecords, this::toString);
+    assertEquals(committedOffsets, matchingCommittedOffsets, this::toString);
   }
 }

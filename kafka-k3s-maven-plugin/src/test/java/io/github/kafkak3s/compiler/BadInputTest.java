@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.io.IOException;
@@ -22,20 +22,20 @@ import org.junit.jupiter.api.TestFactory;
  */
 class BadInputTest {
   @TestFactory
-  Stream<DynamicTest> badInput() throws IOException {
+  Stream<DynamicTest> reportsExpectedFindingsForInvalidInput() throws IOException {
     return CaseFiles.cases("bad-input").stream()
-        .map(directory -> dynamicTest(directory.getFileName().toString(), () -> check(directory)));
+        .map(directory -> dynamicTest(directory.getFileName().toString(), () -> assertExpectedFindings(directory)));
   }
 
-  private static void check(Path directory) throws IOException {
+  private static void assertExpectedFindings(Path directory) throws IOException {
     Findings findings = new Findings();
     Path base = Files.exists(directory.resolve("repeat.txt"))
         ? generateRepeatedInput(directory)
         : directory;
     Optional<Compilation> compilation =
         KafkaCompiler.compile(base, base.resolve("kafka.yaml"), findings);
-    String said = findings.sorted().stream().map(BadInputTest::text).collect(Collectors.joining());
-    Golden.check(directory.resolve("expected.txt"), said);
+    String said = findings.sorted().stream().map(BadInputTest::formatFinding).collect(Collectors.joining());
+    GoldenFiles.assertFileMatches(directory.resolve("expected.txt"), said);
     assertTrue(findings.hasErrors(), "a bad input gives an error");
     assertTrue(compilation.isEmpty(), "a bad input gives no bundle");
   }
@@ -48,7 +48,7 @@ class BadInputTest {
     return made;
   }
 
-  private static String text(Finding finding) {
+  private static String formatFinding(Finding finding) {
     String help = finding.help().isEmpty() ? "" : "  help: " + finding.help() + "\n";
     return finding + "\n" + help;
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which settings environments inherit and which resources conflict between them. */
 class EnvironmentsTest {
-  private static final String ID = "sgIrFLhlCPAWqn13JGoncA";
+  private static final String CLUSTER_ID = "sgIrFLhlCPAWqn13JGoncA";
   private static final String PORTS =
       "listeners: {LAN: {port: 9097, for: clients, expose: {type: NodePort, host: k3s.lan, port: %s}}}";
 
@@ -44,19 +44,19 @@ class EnvironmentsTest {
   @Test
   void inheritsClusterIdOnlyWithSameNameAndNamespace() throws IOException {
     Map<String, String> configs =
-        compile("clusterId: " + ID, "prod: {}, dev: {metadata: {namespace: dev}}")
+        compile("clusterId: " + CLUSTER_ID, "prod: {}, dev: {metadata: {namespace: dev}}")
             .bundles()
             .stream()
             .collect(Collectors.toMap(
                 Bundle::directory, bundle -> bundle.files().get("kafka-configmap.yaml")));
-    assertTrue(configs.get("prod").contains(ID));
-    assertFalse(configs.get("dev").contains(ID));
+    assertTrue(configs.get("prod").contains(CLUSTER_ID));
+    assertFalse(configs.get("dev").contains(CLUSTER_ID));
   }
 
   @Test
   void reportsOverlapForSameNameAndNamespace() throws IOException {
     Map<List<String>, String> overlaps =
-        compile("lint: {}", "prod: {}, dev: {}").overlaps();
+        compile("lint: {}", "prod: {}, dev: {}").environmentConflicts();
     assertEquals(List.of(List.of("prod", "dev")), List.copyOf(overlaps.keySet()));
     String line = overlaps.values().iterator().next();
     assertTrue(line.startsWith("prod and dev have the same namespace and name: "), line);
@@ -78,11 +78,11 @@ class EnvironmentsTest {
   void reportsOverlapForSharedNodePort() throws IOException {
     String others = "prod: {}, dev: {metadata: {namespace: dev}";
     String line =
-        compile(PORTS.formatted(31092), others + "}").overlaps().get(List.of("prod", "dev"));
+        compile(PORTS.formatted(31092), others + "}").environmentConflicts().get(List.of("prod", "dev"));
     assertTrue(line.startsWith("prod and dev both have node port 31092, node port 31093: "), line);
     assertEquals(
         Map.of(),
         compile(PORTS.formatted(31092), others + ", spec: {" + PORTS.formatted(31192) + "}}")
-            .overlaps());
+            .environmentConflicts());
   }
 }

@@ -25,7 +25,7 @@ public final class GoldenBundles {
   /** Compiles a case into an in-memory output directory. */
   public static Path compileToDirectory(String name) throws IOException {
     Path deploy = Jimfs.newFileSystem(Configuration.unix()).getPath("/" + name + "/deploy");
-    CaseFiles.replace(
+    CaseFiles.replaceContents(
         deploy, outputFiles(compile(CaseFiles.groupDirectory(GROUP).resolve(name))));
     return deploy;
   }
@@ -58,7 +58,7 @@ public final class GoldenBundles {
       Compilation compilation = KafkaCompiler.compile(
               project, file, Optional.of(CommittedBundles.of(deploy, "deploy")), findings)
           .orElseThrow(() -> new AssertionError(findings.sorted()));
-      CaseFiles.replace(deploy, outputFiles(compilation));
+      CaseFiles.replaceContents(deploy, outputFiles(compilation));
     }
     return deploy;
   }

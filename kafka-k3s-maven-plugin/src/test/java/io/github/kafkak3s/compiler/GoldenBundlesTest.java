@@ -3,9 +3,9 @@ package io.github.kafkak3s.compiler;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.LinePatch;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -24,19 +24,19 @@ class GoldenBundlesTest {
   private static final String SMALLEST = "smallest";
 
   @TestFactory
-  Stream<DynamicTest> bundles() throws IOException {
+  Stream<DynamicTest> compiledBundlesMatchGoldenFiles() throws IOException {
     SortedMap<String, String> smallest =
-        texts(CaseFiles.groupDirectory(GoldenBundles.GROUP).resolve(SMALLEST));
+        compileWithJarPlaceholders(CaseFiles.groupDirectory(GoldenBundles.GROUP).resolve(SMALLEST));
     SortedMap<String, String> told = new TreeMap<>();
     return CaseFiles.cases(GoldenBundles.GROUP).stream()
         .map(directory -> dynamicTest(directory.getFileName().toString(), () -> {
           if (directory.endsWith(SMALLEST)) {
-            Golden.check(directory.resolve("deploy"), smallest);
+            GoldenFiles.assertDirectoryMatches(directory.resolve("deploy"), smallest);
           } else {
-            SortedMap<String, String> entries = splitConfigMapEntries(texts(directory));
-            String patch = LinePatch.of(splitConfigMapEntries(smallest), told, entries);
+            SortedMap<String, String> entries = splitConfigMapEntries(compileWithJarPlaceholders(directory));
+            String patch = LinePatch.diff(splitConfigMapEntries(smallest), told, entries);
             entries.forEach((name, text) -> told.put(directory.getFileName() + "/" + name, text));
-            Golden.check(directory.resolve("deploy.patch"), patch);
+            GoldenFiles.assertFileMatches(directory.resolve("deploy.patch"), patch);
           }
         }));
   }
@@ -45,9 +45,9 @@ class GoldenBundlesTest {
    * Compiles a test case and replaces the Base64 content of each jar with a placeholder. The digest
    * next to each jar still identifies its bytes.
    */
-  private static SortedMap<String, String> texts(Path directory) {
+  private static SortedMap<String, String> compileWithJarPlaceholders(Path directory) {
     SortedMap<String, String> texts = GoldenBundles.outputFiles(GoldenBundles.compile(directory));
-    for (Program program : Program.values()) {
+    for (BundledProgram program : BundledProgram.values()) {
       texts.replaceAll((name, text) -> text.replace(program.jar().base64(), "BASE64"));
     }
     return texts;

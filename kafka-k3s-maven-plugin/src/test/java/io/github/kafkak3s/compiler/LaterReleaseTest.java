@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that Kafka patch releases newer than the plugin can be used. */
 class LaterReleaseTest {
-  private static final String FILE = """
+  private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: kafka}
@@ -35,12 +35,12 @@ class LaterReleaseTest {
         "4.3.1 | 4.3.99 | 4.3.99 | kafka.yaml:6:42: info KK4016 version-mismatch: the image has Kafka"
             + " 4.3.99, not 4.3.1; options are checked against it"
       })
-  void compilesNewerPatchReleaseWithInfo(
+  void compilesNewerPatchReleaseWithInfoFinding(
       String version, String tag, String image, String finding, @TempDir Path folder)
       throws IOException {
     Path file = folder.resolve("kafka.yaml");
     String written = tag == null ? "" : "\n  image: {repository: apache/kafka, tag: " + tag + "}";
-    Files.writeString(file, FILE.formatted(version, written));
+    Files.writeString(file, KAFKA_YAML.formatted(version, written));
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(folder, file, findings).orElseThrow();
     assertTrue(compilation.images().contains("docker.io/apache/kafka:" + image + "\n"));

@@ -36,7 +36,7 @@ class ManyEnvironmentsTest {
   @Test
   void reportsSharedFindingOnce() throws IOException {
     Findings findings = new Findings();
-    Files.writeString(base.resolve("kafka.yaml"), text("replicas: 2"));
+    Files.writeString(base.resolve("kafka.yaml"), kafkaYamlWithPool("replicas: 2"));
     assertEquals(
         true, KafkaCompiler.compile(base, base.resolve("kafka.yaml"), findings).isEmpty());
     // An error in the part that all environments share must be reported once, not once per
@@ -46,14 +46,14 @@ class ManyEnvironmentsTest {
   }
 
   private java.util.Optional<Compilation> compile(String pool) throws IOException {
-    Files.writeString(base.resolve("kafka.yaml"), text(pool));
+    Files.writeString(base.resolve("kafka.yaml"), kafkaYamlWithPool(pool));
     Findings findings = new Findings();
     var compilation = KafkaCompiler.compile(base, base.resolve("kafka.yaml"), findings);
     assertEquals(List.of(), findings.sorted());
     return compilation;
   }
 
-  private static String text(String pool) {
+  private static String kafkaYamlWithPool(String pool) {
     return """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster

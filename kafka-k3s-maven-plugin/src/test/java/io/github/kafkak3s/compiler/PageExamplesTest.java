@@ -29,29 +29,29 @@ class PageExamplesTest {
   private Path directory;
 
   @TestFactory
-  Stream<DynamicTest> examples() {
+  Stream<DynamicTest> rulePageExamplesProduceDocumentedMessages() {
     return RuleTable.rows().stream()
         .map(RuleTable.Row::rule)
-        .flatMap(rule -> RulePages.text(rule).stream()
+        .flatMap(rule -> RulePages.readPage(rule).stream()
             .map(text -> EXAMPLE.matcher(text.replace("\r\n", "\n")))
             .filter(Matcher::find)
             .map(example -> dynamicTest(
                 rule.id(),
                 () ->
-                    check(addRequiredFields(example.group(1)), example.group(2).lines()))));
+                    assertReportsMessages(addRequiredFields(example.group(1)), example.group(2).lines()))));
   }
 
-  private void check(String text, Stream<String> expected) throws Exception {
+  private void assertReportsMessages(String text, Stream<String> expected) throws Exception {
     Path file = Files.writeString(directory.resolve("kafka.yaml"), text);
     Findings findings = new Findings();
     KafkaCompiler.compile(directory, file, findings);
     List<String> said =
-        findings.sorted().stream().flatMap(PageExamplesTest::lines).toList();
+        findings.sorted().stream().flatMap(PageExamplesTest::messageLinesOf).toList();
     expected.forEach(line ->
         assertTrue(said.stream().anyMatch(each -> each.startsWith(line)), line + " in " + said));
   }
 
-  private static Stream<String> lines(Finding finding) {
+  private static Stream<String> messageLinesOf(Finding finding) {
     return Stream.of(
         finding.toString().substring(finding.place().toString().length() + 2),
         "  help: " + finding.help());

@@ -31,8 +31,8 @@ class PatchedVariablesTest {
         "{name: KAFKA_OPTS, valueFrom: {secretKeyRef: {name: a, key: b}}} | -Dzone=a $(KAFKA_OPTS)",
         "{name: CLASSPATH, value: /plugins/*} | CLASSPATH=/etc/kafka-k3s/node.jar:$(CLASSPATH)"
       })
-  void appendsListVariableToCommand(String variable, String expectedSuffix) throws IOException {
-    String set = statefulSet("containers", variable);
+  void appendsPatchedVariableToValueInCommand(String variable, String expectedSuffix) throws IOException {
+    String set = compileStatefulSetWithVariable("containers", variable);
     assertTrue(set.contains(expectedSuffix + "\n"), set);
     assertEquals(List.of(), findings.sorted());
   }
@@ -44,7 +44,7 @@ class PatchedVariablesTest {
   @Test
   void doesNotDuplicateOptionAlreadyInJvmOptions() throws IOException {
     assertFalse(
-        statefulSet("containers", "{name: KAFKA_OPTS, value: -Dzone=a}").contains("$(KAFKA_OPTS)"));
+        compileStatefulSetWithVariable("containers", "{name: KAFKA_OPTS, value: -Dzone=a}").contains("$(KAFKA_OPTS)"));
     assertEquals(List.of(), findings.sorted());
   }
 
@@ -57,12 +57,12 @@ class PatchedVariablesTest {
   })
   void reportsVariableOverriddenByCommand(String list, String name, String help)
       throws IOException {
-    statefulSet(list, "{name: " + name + ", value: other}");
+    compileStatefulSetWithVariable(list, "{name: " + name + ", value: other}");
     assertEquals(List.of(help), findings.sorted().stream().map(Finding::help).toList());
     assertEquals(12, findings.sorted().get(0).place().line());
   }
 
-  private String statefulSet(String list, String variable) throws IOException {
+  private String compileStatefulSetWithVariable(String list, String variable) throws IOException {
     Path file = Files.writeString(project.resolve("kafka.yaml"), """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that patches for the old provisioning Job also apply to the Deployment that replaced it.
  */
 class ProvisionPatchTest {
-  private static final String TOLERATION =
+  private static final String TOLERATION_PATCH =
       "{op: add, path: /spec/template/spec/tolerations, value: [{key: dedicated, operator: Exists}]}";
-  private static final String MEMORY =
+  private static final String MEMORY_LIMIT_PATCH =
       "{op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 512Mi}";
-  private static final String ANNOTATIONS =
+  private static final String ANNOTATIONS_PATCH =
       "{op: add, path: /spec/template/metadata/annotations, value: {team: shop}}";
-  private static final String RETRIES = "{op: replace, path: /spec/backoffLimit, value: 3}";
+  private static final String BACKOFF_LIMIT_PATCH = "{op: replace, path: /spec/backoffLimit, value: 3}";
 
   @TempDir
   private Path base;
@@ -67,20 +67,20 @@ class ProvisionPatchTest {
   /**
    * Commits a bundle with a provisioning Job, as an older plugin version would have generated it.
    */
-  private void commitJob() throws IOException {
+  private void commitBundleWithJob() throws IOException {
     String topics = "a: {partitions: 3}";
-    String set = compile("Job", topics, TOLERATION).get("jp-statefulset.yaml");
+    String set = compile("Job", topics, TOLERATION_PATCH).get("jp-statefulset.yaml");
     String older = set.replaceFirst("kafka-k3s/defaults: \"\\d+\"", "kafka-k3s/defaults: \"3\"");
     commit(Map.of("jp-statefulset.yaml", older));
     // Use a patch that cannot be applied to the Deployment, so that the bundle keeps the Job.
-    commit(compile("Deployment", topics, TOLERATION, "{op: remove, path: /spec/none}"));
-    Map<String, String> kept = compile("Job", topics, TOLERATION);
+    commit(compile("Deployment", topics, TOLERATION_PATCH, "{op: remove, path: /spec/none}"));
+    Map<String, String> kept = compile("Job", topics, TOLERATION_PATCH);
     assertTrue(kept.get("jp-provision-job.yaml").contains("key: dedicated"), kept::toString);
   }
 
   @Test
   void appliesJobPatchToDeploymentOfNewCluster() throws IOException {
-    String deployment = compile("Job", "a: {partitions: 3}", TOLERATION, MEMORY, ANNOTATIONS)
+    String deployment = compile("Job", "a: {partitions: 3}", TOLERATION_PATCH, MEMORY_LIMIT_PATCH, ANNOTATIONS_PATCH)
         .get("jp-provision-deployment.yaml");
     assertTrue(deployment.contains("key: dedicated"), deployment);
     assertTrue(deployment.contains("memory: 512Mi"), deployment);
@@ -93,7 +93,7 @@ class ProvisionPatchTest {
 
   @Test
   void warnsAboutJobOnlyFields() throws IOException {
-    compile("Job", "a: {partitions: 3}", TOLERATION, RETRIES);
+    compile("Job", "a: {partitions: 3}", TOLERATION_PATCH, BACKOFF_LIMIT_PATCH);
     assertEquals(
         List.of("a Deployment has replaced the Job jp-provision, and has no /spec/backoffLimit"),
         findings.sorted().stream().map(Finding::message).toList());
@@ -101,20 +101,20 @@ class ProvisionPatchTest {
 
   @Test
   void replacesCommittedJobWithDeploymentOnNextChange() throws IOException {
-    commitJob();
+    commitBundleWithJob();
     Map<String, String> files =
-        compile("Job", "a: {partitions: 3}, b: {partitions: 1}", TOLERATION, RETRIES);
+        compile("Job", "a: {partitions: 3}, b: {partitions: 1}", TOLERATION_PATCH, BACKOFF_LIMIT_PATCH);
     assertFalse(files.containsKey("jp-provision-job.yaml"));
     assertTrue(files.get("jp-provision-deployment.yaml").contains("key: dedicated"));
   }
 
   @Test
   void appliesDeploymentPatchToCommittedJob() throws IOException {
-    commitJob();
+    commitBundleWithJob();
     String replicas = "{op: add, path: /spec/minReadySeconds, value: 1}";
-    Map<String, String> files = compile("Deployment", "a: {partitions: 3}", TOLERATION);
+    Map<String, String> files = compile("Deployment", "a: {partitions: 3}", TOLERATION_PATCH);
     assertTrue(files.get("jp-provision-job.yaml").contains("key: dedicated"));
-    files = compile("Deployment", "a: {partitions: 6}", TOLERATION, replicas);
+    files = compile("Deployment", "a: {partitions: 6}", TOLERATION_PATCH, replicas);
     assertTrue(files.get("jp-provision-deployment.yaml").contains("minReadySeconds: 1"));
   }
 }

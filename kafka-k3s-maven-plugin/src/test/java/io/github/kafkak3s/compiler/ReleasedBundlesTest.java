@@ -9,15 +9,15 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.cluster.Defaults;
-import io.github.kafkak3s.compiler.cluster.Program;
-import io.github.kafkak3s.compiler.legacy.OlderDefaults;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.legacy.DowngradeChain;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
 import io.github.kafkak3s.compiler.transition.CommittedBundles;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.manifests.bundle.Ownership;
+import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ class ReleasedBundlesTest {
    * The name of the file that holds the compiler's console notes in tests. It is not part of a
    * bundle.
    */
-  private static final String NOTES = "notes.txt";
+  private static final String NOTES_FILE = "notes.txt";
 
   /** The name of the test case that has the first version of the admission policy. */
   private static final String ADMISSION_POLICY_CASE = "admission-policy";
@@ -61,14 +61,14 @@ class ReleasedBundlesTest {
    */
   private static final String PATCHED_VARIABLE_CASE = "patched-variable";
 
-  private static final String END_TO_END = "end-to-end";
+  private static final String END_TO_END_CASE = "end-to-end";
 
   private static final String OVERRIDDEN_VARIABLE_MESSAGE =
       "the variable KAFKA_OPTS has no effect: the command of the container kafka replaces it";
 
-  private static final String ANNOTATION = "    kafka-k3s/defaults: \"";
+  private static final String DEFAULTS_ANNOTATION_PREFIX = "    kafka-k3s/defaults: \"";
 
-  private static final String SCRIPT = "\n  in-sync.sh: |";
+  private static final String READINESS_SCRIPT_KEY = "\n  in-sync.sh: |";
 
   @TempDir
   private Path project;
@@ -80,14 +80,14 @@ class ReleasedBundlesTest {
           .map(directory -> directory.getFileName().toString())
           .flatMap(name -> Stream.of(Defaults.Level.values())
               .map(level -> new ReleasedBundle(name, level))
-              .filter(each -> Files.exists(each.checksums()) || each.isStoredInFull()));
+              .filter(each -> Files.exists(each.checksumFile()) || each.isStoredInFull()));
     }
 
     Path directory() {
       return CaseFiles.groupDirectory("released").resolve(name);
     }
 
-    Path checksums() {
+    Path checksumFile() {
       return directory().resolve("level-" + level.number() + ".sha256");
     }
 
@@ -99,13 +99,13 @@ class ReleasedBundlesTest {
       Defaults.Level whole = switch (name) {
         case ADMISSION_POLICY_CASE -> Defaults.Level.IN_SYNC_READINESS;
         case PATCHED_VARIABLE_CASE, "drill" -> Defaults.Level.READINESS_AGENT;
-        case END_TO_END -> Defaults.Level.CERTIFICATE_RELOAD;
+        case END_TO_END_CASE -> Defaults.Level.CERTIFICATE_RELOAD;
         default -> Defaults.Level.INITIAL;
       };
       return level == whole && Files.exists(directory().resolve("deploy/images.txt"));
     }
 
-    DynamicTest test(Executable test) {
+    DynamicTest toDynamicTest(Executable test) {
       return dynamicTest(name + " at level " + level.number(), test);
     }
   }
@@ -113,11 +113,11 @@ class ReleasedBundlesTest {
   @TestFactory
   Stream<DynamicTest> pluginUpgradeLeavesBundlesUnchanged() throws IOException {
     return ReleasedBundle.all()
-        .map(each -> each.test(() -> {
+        .map(each -> each.toDynamicTest(() -> {
           Path copy = project.resolve(each.name() + each.level());
-          SortedMap<String, String> released = copy(each, copy);
-          SortedMap<String, String> compiled = compile(copy);
-          compiled.remove(NOTES);
+          SortedMap<String, String> released = writeReleasedProject(each, copy);
+          SortedMap<String, String> compiled = compileToFiles(copy);
+          compiled.remove(NOTES_FILE);
           assertEquals(released, compiled);
         }));
   }
@@ -130,21 +130,21 @@ class ReleasedBundlesTest {
   @TestFactory
   Stream<DynamicTest> generateAdoptsDefaultsThatNeedNoRestart() throws IOException {
     return ReleasedBundle.all()
-        .map(each -> each.test(() -> {
+        .map(each -> each.toDynamicTest(() -> {
           Path copy = project.resolve(each.name() + each.level());
-          SortedMap<String, String> released = copy(each, copy);
+          SortedMap<String, String> released = writeReleasedProject(each, copy);
           SortedMap<String, String> renewed = GoldenBundles.outputFiles(
-              compilation(copy, readCommittedBundles(copy).adoptingCurrentDefaults()));
-          renewed.remove(NOTES);
+              compileProject(copy, readCommittedBundles(copy).adoptingCurrentDefaults()));
+          renewed.remove(NOTES_FILE);
           List<String> changed = changedFiles(released, renewed);
           int level = each.level().number();
           assertEquals(level >= 3 && level <= 5, !changed.isEmpty());
           assertTrue(
               changed.stream().allMatch(name -> name.endsWith("-configmap.yaml")),
               changed::toString);
-          CaseFiles.replace(copy.resolve("deploy"), renewed);
-          SortedMap<String, String> again = compile(copy);
-          again.remove(NOTES);
+          CaseFiles.replaceContents(copy.resolve("deploy"), renewed);
+          SortedMap<String, String> again = compileToFiles(copy);
+          again.remove(NOTES_FILE);
           assertEquals(renewed, again);
         }));
   }
@@ -153,55 +153,55 @@ class ReleasedBundlesTest {
   Stream<DynamicTest> fullRestartAdoptsNewestDefaults() throws IOException {
     return ReleasedBundle.all()
         .filter(each -> each.level() != Defaults.Level.newest())
-        .map(each -> each.test(() -> {
+        .map(each -> each.toDynamicTest(() -> {
           Path copy = project.resolve(each.name() + each.level());
-          SortedMap<String, String> released = copy(each, copy);
-          Defaults.Level reached = OlderDefaults.newestLevelReachableFrom(each.level());
-          edit(
+          SortedMap<String, String> released = writeReleasedProject(each, copy);
+          Defaults.Level reached = DowngradeChain.newestLevelReachableFrom(each.level());
+          editKafkaYaml(
               copy,
               text -> text.replaceAll("(?m)^ +restart: .*\n", "")
                   .replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
-          Compilation next = compilation(copy);
+          Compilation next = compileProject(copy);
           Findings breaking = new Findings();
-          Transitions.compare(readCommittedBundles(copy), next.bundles(), Set.of(), breaking);
+          Transitions.compareBundles(readCommittedBundles(copy), next.bundles(), Set.of(), breaking);
           assertFalse(breaking.hasErrors(), () -> breaking.sorted().toString());
           SortedMap<String, String> moved = GoldenBundles.outputFiles(next);
-          String notes = moved.remove(NOTES);
+          String notes = moved.remove(NOTES_FILE);
           assertEquals(
               countEnvironments(copy),
               notes
                   .lines()
-                  .filter(line -> line.contains(each.level().changesUpTo(reached)))
+                  .filter(line -> line.contains(each.level().describeChangesUpTo(reached)))
                   .count());
-          assertEquals(statefulSets(moved), countWithDefaultsVersion(moved, reached));
+          assertEquals(countStatefulSets(moved), countWithDefaultsVersion(moved, reached));
           // The readiness script must be kept, because pods that have not restarted yet still run
           // it.
           released.forEach((name, text) ->
-              assertTrue(!text.contains(SCRIPT) || moved.get(name).contains(SCRIPT), name));
-          CaseFiles.replace(copy.resolve("deploy"), moved);
-          SortedMap<String, String> again = compile(copy);
-          again.remove(NOTES);
+              assertTrue(!text.contains(READINESS_SCRIPT_KEY) || moved.get(name).contains(READINESS_SCRIPT_KEY), name));
+          CaseFiles.replaceContents(copy.resolve("deploy"), moved);
+          SortedMap<String, String> again = compileToFiles(copy);
+          again.remove(NOTES_FILE);
           assertEquals(moved, again);
         }));
   }
 
   @Test
   void partialRestartKeepsDefaults() throws IOException {
-    SortedMap<String, String> before = copy("dedicated");
-    edit(project, text -> text.replace("size: 20Gi}", "size: 20Gi}, heap: 400m"));
-    SortedMap<String, String> after = compile(project);
+    SortedMap<String, String> before = writeReleasedProject("dedicated");
+    editKafkaYaml(project, text -> text.replace("size: 20Gi}", "size: 20Gi}, heap: 400m"));
+    SortedMap<String, String> after = compileToFiles(project);
     assertEquals(List.of("orders/orders-brokers-statefulset.yaml"), changedFiles(before, after));
     assertEquals(0, countWithNewestDefaults(after));
   }
 
   @Test
   void newPoolUsesDefaultsOfExistingPools() throws IOException {
-    copy("dedicated");
-    edit(
+    writeReleasedProject("dedicated");
+    editKafkaYaml(
         project,
         text -> text
             + "    more: {roles: [broker], replicas: 1, firstNodeId: 200, storage: {size: 20Gi}}\n");
-    assertEquals(0, countWithNewestDefaults(compile(project)));
+    assertEquals(0, countWithNewestDefaults(compileToFiles(project)));
   }
 
   /**
@@ -210,13 +210,13 @@ class ReleasedBundlesTest {
    */
   @Test
   void addingPoolRestartsNoPod() throws IOException {
-    SortedMap<String, String> before = copy("extra-manifests");
+    SortedMap<String, String> before = writeReleasedProject("extra-manifests");
     String more = "more: {roles: [broker], replicas: 1, firstNodeId: 9, storage: {size: 20Gi}}";
-    edit(
+    editKafkaYaml(
         project,
         text -> text.replaceFirst(
             "(?m)^    kafka: .", "    " + more + "\n    kafka: {firstNodeId: 0, "));
-    SortedMap<String, String> after = compile(project);
+    SortedMap<String, String> after = compileToFiles(project);
     String set = "kafka/kafka-statefulset.yaml";
     String annotations = "(?m)^ {2}annotations:\n( {4}kafka-k3s/.*defaults: .*\n)+";
     assertEquals(before.get(set), after.get(set).replaceFirst(annotations, ""));
@@ -224,13 +224,13 @@ class ReleasedBundlesTest {
 
   @Test
   void keepsDefaultsWhenClusterBecomesEnvironment() throws IOException {
-    SortedMap<String, String> before = copy("dedicated");
-    edit(
+    SortedMap<String, String> before = writeReleasedProject("dedicated");
+    editKafkaYaml(
         project,
         text -> text + "environments:\n  prod: {spec: {clusterId: q3mBf0RzTkSVh7nXw2LdYA}}\n"
             + "  dev: {metadata: {namespace: dev}, spec: {clusterId: Kw9wtwHfvLxO-10ea_EaKQ}}\n");
-    edit(project, text -> text.replaceFirst("(?m)^  clusterId: .*\n", ""));
-    SortedMap<String, String> after = compile(project);
+    editKafkaYaml(project, text -> text.replaceFirst("(?m)^  clusterId: .*\n", ""));
+    SortedMap<String, String> after = compileToFiles(project);
     before.forEach((name, text) ->
         assertEquals(text, after.getOrDefault(name.replace("orders/", "prod/"), text)));
     assertEquals(2, countWithNewestDefaults(after), "the two StatefulSets of dev, which is new");
@@ -242,15 +242,15 @@ class ReleasedBundlesTest {
    */
   @Test
   void runningClusterGetsNoDefaultRetentionLimit() throws IOException {
-    copy("mixed-roles");
-    edit(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
-    SortedMap<String, String> after = compile(project);
+    writeReleasedProject("mixed-roles");
+    editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
+    SortedMap<String, String> after = compileToFiles(project);
     assertEquals(2, countWithNewestDefaults(after));
     assertFalse(after.get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
-    CaseFiles.replace(project.resolve("deploy"), Map.of());
-    assertTrue(compile(project).get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
-    edit(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  bootstrap: false\n"));
-    assertFalse(compile(project).get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
+    CaseFiles.replaceContents(project.resolve("deploy"), Map.of());
+    assertTrue(compileToFiles(project).get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
+    editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  bootstrap: false\n"));
+    assertFalse(compileToFiles(project).get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
   }
 
   /**
@@ -260,17 +260,17 @@ class ReleasedBundlesTest {
   @Test
   void topicChangeUpgradesProvisionerWithoutRestart() throws IOException {
     SortedMap<String, String> before =
-        copy(new ReleasedBundle("topics-and-users", Defaults.Level.SAFER_STARTUP), project);
-    edit(project, text -> text.replace("partitions: 12", "partitions: 24"));
-    String deletion = Transitions.compare(
-            readCommittedBundles(project), compilation(project).bundles(), Set.of(), new Findings())
-        .deletions()
+        writeReleasedProject(new ReleasedBundle("topics-and-users", Defaults.Level.SAFER_STARTUP), project);
+    editKafkaYaml(project, text -> text.replace("partitions: 12", "partitions: 24"));
+    String deletion = Transitions.compareBundles(
+            readCommittedBundles(project), compileProject(project).bundles(), Set.of(), new Findings())
+        .deleteCommands()
         .get("orders");
     assertTrue(deletion.startsWith("kubectl -n orders delete "), deletion);
     assertTrue(deletion.contains(" job/orders-provision"), deletion);
-    SortedMap<String, String> after = compile(project);
+    SortedMap<String, String> after = compileToFiles(project);
     Set<String> changed = new TreeSet<>(after.keySet());
-    changed.removeIf(name -> name.equals(NOTES) || after.get(name).equals(before.get(name)));
+    changed.removeIf(name -> name.equals(NOTES_FILE) || after.get(name).equals(before.get(name)));
     assertEquals(
         Set.of(
             "orders/kustomization.yaml",
@@ -278,11 +278,11 @@ class ReleasedBundlesTest {
             "orders/orders-provision-deployment.yaml",
             "orders/orders-provision-program-configmap.yaml"),
         changed);
-    CaseFiles.replace(project.resolve("deploy"), after);
-    assertEquals(after, compile(project));
-    edit(project, text -> text.replace("partitions: 24", "partitions: 48"));
-    BundleChanges later = Transitions.compare(
-        readCommittedBundles(project), compilation(project).bundles(), Set.of(), new Findings());
+    CaseFiles.replaceContents(project.resolve("deploy"), after);
+    assertEquals(after, compileToFiles(project));
+    editKafkaYaml(project, text -> text.replace("partitions: 24", "partitions: 48"));
+    BundleChanges later = Transitions.compareBundles(
+        readCommittedBundles(project), compileProject(project).bundles(), Set.of(), new Findings());
     assertTrue(
         later.steps().get("orders").stream()
             .anyMatch(
@@ -297,22 +297,22 @@ class ReleasedBundlesTest {
   @Test
   void statefulSetChangeUpgradesAdmissionPolicy() throws IOException {
     SortedMap<String, String> before =
-        copy(new ReleasedBundle(ADMISSION_POLICY_CASE, Defaults.Level.IN_SYNC_READINESS), project);
+        writeReleasedProject(new ReleasedBundle(ADMISSION_POLICY_CASE, Defaults.Level.IN_SYNC_READINESS), project);
     String policy = "kafka/kafka-validatingadmissionpolicy.yaml";
     assertFalse(before.get(policy).contains("finalizers"));
-    edit(
+    editKafkaYaml(
         project,
         text -> text
             + "    other: {roles: [broker], replicas: 1, firstNodeId: 20, storage: {size: 9Gi}}\n");
-    SortedMap<String, String> after = compile(project);
+    SortedMap<String, String> after = compileToFiles(project);
     assertTrue(after.get(policy).contains("finalizers"));
-    CaseFiles.replace(project.resolve("deploy"), after);
-    assertEquals(after, compile(project));
+    CaseFiles.replaceContents(project.resolve("deploy"), after);
+    assertEquals(after, compileToFiles(project));
   }
 
   @Test
   void keepsOlderDefaultsWhenPatchRequiresThem() throws IOException {
-    copy("mixed-roles");
+    writeReleasedProject("mixed-roles");
     String patch = """
           restart: again
           patches:
@@ -321,21 +321,21 @@ class ReleasedBundlesTest {
                 - op: remove
                   path: /spec/template/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution/1
         """;
-    edit(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n" + patch));
-    SortedMap<String, String> kept = GoldenBundles.outputFiles(compilation(
+    editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n" + patch));
+    SortedMap<String, String> kept = GoldenBundles.outputFiles(compileProject(
         project, readCommittedBundles(project).withAcceptedChanges(Map.of("kafka", "KK9501"))));
     assertEquals(0, countWithNewestDefaults(kept));
-    assertTrue(kept.get(NOTES).contains("newer defaults would come with this change"));
+    assertTrue(kept.get(NOTES_FILE).contains("newer defaults would come with this change"));
     assertTrue(kept.get("kafka/kafka-statefulset.yaml").contains("kafka-k3s/accepted: KK9501"));
   }
 
   @Test
   void reportsPatchedVariableOnlyWithOlderDefaults() throws IOException {
-    copy(new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
-    assertEquals(List.of(OVERRIDDEN_VARIABLE_MESSAGE), messages(project));
-    edit(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
-    assertEquals(List.of(), messages(project));
-    String set = compile(project).get("kafka/kafka-statefulset.yaml");
+    writeReleasedProject(new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
+    assertEquals(List.of(OVERRIDDEN_VARIABLE_MESSAGE), compileAndGetMessages(project));
+    editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
+    assertEquals(List.of(), compileAndGetMessages(project));
+    String set = compileToFiles(project).get("kafka/kafka-statefulset.yaml");
     assertTrue(set.contains("Level=1 $(KAFKA_OPTS)\n"), set);
   }
 
@@ -345,30 +345,30 @@ class ReleasedBundlesTest {
    */
   @Test
   void keepsDefaultsWhenPatchReplacesFormatScript() throws IOException {
-    copy(new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
+    writeReleasedProject(new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
     String patch = """
             - target: {kind: ConfigMap, name: kafka-config}
               patch: [{op: replace, path: /data/format.sh, value: "true"}]
           restart: again
         """;
-    edit(project, text -> text + patch);
-    SortedMap<String, String> after = compile(project);
+    editKafkaYaml(project, text -> text + patch);
+    SortedMap<String, String> after = compileToFiles(project);
     assertEquals(1, countWithDefaultsVersion(after, Defaults.Level.READINESS_AGENT));
-    assertTrue(after.get(NOTES).contains("Kafka finds no config"), after.get(NOTES));
+    assertTrue(after.get(NOTES_FILE).contains("Kafka finds no config"), after.get(NOTES_FILE));
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"kafka/kafka-configmap.yaml", "kafka/kafka-provision-program-configmap.yaml"})
-  void modifiedJarIsNotKept(String file) throws IOException {
-    String released = copy(
-            new ReleasedBundle(END_TO_END, Defaults.Level.CERTIFICATE_RELOAD), project)
+  void replacesModifiedJar(String file) throws IOException {
+    String released = writeReleasedProject(
+            new ReleasedBundle(END_TO_END_CASE, Defaults.Level.CERTIFICATE_RELOAD), project)
         .get(file);
     for (String damage : List.of(".jar: UEsE", ".jar: !!", ".jar: ")) {
       Files.writeString(project.resolve("deploy/" + file), released.replace(".jar: UEsD", damage));
-      Program program = file.contains("provision") ? Program.PROVISION : Program.NODE;
+      BundledProgram program = file.contains("provision") ? BundledProgram.PROVISION : BundledProgram.NODE;
       assertTrue(
-          compile(project).get(file).endsWith(".jar: " + program.jar().base64() + "\n"), damage);
+          compileToFiles(project).get(file).endsWith(".jar: " + program.jar().base64() + "\n"), damage);
     }
   }
 
@@ -377,26 +377,26 @@ class ReleasedBundlesTest {
    * from defaults version 6 lacks the SSL engine factory that pods with defaults version 7 load.
    */
   @Test
-  void releasedJarOfOlderLevelIsNotKept() throws IOException {
+  void replacesJarFromOlderDefaultsVersion() throws IOException {
     String file = "kafka/kafka-configmap.yaml";
-    String released = copy(
-            new ReleasedBundle(END_TO_END, Defaults.Level.CERTIFICATE_RELOAD), project)
+    String released = writeReleasedProject(
+            new ReleasedBundle(END_TO_END_CASE, Defaults.Level.CERTIFICATE_RELOAD), project)
         .get(file);
     Files.writeString(
         project.resolve("deploy/" + file),
         released.replace(
-            ReleasedProvisioners.nodeJar(Defaults.Level.CERTIFICATE_RELOAD),
-            ReleasedProvisioners.nodeJar(Defaults.Level.READINESS_AGENT)));
-    assertTrue(compile(project).get(file).contains(Program.NODE.jar().base64()));
+            ReleasedProvisioners.nodeJarBinaryData(Defaults.Level.CERTIFICATE_RELOAD),
+            ReleasedProvisioners.nodeJarBinaryData(Defaults.Level.READINESS_AGENT)));
+    assertTrue(compileToFiles(project).get(file).contains(BundledProgram.NODE.jar().base64()));
   }
 
   @Test
   void topicChangeReplacesOnlyTheReleasedProvisioner() throws IOException {
     SortedMap<String, String> before =
-        copy(new ReleasedBundle(END_TO_END, Defaults.Level.CERTIFICATE_RELOAD), project);
-    edit(project, text -> text.replace("partitions: 3", "partitions: 6"));
-    SortedMap<String, String> after = compile(project);
-    after.remove(NOTES);
+        writeReleasedProject(new ReleasedBundle(END_TO_END_CASE, Defaults.Level.CERTIFICATE_RELOAD), project);
+    editKafkaYaml(project, text -> text.replace("partitions: 3", "partitions: 6"));
+    SortedMap<String, String> after = compileToFiles(project);
+    after.remove(NOTES_FILE);
     assertEquals(
         List.of(
             "kafka/kafka-provision-configmap.yaml",
@@ -405,24 +405,24 @@ class ReleasedBundlesTest {
         changedFiles(before, after));
     assertTrue(after
         .get("kafka/kafka-provision-program-configmap.yaml")
-        .contains(Program.PROVISION.jar().sha256()));
+        .contains(BundledProgram.PROVISION.jar().sha256()));
   }
 
   @Test
-  void levelSixReachesNewestLevelInTwoRestarts() throws IOException {
-    copy(new ReleasedBundle("drill", Defaults.Level.READINESS_AGENT), project);
-    edit(project, text -> text + "  restart: first\n");
-    SortedMap<String, String> first = compile(project);
+  void defaultsVersionSixUpgradesToNewestInTwoRestarts() throws IOException {
+    writeReleasedProject(new ReleasedBundle("drill", Defaults.Level.READINESS_AGENT), project);
+    editKafkaYaml(project, text -> text + "  restart: first\n");
+    SortedMap<String, String> first = compileToFiles(project);
     assertTrue(
-        first.get("kafka/kafka-configmap.yaml").contains(Program.NODE.jar().base64()));
-    CaseFiles.replace(project.resolve("deploy"), first);
-    edit(project, text -> text.replace("restart: first", "restart: second"));
-    SortedMap<String, String> second = compile(project);
+        first.get("kafka/kafka-configmap.yaml").contains(BundledProgram.NODE.jar().base64()));
+    CaseFiles.replaceContents(project.resolve("deploy"), first);
+    editKafkaYaml(project, text -> text.replace("restart: first", "restart: second"));
+    SortedMap<String, String> second = compileToFiles(project);
     assertEquals(1, countWithNewestDefaults(second));
     assertFalse(second.get("kafka/kafka-configmap.yaml").contains("binaryData"));
   }
 
-  private static List<String> messages(Path directory) {
+  private static List<String> compileAndGetMessages(Path directory) {
     Findings findings = new Findings();
     KafkaCompiler.compile(
         directory,
@@ -434,39 +434,39 @@ class ReleasedBundlesTest {
 
   @Test
   void keepsDefaultsDespiteCrlfOrMergeMarkers() throws IOException {
-    SortedMap<String, String> before = copy("mixed-roles");
+    SortedMap<String, String> before = writeReleasedProject("mixed-roles");
     for (String set : List.of("kafka", "kafka-more")) {
       Path file = project.resolve("deploy/kafka/" + set + "-statefulset.yaml");
       Files.writeString(file, Files.readString(file).replace("\n", "\r\n"));
     }
-    assertEquals(before, compile(project));
+    assertEquals(before, compileToFiles(project));
     Path file = project.resolve("deploy/kafka/kafka-statefulset.yaml");
     Files.writeString(
         file, Files.readString(file).replace("spec:\r\n", "<<<<<<< HEAD\r\nspec:\r\n"));
-    assertEquals(before, compile(project));
+    assertEquals(before, compileToFiles(project));
   }
 
-  private SortedMap<String, String> copy(String name) throws IOException {
-    return copy(new ReleasedBundle(name, Defaults.Level.INITIAL), project);
+  private SortedMap<String, String> writeReleasedProject(String name) throws IOException {
+    return writeReleasedProject(new ReleasedBundle(name, Defaults.Level.INITIAL), project);
   }
 
   /**
    * Writes a project with the bundle that the released plugin generated, and returns the files in
    * its deploy/ directory.
    */
-  private static SortedMap<String, String> copy(ReleasedBundle released, Path directory)
+  private static SortedMap<String, String> writeReleasedProject(ReleasedBundle released, Path directory)
       throws IOException {
-    CaseFiles.replace(directory, CaseFiles.readFiles(released.directory()));
-    if (Files.exists(released.checksums())) {
-      String expected = Files.readString(released.checksums());
+    CaseFiles.replaceContents(directory, CaseFiles.readFiles(released.directory()));
+    if (Files.exists(released.checksumFile())) {
+      String expected = Files.readString(released.checksumFile());
       Map<String, String> committed = CaseFiles.readFiles(directory.resolve("deploy"));
-      committed.putAll(statefulSets(expected, released.level()));
-      committed.putAll(configMaps(expected, released.level()));
-      committed.putAll(ReleasedProvisioners.files(
+      committed.putAll(stubStatefulSets(expected, released.level()));
+      committed.putAll(stubConfigMaps(expected, released.level()));
+      committed.putAll(ReleasedProvisioners.provisionerFiles(
           Files.readString(directory.resolve("kafka.yaml")), released.level()));
-      CaseFiles.replace(directory.resolve("deploy"), committed);
-      SortedMap<String, String> texts = compile(directory);
-      texts.remove(NOTES);
+      CaseFiles.replaceContents(directory.resolve("deploy"), committed);
+      SortedMap<String, String> texts = compileToFiles(directory);
+      texts.remove(NOTES_FILE);
       StringBuilder found = new StringBuilder();
       texts.forEach((file, text) -> found
           .append(HexFormat.of().formatHex(Checksum.of(text.getBytes(UTF_8))))
@@ -474,7 +474,7 @@ class ReleasedBundlesTest {
           .append(file)
           .append('\n'));
       assertEquals(expected, found.toString());
-      CaseFiles.replace(directory.resolve("deploy"), texts);
+      CaseFiles.replaceContents(directory.resolve("deploy"), texts);
     }
     return CaseFiles.readFiles(directory.resolve("deploy"));
   }
@@ -483,20 +483,20 @@ class ReleasedBundlesTest {
    * Returns stub StatefulSets that contain only the annotation with the defaults version. Stubs for
    * defaults version 1 have no annotation.
    */
-  private static Map<String, String> statefulSets(String checksums, Defaults.Level level) {
-    String annotation = level == Defaults.Level.INITIAL ? "" : ANNOTATION + level.number() + "\"\n";
+  private static Map<String, String> stubStatefulSets(String checksums, Defaults.Level level) {
+    String annotation = level == Defaults.Level.INITIAL ? "" : DEFAULTS_ANNOTATION_PREFIX + level.number() + "\"\n";
     return checksums
         .lines()
         .map(line -> line.substring(line.lastIndexOf(' ') + 1))
         .filter(file -> file.endsWith("-statefulset.yaml"))
-        .collect(Collectors.toMap(file -> file, file -> Ownership.HEADER + "\n" + annotation));
+        .collect(Collectors.toMap(file -> file, file -> GeneratedFileMarkers.HEADER + "\n" + annotation));
   }
 
   /** Returns stub ConfigMaps with only a format policy and the released {@code node.jar}. */
-  private static Map<String, String> configMaps(String checksums, Defaults.Level level)
+  private static Map<String, String> stubConfigMaps(String checksums, Defaults.Level level)
       throws IOException {
     String stub =
-        Ownership.HEADER + "\ndata:\n  format.policy: |\n" + ReleasedProvisioners.nodeJar(level);
+        GeneratedFileMarkers.HEADER + "\ndata:\n  format.policy: |\n" + ReleasedProvisioners.nodeJarBinaryData(level);
     return checksums
         .lines()
         .map(line -> line.substring(line.lastIndexOf(' ') + 1))
@@ -504,7 +504,7 @@ class ReleasedBundlesTest {
         .collect(Collectors.toMap(file -> file, file -> stub));
   }
 
-  private static void edit(Path directory, UnaryOperator<String> change) throws IOException {
+  private static void editKafkaYaml(Path directory, UnaryOperator<String> change) throws IOException {
     Path file = directory.resolve("kafka.yaml");
     String text = Files.readString(file);
     String changed = change.apply(text);
@@ -512,19 +512,19 @@ class ReleasedBundlesTest {
     Files.writeString(file, changed);
   }
 
-  private static SortedMap<String, String> compile(Path directory) {
-    return GoldenBundles.outputFiles(compilation(directory));
+  private static SortedMap<String, String> compileToFiles(Path directory) {
+    return GoldenBundles.outputFiles(compileProject(directory));
   }
 
   private static CommittedBundles readCommittedBundles(Path directory) {
     return CommittedBundles.of(directory.resolve("deploy"), "deploy");
   }
 
-  private static Compilation compilation(Path directory) {
-    return compilation(directory, readCommittedBundles(directory));
+  private static Compilation compileProject(Path directory) {
+    return compileProject(directory, readCommittedBundles(directory));
   }
 
-  private static Compilation compilation(Path directory, CommittedBundles committed) {
+  private static Compilation compileProject(Path directory, CommittedBundles committed) {
     Findings findings = new Findings();
     Optional<Compilation> compilation = KafkaCompiler.compile(
         directory, directory.resolve("kafka.yaml"), Optional.of(committed), findings);
@@ -549,7 +549,7 @@ class ReleasedBundlesTest {
     }
   }
 
-  private static long statefulSets(Map<String, String> texts) {
+  private static long countStatefulSets(Map<String, String> texts) {
     return texts.keySet().stream()
         .filter(name -> name.endsWith("-statefulset.yaml"))
         .count();
@@ -560,7 +560,7 @@ class ReleasedBundlesTest {
   }
 
   private static long countWithDefaultsVersion(Map<String, String> texts, Defaults.Level level) {
-    String annotation = ANNOTATION + level.number() + "\"\n";
+    String annotation = DEFAULTS_ANNOTATION_PREFIX + level.number() + "\"\n";
     return new TreeMap<>(texts)
         .values().stream().filter(text -> text.contains(annotation)).count();
   }

@@ -3,13 +3,13 @@ package io.github.kafkak3s.compiler;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Defaults.Level;
-import io.github.kafkak3s.compiler.cluster.Defaults.Provisioner;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.Defaults.ProvisionerVersion;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
-import io.github.kafkak3s.manifests.bundle.Ownership;
+import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Base64;
@@ -21,17 +21,17 @@ final class ReleasedProvisioners {
   private ReleasedProvisioners() {}
 
   /** Returns the provisioner's files for each cluster of a kafka.yaml, by path below deploy/. */
-  static Map<String, String> files(String kafkaYaml, Level level) throws IOException {
+  static Map<String, String> provisionerFiles(String kafkaYaml, Level level) throws IOException {
     Defaults defaults = new Defaults(level, level);
     defaults = defaults.withProvisionerAndJars(
-        defaults.hasProvisionJob() ? Provisioner.JOB : Provisioner.INIT_CONTAINER,
-        Map.of(Program.PROVISION, Program.Jar.of(Base64.getDecoder().decode(provisionJar(level)))));
+        defaults.hasProvisionJob() ? ProvisionerVersion.JOB : ProvisionerVersion.INIT_CONTAINER,
+        Map.of(BundledProgram.PROVISION, BundledProgram.Jar.of(Base64.getDecoder().decode(provisionJar(level)))));
     Map<String, String> files = new TreeMap<>();
     for (KafkaFile file :
         KafkaFileReader.read("kafka.yaml", kafkaYaml, new Findings()).orElseThrow()) {
-      Rendering.of(file, defaults, "", new OptionCatalogues()).texts().forEach((name, text) -> {
+      RenderedCluster.render(file, defaults, "", new OptionCatalogues()).texts().forEach((name, text) -> {
         if (name.startsWith(file.name() + "-provision")) {
-          files.put(file.directory() + "/" + name, Ownership.HEADER + "\n" + text);
+          files.put(file.directory() + "/" + name, GeneratedFileMarkers.HEADER + "\n" + text);
         }
       });
     }
@@ -42,28 +42,28 @@ final class ReleasedProvisioners {
    * Returns the {@code binaryData} section of a ConfigMap, containing the {@code node.jar} that was
    * released with the given defaults version.
    */
-  static String nodeJar(Level level) throws IOException {
+  static String nodeJarBinaryData(Level level) throws IOException {
     return switch (level) {
-      case READINESS_AGENT -> "binaryData:\n  node.jar: " + jar("drill", "kafka") + "\n";
-      case CERTIFICATE_RELOAD -> "binaryData:\n  node.jar: " + jar("end-to-end", "kafka") + "\n";
+      case READINESS_AGENT -> "binaryData:\n  node.jar: " + readBase64Jar("drill", "kafka") + "\n";
+      case CERTIFICATE_RELOAD -> "binaryData:\n  node.jar: " + readBase64Jar("end-to-end", "kafka") + "\n";
       default -> "";
     };
   }
 
   private static String provisionJar(Level level) throws IOException {
     if (level.number() >= Level.READINESS_AGENT.number()) {
-      return jar("drill", "kafka-provision-program");
+      return readBase64Jar("drill", "kafka-provision-program");
     }
-    return read(level.number() <= 3 ? "provision-3.base64" : "provision-5.base64")
+    return readFixtureFile(level.number() <= 3 ? "provision-3.base64" : "provision-5.base64")
         .strip();
   }
 
-  private static String jar(String fixture, String owner) throws IOException {
-    String configMap = read(fixture + "/deploy/kafka/" + owner + "-configmap.yaml");
+  private static String readBase64Jar(String fixture, String owner) throws IOException {
+    String configMap = readFixtureFile(fixture + "/deploy/kafka/" + owner + "-configmap.yaml");
     return configMap.substring(configMap.lastIndexOf(' ')).strip();
   }
 
-  private static String read(String file) throws IOException {
+  private static String readFixtureFile(String file) throws IOException {
     return Files.readString(CaseFiles.groupDirectory("released").resolve(file));
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * commits to kafka.yaml.
  */
 class ReplicaMovesTest {
-  private static final String STATE = "kafka-provision-configmap.yaml";
+  private static final String STATE_CONFIG_MAP_FILE = "kafka-provision-configmap.yaml";
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
@@ -39,60 +39,60 @@ class ReplicaMovesTest {
 
   @Test
   void brokerIsAddedDrainedRemovedAndAddedAgain() throws IOException {
-    commit("");
-    assertFalse(files.containsKey(STATE));
+    commitAndGetMoveLines("");
+    assertFalse(files.containsKey(STATE_CONFIG_MAP_FILE));
     String kafkaPods = files.get("kafka-statefulset.yaml");
-    assertEquals(List.of("added 100", "added 101"), commit(brokers(2)));
-    assertEquals(List.of("added 100", "drain 101"), commit(brokers(2) + drain(1)));
-    assertEquals(List.of("added 100", "removed 101"), commit(brokers(1)));
-    assertEquals(List.of("added 100", "added 101"), commit(brokers(2)));
-    assertEquals(List.of("removed 100", "removed 101"), commit(""));
+    assertEquals(List.of("added 100", "added 101"), commitAndGetMoveLines(brokerPoolYaml(2)));
+    assertEquals(List.of("added 100", "drain 101"), commitAndGetMoveLines(brokerPoolYaml(2) + drainYaml(1)));
+    assertEquals(List.of("added 100", "removed 101"), commitAndGetMoveLines(brokerPoolYaml(1)));
+    assertEquals(List.of("added 100", "added 101"), commitAndGetMoveLines(brokerPoolYaml(2)));
+    assertEquals(List.of("removed 100", "removed 101"), commitAndGetMoveLines(""));
     assertEquals(kafkaPods, files.get("kafka-statefulset.yaml"));
   }
 
   @Test
-  void unrelatedCommitDoesNotEndAMove() throws IOException {
-    commit(brokers(1));
-    commit(brokers(2));
-    assertEquals(List.of("added 101"), commit(brokers(2) + "  topics: {orders: {}}\n"));
+  void unrelatedCommitKeepsPendingReplicaMove() throws IOException {
+    commitAndGetMoveLines(brokerPoolYaml(1));
+    commitAndGetMoveLines(brokerPoolYaml(2));
+    assertEquals(List.of("added 101"), commitAndGetMoveLines(brokerPoolYaml(2) + "  topics: {orders: {}}\n"));
   }
 
   @Test
-  void brokerThatIsNoLongerDrainedIsFilled() throws IOException {
+  void brokerRemovedFromDrainListCountsAsAdded() throws IOException {
     assertEquals(
         List.of("drain 100", "throttle 20971520"),
-        commit(brokers(1) + drain(0) + "  rebalance: {throttle: 20Mi}\n"));
-    assertEquals(List.of("added 100"), commit(brokers(1)));
+        commitAndGetMoveLines(brokerPoolYaml(1) + drainYaml(0) + "  rebalance: {throttle: 20Mi}\n"));
+    assertEquals(List.of("added 100"), commitAndGetMoveLines(brokerPoolYaml(1)));
   }
 
   @Test
   void replicasAreRemovedOnlyAfterACommitLowersTheFactor() throws IOException {
-    assertEquals(List.of(), commit(factor(1)));
-    assertEquals(List.of(), commit(factor(3)));
-    assertEquals(List.of("shrink orders from=3"), commit(factor(1)));
-    assertEquals(List.of("shrink orders from=3"), commit(factor(2)));
-    assertEquals(List.of(), commit(factor(3)));
-    assertEquals(List.of(), commit("  topics: {orders: {partitions: 2}}\n"));
-    assertEquals(List.of("shrink orders from=3"), commit(factor(2)));
+    assertEquals(List.of(), commitAndGetMoveLines(topicYamlWithReplicas(1)));
+    assertEquals(List.of(), commitAndGetMoveLines(topicYamlWithReplicas(3)));
+    assertEquals(List.of("shrink orders from=3"), commitAndGetMoveLines(topicYamlWithReplicas(1)));
+    assertEquals(List.of("shrink orders from=3"), commitAndGetMoveLines(topicYamlWithReplicas(2)));
+    assertEquals(List.of(), commitAndGetMoveLines(topicYamlWithReplicas(3)));
+    assertEquals(List.of(), commitAndGetMoveLines("  topics: {orders: {partitions: 2}}\n"));
+    assertEquals(List.of("shrink orders from=3"), commitAndGetMoveLines(topicYamlWithReplicas(2)));
   }
 
   @Test
-  void internalTopicsFollowAHigherFactor() throws IOException {
-    commit("  config: {offsets.topic.replication.factor: 1}\n");
-    assertTrue(commit("").contains("replicate __consumer_offsets replicas=3"));
-    assertFalse(files.get(STATE).contains("replicate *"));
+  void addsInternalTopicReplicasWhenFactorIsRaised() throws IOException {
+    commitAndGetMoveLines("  config: {offsets.topic.replication.factor: 1}\n");
+    assertTrue(commitAndGetMoveLines("").contains("replicate __consumer_offsets replicas=3"));
+    assertFalse(files.get(STATE_CONFIG_MAP_FILE).contains("replicate *"));
   }
 
-  private static String brokers(int count) {
+  private static String brokerPoolYaml(int count) {
     return "    more: {roles: [broker], replicas: %s, firstNodeId: 100, storage: {size: 10Gi}}\n"
         .formatted(count);
   }
 
-  private static String drain(int ordinal) {
+  private static String drainYaml(int ordinal) {
     return "  drain: [kafka-more-" + ordinal + "]\n";
   }
 
-  private static String factor(int replicas) {
+  private static String topicYamlWithReplicas(int replicas) {
     return "  topics: {orders: {replicationFactor: %s, config: {min.insync.replicas: 1}}}\n"
         .formatted(replicas);
   }
@@ -101,12 +101,12 @@ class ReplicaMovesTest {
    * Generates the bundle twice and asserts that the second run changes nothing, as the
    * {@code check} goal would. Returns the replica move lines of the provisioner's state file.
    */
-  private List<String> commit(String ending) throws IOException {
+  private List<String> commitAndGetMoveLines(String ending) throws IOException {
     Files.writeString(project.resolve("kafka.yaml"), KAFKA_YAML + ending);
     files = generate();
     assertEquals(files, generate());
     return files
-        .getOrDefault(STATE, "")
+        .getOrDefault(STATE_CONFIG_MAP_FILE, "")
         .lines()
         .map(String::strip)
         .filter(line -> line.matches("(added|drain|removed|shrink|throttle|replicate) .*"))
@@ -125,7 +125,7 @@ class ReplicaMovesTest {
         .bundles()
         .get(0)
         .files();
-    CaseFiles.replace(output.resolve("kafka"), generated);
+    CaseFiles.replaceContents(output.resolve("kafka"), generated);
     return generated;
   }
 }

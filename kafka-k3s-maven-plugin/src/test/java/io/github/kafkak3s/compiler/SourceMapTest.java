@@ -75,7 +75,7 @@ class SourceMapTest {
           kafka: {replicas: 3, storage: {size: 10Gi}}
       """;
 
-  private static KafkaFile read(String text) {
+  private static KafkaFile parseKafkaYaml(String text) {
     Findings findings = new Findings();
     return KafkaFileReader.read("kafka.yaml", text, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()))
@@ -84,8 +84,8 @@ class SourceMapTest {
 
   /** Returns the kafka.yaml text from a value's source location to the end of the line. */
   private static String sourceTextOf(
-      String text, String field, String property, SourceMap.Value value) {
-    Place place = new SourceMap(read(text)).of(field, property, value);
+      String text, String field, String property, SourceMap.GeneratedValue value) {
+    Place place = new SourceMap(parseKafkaYaml(text)).locate(field, property, value);
     String line = text.lines().toList().get(place.line() - 1);
     return line.substring(place.column() - 1);
   }
@@ -102,18 +102,18 @@ class SourceMapTest {
     String name = "kafka-provision-0123abcdef";
     assertEquals(
         "topics: {orders: {}}",
-        sourceTextOf(text, "", "", new SourceMap.Value("Job", name, "/spec/backoffLimit", "10")));
+        sourceTextOf(text, "", "", new SourceMap.GeneratedValue("Job", name, "/spec/backoffLimit", "10")));
     assertEquals(
         "topics: {orders: {}}",
         sourceTextOf(
             text,
             "",
             "",
-            new SourceMap.Value("Deployment", "kafka-provision", "/spec/replicas", "")));
+            new SourceMap.GeneratedValue("Deployment", "kafka-provision", "/spec/replicas", "")));
     assertEquals(
         "{op: add, path: /spec/template/spec/hostNetwork, value: true}",
         sourceTextOf(
-            text, "", "", new SourceMap.Value("Job", name, "/spec/template/spec/hostNetwork", "")));
+            text, "", "", new SourceMap.GeneratedValue("Job", name, "/spec/template/spec/hostNetwork", "")));
   }
 
   @ParameterizedTest
@@ -136,7 +136,7 @@ class SourceMapTest {
           metrics: {}
         """;
     String found = sourceTextOf(
-        text, "", "", new SourceMap.Value(kind, name, pointer, line == null ? "" : line));
+        text, "", "", new SourceMap.GeneratedValue(kind, name, pointer, line == null ? "" : line));
     assertEquals(expected, found.substring(0, expected.length()));
   }
 
@@ -175,7 +175,7 @@ class SourceMapTest {
       """)
   void mapsStatefulSetValues(String pointer, String expected) {
     String found = sourceTextOf(
-        FULL_KAFKA_YAML, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, ""));
+        FULL_KAFKA_YAML, "", "", new SourceMap.GeneratedValue("StatefulSet", "shop-brokers", pointer, ""));
     assertEquals(expected, found.substring(0, Math.min(expected.length(), found.length())));
   }
 
@@ -188,7 +188,7 @@ class SourceMapTest {
   void mapsCommandArguments(String text, String expected) {
     String pointer = "/spec/template/spec/containers/0/command/3";
     String found = sourceTextOf(
-        FULL_KAFKA_YAML, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, text));
+        FULL_KAFKA_YAML, "", "", new SourceMap.GeneratedValue("StatefulSet", "shop-brokers", pointer, text));
     assertEquals(expected, found.substring(0, expected.length()));
   }
 
@@ -207,22 +207,22 @@ class SourceMapTest {
       auto.create.topics.enable=false | config:
       """)
   void mapsKafkaProperties(String line, String expected) {
-    SourceMap.Value value =
-        new SourceMap.Value("ConfigMap", "shop-brokers-config", "/data/a.properties", line);
+    SourceMap.GeneratedValue value =
+        new SourceMap.GeneratedValue("ConfigMap", "shop-brokers-config", "/data/a.properties", line);
     assertEquals(
         expected, sourceTextOf(FULL_KAFKA_YAML, "", "", value).substring(0, expected.length()));
   }
 
   @Test
   void mapsOmittedPropertyToEnclosingSection() {
-    SourceMap.Value value =
-        new SourceMap.Value("ConfigMap", "kafka-config", "/data/a.properties", "process.roles=x");
+    SourceMap.GeneratedValue value =
+        new SourceMap.GeneratedValue("ConfigMap", "kafka-config", "/data/a.properties", "process.roles=x");
     assertEquals(
         "kafka: {replicas: 3, storage: {size: 10Gi}}",
         sourceTextOf(MINIMAL_KAFKA_YAML, "", "", value));
     assertEquals("spec:", sourceTextOf(MINIMAL_KAFKA_YAML, "", "log.retention.bytes", value));
-    SourceMap.Value of =
-        new SourceMap.Value("ConfigMap", "shop-brokers-config", value.pointer(), "");
+    SourceMap.GeneratedValue of =
+        new SourceMap.GeneratedValue("ConfigMap", "shop-brokers-config", value.pointer(), "");
     assertEquals(
         "log.segment.bytes: 134217728", sourceTextOf(FULL_KAFKA_YAML, "", "log.segment.bytes", of));
     assertEquals("num.partitions: 3", sourceTextOf(FULL_KAFKA_YAML, "", "num.partitions", of));
@@ -237,18 +237,18 @@ class SourceMapTest {
         List.of("Namespace", "namespace: {create"),
         List.of("ServiceAccount", "spec:"))) {
       String found = sourceTextOf(
-          FULL_KAFKA_YAML, "", "", new SourceMap.Value(each.get(0), "shop", "/spec", ""));
+          FULL_KAFKA_YAML, "", "", new SourceMap.GeneratedValue(each.get(0), "shop", "/spec", ""));
       assertEquals(each.get(1), found.substring(0, each.get(1).length()));
       String small = sourceTextOf(
-          MINIMAL_KAFKA_YAML, "", "", new SourceMap.Value(each.get(0), "kafka", "/spec", ""));
+          MINIMAL_KAFKA_YAML, "", "", new SourceMap.GeneratedValue(each.get(0), "kafka", "/spec", ""));
       assertEquals("spec:", small);
     }
   }
 
   @Test
   void usesFieldRequestedByRule() {
-    SourceMap.Value replicas =
-        new SourceMap.Value("StatefulSet", "shop-brokers", "/spec/replicas", "4");
+    SourceMap.GeneratedValue replicas =
+        new SourceMap.GeneratedValue("StatefulSet", "shop-brokers", "/spec/replicas", "4");
     assertEquals("roles: [broker]", sourceTextOf(FULL_KAFKA_YAML, "roles", "", replicas));
     assertEquals(
         "podDisruptionBudget: 1",

@@ -18,10 +18,10 @@ import java.nio.file.Files;
 final class CertManagerCluster {
   static final String SECRET = "kafka-user-shop";
 
-  private static final String ISSUERS = "issuers.yaml";
+  private static final String ISSUERS_FILE = "issuers.yaml";
 
   private final TestCluster testCluster;
-  private Namespace web;
+  private TestNamespace web;
   private boolean hasIssuers;
 
   CertManagerCluster(TestCluster testCluster) {
@@ -34,31 +34,31 @@ final class CertManagerCluster {
         "cert-manager is not installed");
   }
 
-  String issuer() {
+  String issuerName() {
     return testCluster.namespace().name() + "-ca";
   }
 
-  Namespace clientNamespace() {
+  TestNamespace clientNamespace() {
     return web;
   }
 
   void createIssuers() {
-    String manifests = blockAfter("## Create a CA")
-        .replace("ame: kafka-ca", "ame: " + issuer())
-        .replace("commonName: " + issuer(), "commonName: kafka-ca")
-        .replace("name: self-signed", "name: " + issuer() + "-root");
-    testCluster.project().write(ISSUERS, manifests);
+    String manifests = docCodeBlockUnderHeading("## Create a CA")
+        .replace("ame: kafka-ca", "ame: " + issuerName())
+        .replace("commonName: " + issuerName(), "commonName: kafka-ca")
+        .replace("name: self-signed", "name: " + issuerName() + "-root");
+    testCluster.project().write(ISSUERS_FILE, manifests);
     hasIssuers = true;
-    testCluster.project().sh("kubectl create -f " + ISSUERS).outputOrFail();
+    testCluster.project().sh("kubectl create -f " + ISSUERS_FILE).outputOrFail();
   }
 
   void deleteIssuers() {
     if (hasIssuers) {
       testCluster
           .project()
-          .sh("kubectl delete --ignore-not-found -f " + ISSUERS)
+          .sh("kubectl delete --ignore-not-found -f " + ISSUERS_FILE)
           .outputOrFail();
-      kubectlInCertManager("delete secret --ignore-not-found " + issuer());
+      kubectlInCertManagerNamespace("delete secret --ignore-not-found " + issuerName());
     }
   }
 
@@ -74,9 +74,9 @@ final class CertManagerCluster {
         users:
           shop: {namespace: %5$s, writes: [%6$s], reads: [%6$s]}
         """.formatted(
-            TestCluster.KAFKA,
-            TestCluster.SMALL,
-            issuer(),
+            TestCluster.KAFKA_VERSION,
+            TestCluster.SMALL_POOL_FIELDS,
+            issuerName(),
             authentication,
             web.name(),
             ClientProgram.TOPIC));
@@ -84,7 +84,7 @@ final class CertManagerCluster {
   }
 
   /** Starts a client that mounts nothing but its user's Secret. */
-  Client startClient() {
+  ClientDeployment startClient() {
     testCluster.awaitRollout();
     return testCluster.startClient(web, SECRET);
   }
@@ -93,18 +93,18 @@ final class CertManagerCluster {
    * Returns the commands under a heading of docs/cert-manager.md, as a shell script that stops at
    * the first error.
    */
-  String commandsAfter(String heading) {
+  String docCommandsUnderHeading(String heading) {
     return "set -e\n"
-        + blockAfter(heading)
+        + docCodeBlockUnderHeading(heading)
             .replace("-n kafka ", "-n " + testCluster.namespace().name() + " ")
-            .replace("mvn kafka-k3s:secrets", String.join(" ", Project.mvnCommand("secrets")));
+            .replace("mvn kafka-k3s:secrets", String.join(" ", TestProject.mvnCommand("secrets")));
   }
 
   /** Waits until the output of the {@code status} goal contains a text, and returns the output. */
-  String awaitProblem(String text) {
+  String awaitStatusContaining(String text) {
     StringBuilder log = new StringBuilder();
     Wait.until("status reports: " + text, () -> {
-      String output = testCluster.project().startMvn("status").finish().output();
+      String output = testCluster.project().startMvn("status").awaitExit().output();
       assertTrue(output.contains(text), output);
       return !log.append(output).isEmpty();
     });
@@ -119,11 +119,11 @@ final class CertManagerCluster {
    * @param patch the JSON merge patch for the {@code spec} of the CA's Certificate
    */
   void renewCa(String patch) {
-    String revision = "get certificate " + issuer() + " -o jsonpath={.status.revision}";
-    String before = kubectlInCertManager(revision);
-    kubectlInCertManager(
-        "patch certificate " + issuer() + " --type=merge -p '{\"spec\": " + patch + "}'");
-    Wait.until("the CA is renewed", () -> !kubectlInCertManager(revision).equals(before));
+    String revision = "get certificate " + issuerName() + " -o jsonpath={.status.revision}";
+    String before = kubectlInCertManagerNamespace(revision);
+    kubectlInCertManagerNamespace(
+        "patch certificate " + issuerName() + " --type=merge -p '{\"spec\": " + patch + "}'");
+    Wait.until("the CA is renewed", () -> !kubectlInCertManagerNamespace(revision).equals(before));
     String state = certificateState();
     testCluster.namespace().kubectl("delete", "secret", "kafka-tls");
     Wait.until("the broker uses the new certificate", () -> {
@@ -140,12 +140,12 @@ final class CertManagerCluster {
   }
 
   /** Asserts that the client reaches the client port, but not the inter-broker port. */
-  void assertPoliciesAreEnforced() {
-    assertEquals(0, connect(9095).status());
-    assertNotEquals(0, connect(9094).status(), "the cluster does not enforce NetworkPolicies");
+  void assertNetworkPoliciesAreEnforced() {
+    assertEquals(0, tryConnectToBroker(9095).status());
+    assertNotEquals(0, tryConnectToBroker(9094).status(), "the cluster does not enforce NetworkPolicies");
   }
 
-  private Command.Result connect(int port) {
+  private Command.Result tryConnectToBroker(int port) {
     String host = "kafka-0.kafka." + testCluster.namespace().name() + ".svc.cluster.local";
     return web.tryKubectl(
         "exec",
@@ -158,14 +158,14 @@ final class CertManagerCluster {
         "exec 3<>/dev/tcp/" + host + "/" + port);
   }
 
-  private String kubectlInCertManager(String arguments) {
+  private String kubectlInCertManagerNamespace(String arguments) {
     return testCluster.project().sh("kubectl -n cert-manager " + arguments).outputOrFail();
   }
 
   /** Returns the first code block after a heading of docs/cert-manager.md. */
-  private static String blockAfter(String heading) {
+  private static String docCodeBlockUnderHeading(String heading) {
     try {
-      String page = Files.readString(CaseFiles.repository().resolve("docs/cert-manager.md"));
+      String page = Files.readString(CaseFiles.repositoryRoot().resolve("docs/cert-manager.md"));
       assertTrue(page.contains("\n" + heading + "\n"), heading);
       String block = page.substring(page.indexOf("\n" + heading + "\n")).split("```", 3)[1];
       return block.substring(block.indexOf('\n') + 1);

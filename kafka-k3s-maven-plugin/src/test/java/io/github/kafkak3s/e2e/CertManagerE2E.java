@@ -17,7 +17,7 @@ class CertManagerE2E {
 
   private static final CertManagerCluster cluster = new CertManagerCluster(testCluster);
 
-  private static Client client;
+  private static ClientDeployment client;
 
   @BeforeAll
   static void requireCertManager() {
@@ -32,36 +32,36 @@ class CertManagerE2E {
   @Test
   @Order(1)
   void clientInAnotherNamespaceNeedsOnlyItsSecret() {
-    testCluster.runScenario("cert-manager, SCRAM: first start", Restarts.none(), () -> {
+    testCluster.runScenario("cert-manager, SCRAM: first start", ExpectedRestarts.none(), () -> {
       cluster.deploy("scram-sha-512");
-      cluster.awaitProblem("ClusterIssuer " + cluster.issuer() + " does not exist");
+      cluster.awaitStatusContaining("ClusterIssuer " + cluster.issuerName() + " does not exist");
       cluster.createIssuers();
       updateSecrets();
       client = cluster.startClient();
     });
-    cluster.assertPoliciesAreEnforced();
+    cluster.assertNetworkPoliciesAreEnforced();
   }
 
   @Test
   @Order(2)
   void newClientWithOldSecretConnectsAfterCaIsRenewed() {
-    testCluster.runScenario("cert-manager, SCRAM: CA renewed with its key", Restarts.none(), () -> {
+    testCluster.runScenario("cert-manager, SCRAM: CA renewed with its key", ExpectedRestarts.none(), () -> {
       cluster.renewCa("{\"duration\": \"87601h\"}");
       testCluster.stopClient(client);
       client = cluster.startClient();
     });
-    String status = testCluster.awaitStatus();
+    String status = testCluster.awaitHealthyStatus();
     assertFalse(status.contains("The CA "), status);
   }
 
   @Test
   @Order(3)
-  void statusReportsChangedCaAndSecretsGoalRecovers() {
-    testCluster.runScenario("cert-manager, SCRAM: CA replaced", Restarts.none(), () -> {
+  void statusReportsChangedCaUntilSecretsAreUpdated() {
+    testCluster.runScenario("cert-manager, SCRAM: CA replaced", ExpectedRestarts.none(), () -> {
       testCluster.stopClient(client);
       cluster.renewCa(
           "{\"duration\": \"2160h\", \"privateKey\": {\"rotationPolicy\": \"Always\"}}");
-      String status = cluster.awaitProblem("The CA of Kafka changed on ");
+      String status = cluster.awaitStatusContaining("The CA of Kafka changed on ");
       assertTrue(status.contains("The CA CN=kafka-ca expires on "), status);
       updateSecrets();
       client = cluster.startClient();
@@ -71,7 +71,7 @@ class CertManagerE2E {
   private static void updateSecrets() {
     testCluster
         .project()
-        .sh(cluster.commandsAfter("## Passwords, tokens or no authentication"))
+        .sh(cluster.docCommandsUnderHeading("## Passwords, tokens or no authentication"))
         .outputOrFail();
   }
 }

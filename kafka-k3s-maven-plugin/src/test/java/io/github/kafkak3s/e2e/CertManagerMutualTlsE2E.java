@@ -18,7 +18,7 @@ class CertManagerMutualTlsE2E {
 
   private static final CertManagerCluster cluster = new CertManagerCluster(testCluster);
 
-  private static Client client;
+  private static ClientDeployment client;
 
   @BeforeAll
   static void requireCertManager() {
@@ -33,26 +33,26 @@ class CertManagerMutualTlsE2E {
   @Test
   @Order(1)
   void clientInAnotherNamespaceNeedsOnlyItsSecret() {
-    testCluster.runScenario("cert-manager, mutual-tls: first start", Restarts.none(), () -> {
+    testCluster.runScenario("cert-manager, mutual-tls: first start", ExpectedRestarts.none(), () -> {
       cluster.createIssuers();
       cluster.deploy("mutual-tls");
-      applyUsers();
+      applyUserManifests();
       client = cluster.startClient();
     });
-    cluster.assertPoliciesAreEnforced();
+    cluster.assertNetworkPoliciesAreEnforced();
   }
 
   @Test
   @Order(2)
-  void deletedSecretIsCompleteAfterApplyingAgain() {
-    testCluster.runScenario("cert-manager, mutual-tls: Secret deleted", Restarts.none(), () -> {
+  void reapplyingManifestsRestoresDeletedSecret() {
+    testCluster.runScenario("cert-manager, mutual-tls: Secret deleted", ExpectedRestarts.none(), () -> {
       testCluster.stopClient(client);
-      Namespace web = cluster.clientNamespace();
+      TestNamespace web = cluster.clientNamespace();
       web.kubectl("delete", "secret", CertManagerCluster.SECRET);
       Wait.until(
           "cert-manager has created the Secret again",
           () -> !web.kubectl("get", "secret", CertManagerCluster.SECRET).isEmpty());
-      applyUsers();
+      applyUserManifests();
       client = cluster.startClient();
     });
   }
@@ -70,7 +70,7 @@ class CertManagerMutualTlsE2E {
     }
   }
 
-  private static void applyUsers() {
-    testCluster.project().sh(cluster.commandsAfter("## Mutual TLS")).outputOrFail();
+  private static void applyUserManifests() {
+    testCluster.project().sh(cluster.docCommandsUnderHeading("## Mutual TLS")).outputOrFail();
   }
 }

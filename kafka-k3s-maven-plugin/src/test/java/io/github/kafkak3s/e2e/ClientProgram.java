@@ -26,7 +26,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /**
  * A test client that runs as a single class file in a pod with the Kafka image. It produces 20
  * numbered records per second with acks=all. When the file {@code /tmp/question-N} appears, it
- * reads the whole topic and writes a {@link Count} to {@code /tmp/answer-N}. N starts at 1.
+ * reads the whole topic and writes a {@link RecordCounts} to {@code /tmp/answer-N}. N starts at 1.
  */
 public final class ClientProgram {
   static final String TOPIC = "drill";
@@ -63,7 +63,7 @@ public final class ClientProgram {
     answers.start();
     while (true) {
       try {
-        client.produce();
+        client.produceUntilSendFails();
       } catch (KafkaException e) {
         log("no producer: " + e + ", " + e.getCause());
       }
@@ -75,8 +75,8 @@ public final class ClientProgram {
    * Produces until a send fails, for example because the user does not exist yet. The caller then
    * retries with a new producer.
    */
-  private void produce() throws InterruptedException {
-    Properties options = optionsWith(
+  private void produceUntilSendFails() throws InterruptedException {
+    Properties options = clientPropertiesWith(
         Map.of("acks", "all", "delivery.timeout.ms", "3600000", "metadata.max.age.ms", "30000"));
     KafkaProducer<String, String> producer =
         new KafkaProducer<>(options, new StringSerializer(), new StringSerializer());
@@ -120,7 +120,7 @@ public final class ClientProgram {
         while (!Files.exists(Path.of("/tmp/question-" + question))) {
           Thread.sleep(200);
         }
-        Path draft = Files.writeString(Path.of("/tmp/draft"), count());
+        Path draft = Files.writeString(Path.of("/tmp/draft"), countRecords());
         Files.move(draft, Path.of("/tmp/answer-" + question), StandardCopyOption.ATOMIC_MOVE);
       }
     } catch (IOException | InterruptedException e) {
@@ -132,7 +132,7 @@ public final class ClientProgram {
    * Counts the records, after waiting until every partition acknowledges a new record and is fully
    * in sync.
    */
-  private String count() throws InterruptedException {
+  private String countRecords() throws InterruptedException {
     int before = sent;
     log("waits until each partition acknowledges a record");
     while (!isAcknowledgedAfter(before)) {
@@ -144,7 +144,7 @@ public final class ClientProgram {
         expected = (BitSet) acknowledged.clone();
       }
       try {
-        return compare(expected, read());
+        return summarizeCounts(expected, readSequenceNumbers());
       } catch (KafkaException e) {
         log("cannot count yet: " + e);
         Thread.sleep(3000);
@@ -156,7 +156,7 @@ public final class ClientProgram {
     return IntStream.of(lastAcknowledged).allMatch(last -> last > number);
   }
 
-  private synchronized String compare(BitSet expected, BitSet read) {
+  private synchronized String summarizeCounts(BitSet expected, BitSet read) {
     BitSet lost = (BitSet) expected.clone();
     lost.andNot(read);
     BitSet fresh = (BitSet) expected.clone();
@@ -172,8 +172,8 @@ public final class ClientProgram {
   }
 
   /** Returns the sequence numbers of this client's records in the topic. */
-  private BitSet read() {
-    Properties options = optionsWith(Map.of("auto.offset.reset", "earliest"));
+  private BitSet readSequenceNumbers() {
+    Properties options = clientPropertiesWith(Map.of("auto.offset.reset", "earliest"));
     options.remove("group.id");
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(options, new StringDeserializer(), new StringDeserializer())) {
@@ -199,7 +199,7 @@ public final class ClientProgram {
     }
   }
 
-  private Properties optionsWith(Map<String, String> extraOptions) {
+  private Properties clientPropertiesWith(Map<String, String> extraOptions) {
     Properties options = new Properties();
     options.putAll(connection);
     options.putAll(extraOptions);

@@ -60,7 +60,7 @@ final class Command implements AutoCloseable {
   }
 
   /** Waits for the process to exit. */
-  Result finish() {
+  Result awaitExit() {
     try {
       if (!process.waitFor(Wait.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         throw new AssertionError(line + " did not exit:\n" + output() + read(errors));

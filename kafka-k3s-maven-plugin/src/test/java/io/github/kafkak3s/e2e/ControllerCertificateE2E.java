@@ -17,7 +17,7 @@ class ControllerCertificateE2E {
     String pools = """
         {quorum: {roles: [controller], replicas: 3, firstNodeId: 0, %1$s},
            broker: {roles: [broker], replicas: 1, firstNodeId: 10, %1$s}}\
-        """.formatted(TestCluster.SMALL);
-    new Renewals(testCluster).runScenarios("dedicated", pools, id -> "kafka-quorum-" + id);
+        """.formatted(TestCluster.SMALL_POOL_FIELDS);
+    new CertificateRenewalScenarios(testCluster).runScenarios("dedicated", pools, id -> "kafka-quorum-" + id);
   }
 }

@@ -19,8 +19,8 @@ class DisasterRecoveryE2E {
   @RegisterExtension
   static final TestCluster testCluster = TestCluster.named("disaster");
 
-  private static final BackupSite site = new BackupSite(testCluster);
-  private static final String RESTORE_POD = "-l=kafka-k3s/backup=true";
+  private static final BackupFixture site = new BackupFixture(testCluster);
+  private static final String RESTORE_POD_SELECTOR = "-l=kafka-k3s/backup=true";
 
   private static String written;
   private static Instant before;
@@ -28,14 +28,14 @@ class DisasterRecoveryE2E {
   @Test
   @Order(10)
   void backsUpEachBrokerDuringWrites() throws Throwable {
-    site.run(() -> {
+    site.runScenario(() -> {
       site.deploy("""
           validatingAdmissionPolicy: true
           nodePools:
             kafka: {replicas: 3, firstNodeId: 0, spread: preferred, %1$s}
             extra: {replicas: 1, firstNodeId: 100, roles: [broker], spread: preferred, %1$s}
-          """.formatted(TestCluster.SMALL));
-      written = site.log(site.startWriter(TOPICS));
+          """.formatted(TestCluster.SMALL_POOL_FIELDS));
+      written = site.podLog(site.startWriter(TOPICS));
       before = site.backUp("kafka-0", "kafka-1", "kafka-2", "kafka-extra-0");
     });
   }
@@ -43,19 +43,19 @@ class DisasterRecoveryE2E {
   @Test
   @Order(20)
   void completesRestoreWhenJobIsKilled() throws Throwable {
-    site.run(() -> {
-      Namespace namespace = testCluster.namespace();
+    site.runScenario(() -> {
+      TestNamespace namespace = testCluster.namespace();
       testCluster
           .project()
-          .write("password.yaml", testCluster.project().read(BackupSite.PASSWORD_FILE));
+          .write("password.yaml", testCluster.project().read(BackupFixture.PASSWORD_FILE));
       testCluster.project().sh("rm -r target").outputOrFail();
       namespace.delete();
-      testCluster.project().add("restore: {before: %s}".formatted(before));
+      testCluster.project().addSpecFields("restore: {before: %s}".formatted(before));
       testCluster.project().mvn("generate");
       testCluster.project().mvn("secrets", "-Dkafka-k3s.newSecrets");
       Wait.until("the namespace is gone", () -> !namespace.exists());
 
-      testCluster.apply();
+      testCluster.applyManifests();
       testCluster
           .project()
           .sh("kubectl create -f target/kafka-k3s/secrets/kafka -f password.yaml")
@@ -63,15 +63,15 @@ class DisasterRecoveryE2E {
       site.createStorageSecret();
       Wait.until("the restore has created a topic", () -> restoreLog().contains("Replicating"));
       String log = restoreLog();
-      namespace.kubectl("delete", "pod", RESTORE_POD, "--grace-period=0", "--force");
+      namespace.kubectl("delete", "pod", RESTORE_POD_SELECTOR, "--grace-period=0", "--force");
       assertFalse(log.contains("Restored topic payments"), "the Job was killed too late");
       site.awaitProvisioner();
 
       System.out.println("Before the kill:\n" + log + "After the kill:\n" + restoreLog());
-      site.audit("new cluster of four brokers, Job killed", written, TOPICS);
+      site.assertNoRecordsLost("new cluster of four brokers, Job killed", written, TOPICS);
       assertEquals(
           12,
-          site.kafkaTopics("--describe --topic 'orders|payments|customers'")
+          site.runKafkaTopics("--describe --topic 'orders|payments|customers'")
               .lines()
               .filter(
                   line -> line.matches(".*Replicas: (\\d+,){2}\\d+\\s+Isr: (\\d+,){2}\\d+\\s.*"))
@@ -82,15 +82,15 @@ class DisasterRecoveryE2E {
   @Test
   @Order(30)
   void applyingTheRestoreAgainChangesNothing() throws Throwable {
-    site.run(() -> {
+    site.runScenario(() -> {
       testCluster.namespace().kubectl("delete", "jobs", "--all", "--cascade=foreground");
-      testCluster.apply();
+      testCluster.applyManifests();
       Wait.until("the new Job has run", () -> restoreLog().contains("The restore is complete"));
       assertTrue(restoreLog().contains("This restore has already run"));
     });
   }
 
   private static String restoreLog() {
-    return testCluster.namespace().kubectl("logs", RESTORE_POD, "-c", "restore", "--tail=-1");
+    return testCluster.namespace().kubectl("logs", RESTORE_POD_SELECTOR, "-c", "restore", "--tail=-1");
   }
 }

@@ -29,20 +29,20 @@ class GrowthE2E {
   @Test
   @Order(10)
   void scalesFromOneNodeToThree() {
-    testCluster.runScenario("first apply of one node", Restarts.none(), () -> {
+    testCluster.runScenario("first apply of one node", ExpectedRestarts.none(), () -> {
       testCluster.writeKafkaYaml("""
           version: %s
           validatingAdmissionPolicy: true
           nodePools:
             kafka: {replicas: 1, %s}
           config: {offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3}
-          """.formatted(TestCluster.KAFKA, TestCluster.SMALL));
+          """.formatted(TestCluster.KAFKA_VERSION, TestCluster.SMALL_POOL_FIELDS));
       testCluster.deploy();
       testCluster.startPlaintextClient();
     });
-    testCluster.runScenario("one node becomes three", Restarts.of("kafka-0"), () -> {
+    testCluster.runScenario("one node becomes three", ExpectedRestarts.onceEach("kafka-0"), () -> {
       testCluster.project().sh("cp -R deploy/kafka one-node").outputOrFail();
-      testCluster.project().edit("replicas: 1", "replicas: 3");
+      testCluster.project().replaceInKafkaYaml("replicas: 1", "replicas: 3");
       testCluster.deploy();
     });
   }
@@ -50,7 +50,7 @@ class GrowthE2E {
   @Test
   @Order(20)
   void admissionPolicyRejectsRevertedScaleUp() {
-    testCluster.runScenario("a reverted growth", Restarts.none(), () -> {
+    testCluster.runScenario("a reverted growth", ExpectedRestarts.none(), () -> {
       Command.Result revert = testCluster.project().sh("kubectl apply -k one-node");
       assertNotEquals(0, revert.status(), revert::toString);
       assertTrue(revert.errors().contains("denied request"), revert::toString);
@@ -61,7 +61,7 @@ class GrowthE2E {
           .namespace()
           .kubectl("get", "cm/kafka-config", "-o", "yaml")
           .contains("kafka-2.properties"));
-      testCluster.apply();
+      testCluster.applyManifests();
     });
   }
 
@@ -69,16 +69,16 @@ class GrowthE2E {
   @Order(30)
   void transactionsWorkThroughForwardGoal() {
     testCluster.runScenario(
-        "a Java producer with transactions through forward", Restarts.none(), () -> {
+        "a Java producer with transactions through forward", ExpectedRestarts.none(), () -> {
           try (Command forward =
-              testCluster.project().startMvn("forward", "-Dkafka-k3s.forward.port=" + freePort())) {
+              testCluster.project().startMvn("forward", "-Dkafka-k3s.forward.port=" + findFreePortRange())) {
             Wait.until(
                 "forward is ready",
                 () -> forward.output().contains("For clients: ") || !forward.isAlive());
             assertTrue(forward.isAlive(), forward::output);
             String classPath = Stream.concat(
-                    LocalBundles.jars(TestCluster.KAFKA).classPath().stream(),
-                    Stream.of(Classpath.of(TransactionProgram.class)))
+                    LocalBundles.jars(TestCluster.KAFKA_VERSION).classPath().stream(),
+                    Stream.of(Classpath.locationOf(TransactionProgram.class)))
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
             String read = testCluster
@@ -90,11 +90,11 @@ class GrowthE2E {
                     classPath,
                     TransactionProgram.class.getName(),
                     "target/kafka-k3s/forward/client.properties"))
-                .finish()
+                .awaitExit()
                 .outputOrFail();
             assertTrue(
                 read.contains(
-                    "Kafka " + TestCluster.KAFKA + " read [committed-0, committed-1, committed-2]"),
+                    "Kafka " + TestCluster.KAFKA_VERSION + " read [committed-0, committed-1, committed-2]"),
                 read);
           }
         });
@@ -107,17 +107,17 @@ class GrowthE2E {
   @Test
   @Order(40)
   void recoversWhenFirstNodeAndLeaderLoseDisks() {
-    while (testCluster.activeController("kafka-1") == 0) {
+    while (testCluster.activeControllerId("kafka-1") == 0) {
       testCluster.runScenario(
           "kafka-0 restarts, so that another controller leads",
-          Restarts.of("kafka-0"),
+          ExpectedRestarts.onceEach("kafka-0"),
           () -> testCluster.namespace().kubectl("delete", "pod", "kafka-0"));
     }
-    int leader = testCluster.activeController("kafka-0");
+    int leader = testCluster.activeControllerId("kafka-0");
     String remaining = "kafka-" + (3 - leader);
     testCluster.runScenario(
         "grown cluster: lost disks of kafka-0 and of the last leader",
-        Restarts.of("kafka-" + leader).andAnyOf("kafka-0"),
+        ExpectedRestarts.onceEach("kafka-" + leader).ignoringRestartsOf("kafka-0"),
         () -> {
           testCluster.loseDisks("kafka-0", "kafka-" + leader);
           Wait.until(
@@ -127,25 +127,25 @@ class GrowthE2E {
                   .kubectl("logs", "kafka-0", "-c", "format")
                   .contains("waits until the others have a leader"));
           Runbook page = Runbook.of("docs/replace-a-disk.md");
-          String state = run(page.findBlock("quorum-state", "kafka-0", remaining));
+          String state = runRunbookCommands(page.findBlock("quorum-state", "kafka-0", remaining));
           assertTrue(state.matches("(?s).*\"leaderId\":(-1|" + leader + "),.*"), state);
-          run(page.findBlock("touch ", "kafka-1", "kafka-0"));
+          runRunbookCommands(page.findBlock("touch ", "kafka-1", "kafka-0"));
           String ask = page.findBlock("sent a voter key", "kafka-1", "kafka-0");
-          Wait.until("the log of kafka-0 names its lost disk", () -> !run(ask).isEmpty());
-          String id = run(ask).replaceAll("(?s).*directoryId=([^)]+).*", "$1");
-          run(page.findBlock("sed -i", "kafka-1", "kafka-0", "DIRECTORY_ID", id));
-          testCluster.awaitStatus();
+          Wait.until("the log of kafka-0 names its lost disk", () -> !runRunbookCommands(ask).isEmpty());
+          String id = runRunbookCommands(ask).replaceAll("(?s).*directoryId=([^)]+).*", "$1");
+          runRunbookCommands(page.findBlock("sed -i", "kafka-1", "kafka-0", "DIRECTORY_ID", id));
+          testCluster.awaitHealthyStatus();
         });
   }
 
   /** Runs a runbook command block in the test's namespace. */
-  private static String run(String block) {
+  private static String runRunbookCommands(String block) {
     String own = block.replace("-n kafka ", "-n " + testCluster.namespace().name() + " ");
     return testCluster.project().sh("set -e\n" + own).outputOrFail();
   }
 
   /** Returns the first of three consecutive free ports, below the ephemeral port range. */
-  private static int freePort() {
+  private static int findFreePortRange() {
     return IntStream.iterate(19_092, port -> port + 3)
         .filter(port -> IntStream.range(port, port + 3).allMatch(GrowthE2E::isFree))
         .findFirst()

@@ -18,48 +18,48 @@ class KeptFilesE2E {
   @RegisterExtension
   static final TestCluster testCluster = TestCluster.named("kept");
 
-  private static Client plaintext;
+  private static ClientDeployment plaintext;
 
   @Test
   @Order(10)
   void deploysReleasedBundleWithPatch() {
     testCluster.runScenario(
-        "first apply of a released bundle with a patch", Restarts.none(), () -> {
+        "first apply of a released bundle with a patch", ExpectedRestarts.none(), () -> {
           CaseFiles.readFiles(CaseFiles.groupDirectory("released").resolve("patched-variable"))
               .forEach((file, text) -> testCluster
                   .project()
                   .write(
                       file,
                       text.replace("drill-patched", testCluster.namespace().name())));
-          testCluster.apply();
+          testCluster.applyManifests();
           plaintext = testCluster.startPlaintextClient();
           testCluster.awaitRollout();
-          assertFalse(hasPatchedOption());
+          assertFalse(usesPatchedJvmOption());
         });
   }
 
   @Test
   @Order(20)
   void rollingUpdateAppliesNewerDefaults() {
-    testCluster.runScenario("rolling update from defaults 6 to 7", Restarts.rolling(), () -> {
-      testCluster.project().add("restart: drill");
+    testCluster.runScenario("rolling update from defaults 6 to 7", ExpectedRestarts.rolling(), () -> {
+      testCluster.project().addSpecFields("restart: drill");
       String log = testCluster.deploy();
       assertTrue(log.contains("newer defaults are applied"), log);
       testCluster.awaitRollout();
-      assertTrue(hasPatchedOption());
+      assertTrue(usesPatchedJvmOption());
     });
   }
 
   @Test
   @Order(30)
   void containerRestartKeepsOldConfigWhileEnablingTls() {
-    Restarts restarts = Restarts.of("kafka-1", "kafka-2").andAnyOf("kafka-0");
+    ExpectedRestarts restarts = ExpectedRestarts.onceEach("kafka-1", "kafka-2").ignoringRestartsOf("kafka-0");
     testCluster.runScenario(
         "adding TLS, step 1: a container ends before its turn", restarts, () -> {
-          testCluster.project().add("tls: {secret: kafka-tls, plaintext: used}");
+          testCluster.project().addSpecFields("tls: {secret: kafka-tls, plaintext: used}");
           testCluster.project().mvn("generate");
           testCluster.applySecrets();
-          testCluster.apply();
+          testCluster.applyManifests();
           // Pause the rolling update after its first pod.
           String partition =
               "{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":2}}}}";
@@ -72,18 +72,18 @@ class KeptFilesE2E {
           Wait.until(
               "kafka-0 is ready again without TLS", () -> podState("kafka-0").equals("1 true"));
           assertEquals(uid, readPodField("kafka-0", "{.metadata.uid}"));
-          testCluster.apply();
+          testCluster.applyManifests();
         });
   }
 
   @Test
   @Order(40)
   void switchesInterNodeTrafficToTls() {
-    testCluster.runScenario("adding TLS, step 2: nodes use it", Restarts.rolling(), () -> {
-      testCluster.project().edit("plaintext: used", "plaintext: open");
+    testCluster.runScenario("adding TLS, step 2: nodes use it", ExpectedRestarts.rolling(), () -> {
+      testCluster.project().replaceInKafkaYaml("plaintext: used", "plaintext: open");
       testCluster.deploy();
       String client = "bootstrap.servers=kafka-bootstrap:9095\nsecurity.protocol=SSL\n";
-      Issuer.startClient(
+      SimulatedIssuer.startClient(
           testCluster, client, testCluster.project().read("deploy/kafka/kafka-ca.crt"));
     });
   }
@@ -91,15 +91,15 @@ class KeptFilesE2E {
   @Test
   @Order(50)
   void closesPlaintextListeners() {
-    testCluster.runScenario("adding TLS, step 3: plaintext is closed", Restarts.rolling(), () -> {
+    testCluster.runScenario("adding TLS, step 3: plaintext is closed", ExpectedRestarts.rolling(), () -> {
       testCluster.stopClient(plaintext);
-      testCluster.project().edit(", plaintext: open", "");
+      testCluster.project().replaceInKafkaYaml(", plaintext: open", "");
       testCluster.deploy();
-      testCluster.awaitStatus();
+      testCluster.awaitHealthyStatus();
     });
   }
 
-  private static boolean hasPatchedOption() {
+  private static boolean usesPatchedJvmOption() {
     return testCluster
         .namespace()
         .exec("kafka-0", "kafka", "cat /proc/1/cmdline")

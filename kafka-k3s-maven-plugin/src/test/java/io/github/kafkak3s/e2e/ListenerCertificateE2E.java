@@ -3,8 +3,8 @@ package io.github.kafkak3s.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.github.kafkak3s.core.certificates.Authority;
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +20,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @OnCluster
 class ListenerCertificateE2E {
   private static final String HOST = "kafka.example.org";
-  private static final int EXTERNAL = 9097;
-  private static final int INTERNAL = 9095;
+  private static final int EXTERNAL_PORT = 9097;
+  private static final int INTERNAL_PORT = 9095;
 
   @RegisterExtension
   static final TestCluster testCluster = TestCluster.named("listener");
@@ -30,7 +30,7 @@ class ListenerCertificateE2E {
   @Order(10)
   void externalListenerServesItsOwnCertificate() {
     testCluster.runScenario(
-        "first apply with a certificate for an external listener", Restarts.none(), () -> {
+        "first apply with a certificate for an external listener", ExpectedRestarts.none(), () -> {
           testCluster.writeKafkaYaml(
               """
           version: %s
@@ -46,14 +46,14 @@ class ListenerCertificateE2E {
               expose: {type: NodePort, host: %s, port: 31970}
           users:
             shop: {writes: [drill], reads: [drill]}
-          """.formatted(TestCluster.KAFKA, TestCluster.SMALL, EXTERNAL, HOST));
+          """.formatted(TestCluster.KAFKA_VERSION, TestCluster.SMALL_POOL_FIELDS, EXTERNAL_PORT, HOST));
           testCluster.deploy();
           testCluster.applySecrets();
           String issued = issueCertificate();
           testCluster.startClient(testCluster.namespace(), "kafka-user-shop");
           testCluster.awaitRollout();
-          assertEquals(issued, servedCertificate(EXTERNAL));
-          assertNotEquals(issued, servedCertificate(INTERNAL));
+          assertEquals(issued, servedCertificate(EXTERNAL_PORT));
+          assertNotEquals(issued, servedCertificate(INTERNAL_PORT));
         });
   }
 
@@ -61,13 +61,13 @@ class ListenerCertificateE2E {
   @Order(20)
   void reloadsRenewedListenerCertificateWithoutRestart() {
     testCluster.runScenario(
-        "the external listener's certificate is renewed", Restarts.none(), () -> {
-          String internal = servedCertificate(INTERNAL);
+        "the external listener's certificate is renewed", ExpectedRestarts.none(), () -> {
+          String internal = servedCertificate(INTERNAL_PORT);
           String issued = issueCertificate();
           Wait.until(
               "the listener has the new certificate",
-              () -> issued.equals(servedCertificate(EXTERNAL)));
-          assertEquals(internal, servedCertificate(INTERNAL));
+              () -> issued.equals(servedCertificate(EXTERNAL_PORT)));
+          assertEquals(internal, servedCertificate(INTERNAL_PORT));
         });
   }
 
@@ -75,11 +75,11 @@ class ListenerCertificateE2E {
    * Writes the Secret without {@code ca.crt}, as a public issuer does, and returns the certificate.
    */
   private static String issueCertificate() throws GeneralSecurityException {
-    Identity identity = Authority.createForCluster("public")
+    TlsIdentity identity = CertificateAuthority.createForCluster("public")
         .issue(new X500Principal("CN=" + HOST), List.of(HOST), List.of());
     testCluster.project().write("public/tls.crt", identity.chainPem());
     testCluster.project().write("public/tls.key", identity.keyPem(Optional.empty()));
-    Issuer.applySecret(testCluster, "public", "public");
+    SimulatedIssuer.applySecret(testCluster, "public", "public");
     return firstCertificate(identity.chainPem());
   }
 

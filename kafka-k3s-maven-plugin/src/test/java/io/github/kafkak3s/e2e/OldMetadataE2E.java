@@ -16,7 +16,7 @@ class OldMetadataE2E {
   @Test
   @Order(10)
   void deploysClusterWithOldMetadataVersion() {
-    testCluster.runScenario("first apply with metadataVersion 3.6", Restarts.none(), () -> {
+    testCluster.runScenario("first apply with metadataVersion 3.6", ExpectedRestarts.none(), () -> {
       testCluster.writeKafkaYaml("""
           version: %s
           metadataVersion: "3.6"
@@ -26,7 +26,7 @@ class OldMetadataE2E {
           authentication: scram-sha-512
           users:
             shop: {writes: [drill], reads: [drill]}
-          """.formatted(TestCluster.KAFKA, TestCluster.SMALL));
+          """.formatted(TestCluster.KAFKA_VERSION, TestCluster.SMALL_POOL_FIELDS));
       testCluster.deploy();
       testCluster.applySecrets();
       testCluster.startClient(testCluster.namespace(), "kafka-user-shop");
@@ -36,8 +36,8 @@ class OldMetadataE2E {
   @Test
   @Order(20)
   void recoversWhenNodeLosesDisk() {
-    String pod = "kafka-" + (testCluster.activeController("kafka-0") + 1) % 3;
+    String pod = "kafka-" + (testCluster.activeControllerId("kafka-0") + 1) % 3;
     testCluster.runScenario(
-        "metadataVersion 3.6: lost disk", Restarts.of(pod), () -> testCluster.loseDisks(pod));
+        "metadataVersion 3.6: lost disk", ExpectedRestarts.onceEach(pod), () -> testCluster.loseDisks(pod));
   }
 }

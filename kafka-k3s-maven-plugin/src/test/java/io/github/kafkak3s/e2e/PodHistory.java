@@ -7,9 +7,9 @@ import tools.jackson.databind.JsonNode;
 
 /** Counts the restarts of Kafka pods by comparing successive snapshots. */
 final class PodHistory {
-  private record Instance(String uid, int restartCount) {}
+  private record PodSnapshot(String uid, int restartCount) {}
 
-  private final Map<String, Instance> last = new HashMap<>();
+  private final Map<String, PodSnapshot> last = new HashMap<>();
   private final Map<String, Integer> restarts = new HashMap<>();
 
   /** Records the state of the broker and controller pods among the given objects. */
@@ -18,10 +18,10 @@ final class PodHistory {
       if (pod.path("kind").asString().equals("Pod")
           && pod.at("/metadata/labels").has("kafka-k3s/node")) {
         String name = pod.at("/metadata/name").asString();
-        Instance now = new Instance(
+        PodSnapshot now = new PodSnapshot(
             pod.at("/metadata/uid").asString(),
             pod.at("/status/containerStatuses/0/restartCount").asInt(0));
-        Instance before = last.put(name, now);
+        PodSnapshot before = last.put(name, now);
         int count = now.restartCount();
         if (before != null) {
           count += before.uid().equals(now.uid()) ? -before.restartCount() : 1;

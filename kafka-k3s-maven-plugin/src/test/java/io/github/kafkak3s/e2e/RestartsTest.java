@@ -31,8 +31,8 @@ class RestartsTest {
             "restarts of kafka-0: 2, promised: 1",
             "restarts of kafka-2: 0, promised: 1",
             "restarts of kafka-3: 1, promised: 0"),
-        Restarts.rolling().violations(seen));
-    assertEquals(Set.of(), Restarts.of("kafka-1").andAnyOf("kafka-0", "kafka-3").violations(seen));
+        ExpectedRestarts.rolling().violations(seen));
+    assertEquals(Set.of(), ExpectedRestarts.onceEach("kafka-1").ignoringRestartsOf("kafka-0", "kafka-3").violations(seen));
   }
 
   private void observe(String name, String uid, int restartCount) {

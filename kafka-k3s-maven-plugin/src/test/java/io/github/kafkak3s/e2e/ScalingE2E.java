@@ -24,33 +24,33 @@ class ScalingE2E {
   private static final String FOURTH_BROKER = "kafka-brokers-2";
   private static final String THREE_BROKERS = "replicas: 2,";
   private static final String FOUR_BROKERS = "replicas: 3,";
-  private static final String DONE = "The cluster matches the declared state.";
+  private static final String STATE_MATCHES_MESSAGE = "The cluster matches the declared state.";
   private static final int CACHE_RECORDS = 1_000;
 
-  private static ReplicaFiles files;
+  private static ReplicaCopyMeter files;
 
   @Test
   @Order(10)
   void scalesFromThreeBrokersToFourAndBack() {
     testCluster.runScenario(
-        "first apply of three brokers", Restarts.none(), ScalingE2E::createCluster);
-    testCluster.runScenario("3 to 4 brokers", Restarts.none(), () -> {
+        "first apply of three brokers", ExpectedRestarts.none(), ScalingE2E::createCluster);
+    testCluster.runScenario("3 to 4 brokers", ExpectedRestarts.none(), () -> {
       long share = bytesOnFirstBrokers() / 4;
-      testCluster.project().edit(THREE_BROKERS, FOUR_BROKERS);
+      testCluster.project().replaceInKafkaYaml(THREE_BROKERS, FOUR_BROKERS);
       testCluster.deploy();
-      awaitMoverLog(DONE);
-      assertCopied("3 to 4 brokers", share);
+      awaitMoverLog(STATE_MATCHES_MESSAGE);
+      assertCopiedBytesNearMinimum("3 to 4 brokers", share);
       assertEquals((double) share, (double) files.liveBytes(FOURTH_BROKER, ""), share / 10.0);
     });
-    testCluster.runScenario("4 to 3 brokers", Restarts.none(), () -> {
+    testCluster.runScenario("4 to 3 brokers", ExpectedRestarts.none(), () -> {
       long onFourth = files.liveBytes(FOURTH_BROKER, "");
-      testCluster.project().add(drainField(FOURTH_BROKER));
+      testCluster.project().addSpecFields(drainField(FOURTH_BROKER));
       testCluster.deploy();
       awaitMoverLog("broker 102 is empty");
-      assertCopied("4 to 3 brokers", onFourth);
+      assertCopiedBytesNearMinimum("4 to 3 brokers", onFourth);
       assertStatusShows("empty, safe to remove");
-      testCluster.project().edit(drainField(FOURTH_BROKER), "");
-      testCluster.project().edit(FOUR_BROKERS, THREE_BROKERS);
+      testCluster.project().replaceInKafkaYaml(drainField(FOURTH_BROKER), "");
+      testCluster.project().replaceInKafkaYaml(FOUR_BROKERS, THREE_BROKERS);
       testCluster.deploy();
       awaitMoverLog("unregister broker 102");
     });
@@ -64,14 +64,14 @@ class ScalingE2E {
   @Order(20)
   void drainsBrokerWithSingleReplicaTopic() {
     String pod = "kafka-brokers-1";
-    testCluster.runScenario("node with a single-replica topic retired", Restarts.of(pod), () -> {
+    testCluster.runScenario("node with a single-replica topic retired", ExpectedRestarts.onceEach(pod), () -> {
       long onlyHere = files.liveBytes(pod, "cache");
       assertTrue(onlyHere > 0);
-      testCluster.project().add(drainField(pod));
+      testCluster.project().addSpecFields(drainField(pod));
       testCluster.deploy();
-      awaitMoverLog(DONE);
-      assertCopied("node retired", onlyHere);
-      String node = nodeOf(pod);
+      awaitMoverLog(STATE_MATCHES_MESSAGE);
+      assertCopiedBytesNearMinimum("node retired", onlyHere);
+      String node = kubernetesNodeOf(pod);
       testCluster.namespace().kubectl("cordon", node);
       try {
         testCluster.loseDisks(pod);
@@ -79,13 +79,13 @@ class ScalingE2E {
       } finally {
         testCluster.namespace().kubectl("uncordon", node);
       }
-      assertNotEquals(node, nodeOf(pod));
-      testCluster.project().edit(drainField(pod), "");
+      assertNotEquals(node, kubernetesNodeOf(pod));
+      testCluster.project().replaceInKafkaYaml(drainField(pod), "");
       testCluster.deploy();
-      awaitMoverLog(DONE);
+      awaitMoverLog(STATE_MATCHES_MESSAGE);
       assertTrue(files.liveBytes(pod, "cache") > 0);
-      assertEquals(CACHE_RECORDS, readCache());
-      files.forget(pod);
+      assertEquals(CACHE_RECORDS, countCacheTopicRecords());
+      files.forgetPodFiles(pod);
       files.takeCopiedBytes();
     });
   }
@@ -97,10 +97,10 @@ class ScalingE2E {
   @Test
   @Order(30)
   void completesMoveWhenProvisionerIsKilled() {
-    testCluster.runScenario("provisioner killed during a move", Restarts.of(FOURTH_BROKER), () -> {
+    testCluster.runScenario("provisioner killed during a move", ExpectedRestarts.onceEach(FOURTH_BROKER), () -> {
       long share = bytesOnFirstBrokers() / 4;
-      testCluster.project().edit(THREE_BROKERS, FOUR_BROKERS);
-      testCluster.project().add("rebalance: {throttle: 300Ki}");
+      testCluster.project().replaceInKafkaYaml(THREE_BROKERS, FOUR_BROKERS);
+      testCluster.project().addSpecFields("rebalance: {throttle: 300Ki}");
       testCluster.deploy();
       testCluster.awaitRollout();
       Wait.until("the mover copies", () -> moverLog().contains("move ballast"));
@@ -113,8 +113,8 @@ class ScalingE2E {
       testCluster
           .namespace()
           .kubectl("delete", "pod", "-l", "kafka-k3s/provision", "--grace-period=1");
-      awaitMoverLog(DONE);
-      assertCopied("provisioner killed", share);
+      awaitMoverLog(STATE_MATCHES_MESSAGE);
+      assertCopiedBytesNearMinimum("provisioner killed", share);
     });
   }
 
@@ -124,42 +124,42 @@ class ScalingE2E {
    */
   @Test
   @Order(40)
-  void drainIsRevertedDuringAMove() {
-    testCluster.runScenario("drain reverted during a move", Restarts.none(), () -> {
+  void revertsDrainDuringReplicaMove() {
+    testCluster.runScenario("drain reverted during a move", ExpectedRestarts.none(), () -> {
       long before = files.liveBytes(FOURTH_BROKER, "");
       long cache = files.liveBytes(FOURTH_BROKER, "cache");
       testCluster.project().sh("mkdir before && cp -R kafka.yaml deploy before").outputOrFail();
-      testCluster.project().add(drainField(FOURTH_BROKER));
-      testCluster.project().edit("300Ki", "10Ki");
+      testCluster.project().addSpecFields(drainField(FOURTH_BROKER));
+      testCluster.project().replaceInKafkaYaml("300Ki", "10Ki");
       testCluster.deploy();
       Wait.until(
           "the small partition has moved", () -> files.liveBytes(FOURTH_BROKER, "cache") == 0);
       testCluster.project().sh("rm -r deploy && cp -R before/* .").outputOrFail();
-      testCluster.apply();
-      awaitMoverLog(DONE);
+      testCluster.applyManifests();
+      awaitMoverLog(STATE_MATCHES_MESSAGE);
       assertTrue(moverLog().contains("cancel the copy of ballast"), moverLog());
       assertEquals((double) before, (double) files.liveBytes(FOURTH_BROKER, ""), before / 10.0);
       Map<String, Long> copied = files.takeCopiedBytes();
       long refill = copied.remove(FOURTH_BROKER);
-      report("refill after the revert", refill, cache);
+      printAndAssertCopiedBytes("refill after the revert", refill, cache);
       System.out.println("drain before the revert: " + sum(copied) + " bytes copied");
     });
   }
 
   @Test
   @Order(50)
-  void replicationFactorIsLowered() {
-    testCluster.runScenario("lower replication factor", Restarts.none(), () -> {
+  void lowersReplicationFactor() {
+    testCluster.runScenario("lower replication factor", ExpectedRestarts.none(), () -> {
       long before = bytesOnFirstBrokers() + files.liveBytes(FOURTH_BROKER, "");
       String lower = "replicationFactor: 2, config: {min.insync.replicas: 1}}";
-      testCluster.project().edit("drill: {partitions: 3}", "drill: {partitions: 3, " + lower);
-      testCluster.project().edit("ballast: {partitions: 4}", "ballast: {partitions: 4, " + lower);
+      testCluster.project().replaceInKafkaYaml("drill: {partitions: 3}", "drill: {partitions: 3, " + lower);
+      testCluster.project().replaceInKafkaYaml("ballast: {partitions: 4}", "ballast: {partitions: 4, " + lower);
       testCluster.deploy();
-      awaitMoverLog(DONE);
-      assertCopied("lower replication factor", 0);
+      awaitMoverLog(STATE_MATCHES_MESSAGE);
+      assertCopiedBytesNearMinimum("lower replication factor", 0);
       long after = bytesOnFirstBrokers() + files.liveBytes(FOURTH_BROKER, "");
       assertEquals(2.0 / 3, (double) after / before, 0.02);
-      assertEquals(CACHE_RECORDS, readCache());
+      assertEquals(CACHE_RECORDS, countCacheTopicRecords());
     });
   }
 
@@ -176,8 +176,8 @@ class ScalingE2E {
         authentication: scram-sha-512
         users:
           shop: {writes: [drill, ballast, cache], reads: [drill, cache]}
-        """.formatted(TestCluster.KAFKA, TestCluster.SMALL, THREE_BROKERS));
-    testCluster.project().edit("  topics:\n", """
+        """.formatted(TestCluster.KAFKA_VERSION, TestCluster.SMALL_POOL_FIELDS, THREE_BROKERS));
+    testCluster.project().replaceInKafkaYaml("  topics:\n", """
           topics:
             ballast: {partitions: 4}
             cache: {partitions: 4, replicationFactor: 1}
@@ -186,14 +186,14 @@ class ScalingE2E {
     testCluster.applySecrets();
     testCluster.startClient(testCluster.namespace(), "kafka-user-shop");
     testCluster.awaitRollout();
-    fill("ballast", 4_000, 10_000);
-    fill("cache", CACHE_RECORDS, 1_000);
-    files = new ReplicaFiles(testCluster.namespace(), List.of("ballast", "cache"));
+    fillTopic("ballast", 4_000, 10_000);
+    fillTopic("cache", CACHE_RECORDS, 1_000);
+    files = new ReplicaCopyMeter(testCluster.namespace(), List.of("ballast", "cache"));
     files.takeCopiedBytes();
   }
 
   /** Writes the same number of records to each partition. */
-  private static void fill(String topic, int records, int recordBytes) {
+  private static void fillTopic(String topic, int records, int recordBytes) {
     execInClient(("(cat /etc/kafka-client/client.properties; echo;"
             + " echo partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner;"
             + " echo batch.size=200000; echo delivery.timeout.ms=600000) >/tmp/fill;"
@@ -202,7 +202,7 @@ class ScalingE2E {
         .formatted(topic, records, recordBytes));
   }
 
-  private static int readCache() {
+  private static int countCacheTopicRecords() {
     String lines =
         execInClient("/opt/kafka/bin/kafka-console-consumer.sh --topic cache --group shop"
             + " --consumer.config /etc/kafka-client/client.properties --from-beginning"
@@ -220,7 +220,7 @@ class ScalingE2E {
     return "drain: [" + pod + "]";
   }
 
-  private static String nodeOf(String pod) {
+  private static String kubernetesNodeOf(String pod) {
     return testCluster.namespace().kubectl("get", "pod", pod, "-o", "jsonpath={.spec.nodeName}");
   }
 
@@ -244,11 +244,11 @@ class ScalingE2E {
     return FIRST_BROKERS.stream().mapToLong(pod -> files.liveBytes(pod, "")).sum();
   }
 
-  private static void assertCopied(String move, long minimum) {
-    report(move, sum(files.takeCopiedBytes()), minimum);
+  private static void assertCopiedBytesNearMinimum(String move, long minimum) {
+    printAndAssertCopiedBytes(move, sum(files.takeCopiedBytes()), minimum);
   }
 
-  private static void report(String move, long copied, long minimum) {
+  private static void printAndAssertCopiedBytes(String move, long copied, long minimum) {
     String figures = move + ": " + copied + " bytes copied, minimum " + minimum;
     System.out.println(figures);
     assertTrue(copied >= 0.9 * minimum && copied <= 1.1 * minimum, figures);

@@ -20,7 +20,7 @@ class SecuredE2E {
   @Test
   @Order(10)
   void deploysClusterWithTlsAndUsers() {
-    testCluster.runScenario("first apply with TLS and users", Restarts.none(), () -> {
+    testCluster.runScenario("first apply with TLS and users", ExpectedRestarts.none(), () -> {
       testCluster.writeKafkaYaml("""
           version: %s
           validatingAdmissionPolicy: true
@@ -30,11 +30,11 @@ class SecuredE2E {
           authentication: scram-sha-512
           users:
             shop: {writes: [drill], reads: [drill]}
-          """.formatted(TestCluster.KAFKA, TestCluster.SMALL));
+          """.formatted(TestCluster.KAFKA_VERSION, TestCluster.SMALL_POOL_FIELDS));
       testCluster.deploy();
       testCluster.applySecrets();
       testCluster.startClient(testCluster.namespace(), "kafka-user-shop");
-      testCluster.awaitStatus();
+      testCluster.awaitHealthyStatus();
     });
   }
 
@@ -42,10 +42,10 @@ class SecuredE2E {
   @Order(20)
   void newUserConnectsFromAnotherNamespace() {
     testCluster.runScenario(
-        "a new user, and its Deployment in another namespace", Restarts.none(), () -> {
-          Namespace web = testCluster.createNamespace("web");
+        "a new user, and its Deployment in another namespace", ExpectedRestarts.none(), () -> {
+          TestNamespace web = testCluster.createNamespace("web");
           String user = "web: {writes: [drill], reads: [drill], namespace: " + web.name() + "}";
-          testCluster.project().edit("  users:\n", "  users:\n    " + user + "\n");
+          testCluster.project().replaceInKafkaYaml("  users:\n", "  users:\n    " + user + "\n");
           testCluster.deploy();
           testCluster.applySecrets();
           testCluster.awaitRollout();
@@ -56,8 +56,8 @@ class SecuredE2E {
   @Test
   @Order(30)
   void rollingRestartLosesNoRecords() {
-    testCluster.runScenario("rolling restart", Restarts.rolling(), () -> {
-      testCluster.project().add("restart: drill");
+    testCluster.runScenario("rolling restart", ExpectedRestarts.rolling(), () -> {
+      testCluster.project().addSpecFields("restart: drill");
       testCluster.deploy();
     });
   }
@@ -65,19 +65,19 @@ class SecuredE2E {
   @Test
   @Order(40)
   void recoversWhenBrokerLosesDisk() {
-    String pod = "kafka-" + (testCluster.activeController("kafka-0") + 1) % 3;
+    String pod = "kafka-" + (testCluster.activeControllerId("kafka-0") + 1) % 3;
     testCluster.runScenario(
-        "lost disk of a broker", Restarts.of(pod), () -> testCluster.loseDisks(pod));
+        "lost disk of a broker", ExpectedRestarts.onceEach(pod), () -> testCluster.loseDisks(pod));
   }
 
   /** The next leader needs the vote of the controller that lost its disk in the previous test. */
   @Test
   @Order(50)
   void recoversWhenActiveControllerLosesDisk() {
-    String pod = "kafka-" + testCluster.activeController("kafka-0");
-    testCluster.runScenario("lost disk of the active controller", Restarts.of(pod), () -> {
-      testCluster.crashAndLoseDisk(pod);
-      testCluster.awaitStatus();
+    String pod = "kafka-" + testCluster.activeControllerId("kafka-0");
+    testCluster.runScenario("lost disk of the active controller", ExpectedRestarts.onceEach(pod), () -> {
+      testCluster.crashPodAndDeleteDisk(pod);
+      testCluster.awaitHealthyStatus();
     });
   }
 
@@ -85,7 +85,7 @@ class SecuredE2E {
   @Order(90)
   void admissionPolicyProtectsPvcsFromRepeatedDelete() {
     testCluster.runScenario(
-        "kubectl delete -k, typed twice, and the repair", Restarts.none(), () -> {
+        "kubectl delete -k, typed twice, and the repair", ExpectedRestarts.none(), () -> {
           String claims = describePvcs();
           for (int attempt = 0; attempt < 2; attempt++) {
             Command.Result deletion = testCluster.project().sh("kubectl delete -k deploy/kafka");
@@ -93,7 +93,7 @@ class SecuredE2E {
             assertTrue(deletion.errors().contains("denied request"), deletion::toString);
           }
           testCluster.namespace().removeFinalizersOfPolicy().outputOrFail();
-          testCluster.apply();
+          testCluster.applyManifests();
           Wait.until(
               "the new policy protects the claims",
               () -> testCluster

@@ -33,28 +33,28 @@ import tools.jackson.databind.JsonNode;
  */
 final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   /** The Kafka version of the clients, and the default version of the clusters. */
-  static final String KAFKA = "4.3.1";
+  static final String KAFKA_VERSION = "4.3.1";
 
   /** Node pool fields that make pods small and quick to start. */
-  static final String SMALL = "storage: {size: 1Gi}, heap: 256m,"
+  static final String SMALL_POOL_FIELDS = "storage: {size: 1Gi}, heap: 256m,"
       + " resources: {requests: {cpu: 100m, memory: 768Mi}, limits: {memory: 768Mi}},"
       + " jvmOptions: [\"-XX:TieredStopAtLevel=1\"]";
 
   /** The directory of the metadata log in each pod. */
-  static final String METADATA = "/var/lib/kafka/data/kraft/__cluster_metadata-0";
+  static final String METADATA_LOG_DIRECTORY = "/var/lib/kafka/data/kraft/__cluster_metadata-0";
 
   private static final Path DIRECTORY = Path.of("target", "e2e").toAbsolutePath();
 
   private static final Pattern LEADER = Pattern.compile("\"leaderId\":([0-9]+)");
 
   private final String namespaceName;
-  private final List<Namespace> namespaces = new CopyOnWriteArrayList<>();
-  private final List<Client> clients = new ArrayList<>();
+  private final List<TestNamespace> namespaces = new CopyOnWriteArrayList<>();
+  private final List<ClientDeployment> clients = new ArrayList<>();
   private final List<String> rows = new ArrayList<>();
   private final PodHistory history = new PodHistory();
   private final Thread removalAtExit = new Thread(this::deleteNamespaces);
-  private Project project;
-  private Count stoppedClientsCount = Count.NONE;
+  private TestProject project;
+  private RecordCounts stoppedClientsCount = RecordCounts.NONE;
   private int startedClients;
   private boolean hasFailed;
 
@@ -80,17 +80,17 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
         !kubeconfig.isBlank(),
         "KUBECONFIG is not set. End-to-end tests never use ~/.kube/config: set it to a test cluster");
     Path directory = DIRECTORY.resolve(namespaceName);
-    CaseFiles.replace(directory, Map.of("kafka.yaml", ""));
+    CaseFiles.replaceContents(directory, Map.of("kafka.yaml", ""));
     // Pin the context in the first kubeconfig file, so that "kubectl config use-context" in another
     // shell cannot redirect the test.
-    Project unpinned = new Project(directory, toAbsolutePaths(kubeconfig));
+    TestProject unpinned = new TestProject(directory, toAbsolutePaths(kubeconfig));
     String current =
         unpinned.sh("kubectl config current-context").outputOrFail().strip();
     unpinned.write("context", "apiVersion: v1\nkind: Config\ncurrent-context: '" + current + "'\n");
-    project = new Project(
+    project = new TestProject(
         directory, directory.resolve("context") + File.pathSeparator + toAbsolutePaths(kubeconfig));
     project.sh("kubectl get storageclass local-path").outputOrFail();
-    namespaces.add(Namespace.reserve(project, namespaceName));
+    namespaces.add(TestNamespace.reserve(project, namespaceName));
     Runtime.getRuntime().addShutdownHook(removalAtExit);
     System.out.println("Namespace " + namespaceName + " in context " + current);
   }
@@ -102,7 +102,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
         Pattern.compile(File.pathSeparator)
             .splitAsStream(paths)
             .filter(path -> !path.isEmpty())
-            .map(path -> CaseFiles.repository().resolve(path).toString())
+            .map(path -> CaseFiles.repositoryRoot().resolve(path).toString())
             .toList());
   }
 
@@ -111,7 +111,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     if (namespaces.isEmpty()) {
       return;
     }
-    System.out.println("\n" + Table.append(DIRECTORY, rows));
+    System.out.println("\n" + ResultTable.append(DIRECTORY, rows));
     Runtime.getRuntime().removeShutdownHook(removalAtExit);
     if (deleteNamespaces()) {
       namespaces.forEach(each -> Wait.until(each.name() + " is gone", () -> !each.exists()));
@@ -123,7 +123,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     if (Boolean.getBoolean("kafka-k3s.e2e.keep")) {
       return false;
     }
-    namespaces.forEach(Namespace::delete);
+    namespaces.forEach(TestNamespace::delete);
     return true;
   }
 
@@ -134,16 +134,16 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
    *
    * @return the combined count of all clients for this scenario
    */
-  Count runScenario(String name, Restarts expectedRestarts, Executable actions) {
+  RecordCounts runScenario(String name, ExpectedRestarts expectedRestarts, Executable actions) {
     skipAfterFailure();
     Instant start = Instant.now();
     String row = null;
     try {
       actions.execute();
       awaitRollout();
-      Count count = clients.stream().map(Client::count).reduce(stoppedClientsCount, Count::plus);
-      stoppedClientsCount = Count.NONE;
-      row = Table.formatRow(name, Duration.between(start, Instant.now()), count);
+      RecordCounts count = clients.stream().map(ClientDeployment::takeRecordCounts).reduce(stoppedClientsCount, RecordCounts::plus);
+      stoppedClientsCount = RecordCounts.NONE;
+      row = ResultTable.formatRow(name, Duration.between(start, Instant.now()), count);
       assertTrue(count.acknowledged() > 0, "no client has written");
       assertEquals(0, count.lost(), "acknowledged records that were not read back");
       awaitRollout();
@@ -152,11 +152,11 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     } catch (Throwable e) {
       hasFailed = true;
       row = row == null
-          ? Table.failedRow(name, Duration.between(start, Instant.now()))
+          ? ResultTable.formatFailedRow(name, Duration.between(start, Instant.now()))
           : row + " FAILED";
       AssertionError failure = new AssertionError(name + ": " + e.getMessage(), e);
       try {
-        namespaces.forEach(each -> System.out.println(each.describe()));
+        namespaces.forEach(each -> System.out.println(each.collectDiagnostics()));
       } catch (AssertionError unreachable) {
         failure.addSuppressed(unreachable);
       }
@@ -175,17 +175,17 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     assumeFalse(hasFailed, "an earlier test on this cluster has failed");
   }
 
-  Project project() {
+  TestProject project() {
     return project;
   }
 
-  Namespace namespace() {
+  TestNamespace namespace() {
     return namespaces.get(0);
   }
 
   /** Creates an additional namespace with the given suffix. */
-  Namespace createNamespace(String suffix) {
-    Namespace other = Namespace.reserve(project, namespaceName + "-" + suffix);
+  TestNamespace createNamespace(String suffix) {
+    TestNamespace other = TestNamespace.reserve(project, namespaceName + "-" + suffix);
     namespaces.add(other);
     other.kubectl("create", "namespace", other.name());
     return other;
@@ -209,12 +209,12 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
    */
   String deploy(String... options) {
     String log = project.mvn("generate", options);
-    apply();
+    applyManifests();
     return log;
   }
 
   /** Applies the current manifests without regenerating them. */
-  void apply() {
+  void applyManifests() {
     project.sh("kubectl apply -k deploy/kafka").outputOrFail();
   }
 
@@ -225,15 +225,15 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   }
 
   /** Starts a client with the Secret of a user that may read and write the topic {@code drill}. */
-  Client startClient(Namespace namespace, String secret) {
+  ClientDeployment startClient(TestNamespace namespace, String secret) {
     startedClients++;
-    Client client = Client.start(project, namespace, "client-" + startedClients, secret);
+    ClientDeployment client = ClientDeployment.start(project, namespace, "client-" + startedClients, secret);
     clients.add(client);
     return client;
   }
 
   /** Starts a client for the default plaintext listener. */
-  Client startPlaintextClient() {
+  ClientDeployment startPlaintextClient() {
     String secret = "plaintext-" + startedClients;
     namespace()
         .kubectl(
@@ -246,30 +246,30 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   }
 
   /** Takes a client's final count for the current scenario, then deletes the client. */
-  void stopClient(Client client) {
-    stoppedClientsCount = stoppedClientsCount.plus(client.count());
+  void stopClient(ClientDeployment client) {
+    stoppedClientsCount = stoppedClientsCount.plus(client.takeRecordCounts());
     clients.remove(client);
     client.delete();
   }
 
   /** Deletes the disks of several pods at once, using the commands from docs/replace-a-disk.md. */
   void loseDisks(String... pods) {
-    deleteClaims(pods);
+    deletePvcs(pods);
     deletePods(pods);
   }
 
   /**
    * Crashes Kafka and deletes its disk, so that no partition or quorum leadership is handed over.
    */
-  void crashAndLoseDisk(String pod) {
-    deleteClaims(pod);
+  void crashPodAndDeleteDisk(String pod) {
+    deletePvcs(pod);
     // Send SEGV, because inside its container PID 1 only receives signals that it handles, so KILL
     // has no effect. Ignore the exit status, because the shell may die with the container.
     namespace().tryKubectl("exec", pod, "-c", "kafka", "--", "sh", "-c", "kill -SEGV 1");
     deletePods(pod);
   }
 
-  private void deleteClaims(String... pods) {
+  private void deletePvcs(String... pods) {
     String claims = "pvc data-" + String.join(" data-", pods);
     kubectl("annotate " + claims + " kafka-k3s/delete=yes");
     kubectl("delete " + claims + " --wait=false");
@@ -284,12 +284,12 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   }
 
   /** Returns the node id of the active controller, according to the controller in the given pod. */
-  int activeController(String pod) {
+  int activeControllerId(String pod) {
     skipAfterFailure();
     StringBuilder id = new StringBuilder();
     Wait.until(pod + " knows the active controller", () -> {
       Matcher leader =
-          LEADER.matcher(namespace().exec(pod, "kafka", "cat " + METADATA + "/quorum-state"));
+          LEADER.matcher(namespace().exec(pod, "kafka", "cat " + METADATA_LOG_DIRECTORY + "/quorum-state"));
       return leader.find() && !id.append(leader.group(1)).isEmpty();
     });
     return Integer.parseInt(id.toString());
@@ -324,7 +324,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   }
 
   /** Waits until the {@code status} goal reports no error, and returns its log. */
-  String awaitStatus() {
+  String awaitHealthyStatus() {
     awaitRollout();
     StringBuilder log = new StringBuilder();
     Wait.until(

@@ -19,9 +19,9 @@ class UpgradeE2E {
   @Order(10)
   void deploysBundleFromEarlierPlugin() {
     testCluster.runScenario(
-        "first apply of a bundle of 623fef81, Kafka 4.2", Restarts.none(), () -> {
-          testCluster.project().copyReleased("end-to-end");
-          testCluster.apply();
+        "first apply of a bundle of 623fef81, Kafka 4.2", ExpectedRestarts.none(), () -> {
+          testCluster.project().copyReleasedCase("end-to-end");
+          testCluster.applyManifests();
           testCluster.applySecrets();
           testCluster.startClient(testCluster.namespace(), "kafka-user-shop");
         });
@@ -30,10 +30,10 @@ class UpgradeE2E {
   @Test
   @Order(20)
   void pluginUpgradeRestartsNoPods() {
-    testCluster.runScenario("plugin upgraded from 623fef81", Restarts.none(), () -> {
+    testCluster.runScenario("plugin upgraded from 623fef81", ExpectedRestarts.none(), () -> {
       testCluster.project().mvn("check");
       testCluster.deploy();
-      testCluster.awaitStatus();
+      testCluster.awaitHealthyStatus();
     });
   }
 
@@ -44,8 +44,8 @@ class UpgradeE2E {
   @Test
   @Order(30)
   void upgradesKafkaWithRollingRestart() {
-    testCluster.runScenario("Kafka 4.2 to 4.3, and defaults 7 to 8", Restarts.rolling(), () -> {
-      testCluster.project().edit("version: 4.2.2", "version: " + TestCluster.KAFKA);
+    testCluster.runScenario("Kafka 4.2 to 4.3, and defaults 7 to 8", ExpectedRestarts.rolling(), () -> {
+      testCluster.project().replaceInKafkaYaml("version: 4.2.2", "version: " + TestCluster.KAFKA_VERSION);
       String log = testCluster.deploy();
       assertTrue(log.contains("node.jar has a ConfigMap of its own"), log);
     });
@@ -54,9 +54,9 @@ class UpgradeE2E {
   @Test
   @Order(40)
   void raisesMetadataVersionWithoutRestart() {
-    testCluster.runScenario("metadataVersion 4.2 to 4.3", Restarts.none(), () -> {
+    testCluster.runScenario("metadataVersion 4.2 to 4.3", ExpectedRestarts.none(), () -> {
       assertMetadataVersion("4.2");
-      testCluster.project().add("metadataVersion: \"4.3\"");
+      testCluster.project().addSpecFields("metadataVersion: \"4.3\"");
       testCluster.deploy();
       testCluster.awaitRollout();
       assertMetadataVersion("4.3");

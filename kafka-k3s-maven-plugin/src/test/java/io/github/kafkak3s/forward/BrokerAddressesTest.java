@@ -30,7 +30,7 @@ class BrokerAddressesTest {
 
   private static void assertRewrittenTo(ApiMessage expected, ApiMessage response) {
     BrokerAddresses addresses = new BrokerAddresses();
-    addresses.put(1, 9093);
+    addresses.registerLocalPort(1, 9093);
     assertTrue(BrokerAddresses.needsRewrite(response.apiKey()));
     byte[] changed = addresses.rewrite(
         serialize(response).array(), response.apiKey(), response.highestSupportedVersion());

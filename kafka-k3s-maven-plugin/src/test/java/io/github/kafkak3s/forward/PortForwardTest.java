@@ -20,7 +20,7 @@ class PortForwardTest {
    * A fake kubectl script. The forwarded port that it prints tells the test what happened: port 3
    * means that the script was restarted, and port 2 means that its output was read to the end.
    */
-  private static final String KUBECTL = """
+  private static final String FAKE_KUBECTL_SCRIPT = """
       cd "$0"
       if [ -f called ]; then echo 'Forwarding from 127.0.0.1:3 -> 9092'; exec sleep 120; fi
       touch called
@@ -36,7 +36,7 @@ class PortForwardTest {
   private boolean restartsAfter(String line) throws Exception {
     Files.writeString(directory.resolve("said"), line + "\n");
     PortForward forward =
-        new PortForward(List.of("sh", "-c", KUBECTL, directory.toString()), "kafka-0", 9092);
+        new PortForward(List.of("sh", "-c", FAKE_KUBECTL_SCRIPT, directory.toString()), "kafka-0", 9092);
     forward.start();
     try {
       long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
@@ -52,7 +52,7 @@ class PortForwardTest {
 
   private static int port(PortForward forward) {
     try {
-      return forward.port();
+      return forward.localPort();
     } catch (IOException e) {
       return 0;
     }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lab;
 
-import io.github.kafkak3s.brokers.local.BareMachine;
+import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -37,17 +37,17 @@ public final class BareNode {
 
   private static final long TIMEOUT_SECONDS = 300;
 
-  private BareMachine machine;
+  private BareNodeEnvironment machine;
   private final String address;
   private final Path directory;
-  private BareOptions options;
+  private PropertiesLines options;
   private Map<String, String> environment = Map.of();
   private Process process;
   private int logs;
   private int tools;
 
   /** Creates the node's directory and properties file. */
-  BareNode(BareMachine machine, String address, Path directory, BareOptions options)
+  BareNode(BareNodeEnvironment machine, String address, Path directory, PropertiesLines options)
       throws IOException {
     this.machine = machine;
     this.address = address;
@@ -56,7 +56,7 @@ public final class BareNode {
   }
 
   /** Rewrites the properties file. A running process is not affected. */
-  public BareNode configure(BareOptions newOptions) throws IOException {
+  public BareNode configure(PropertiesLines newOptions) throws IOException {
     options = newOptions;
     Files.write(propertiesFile(), newOptions.lines(), StandardCharsets.UTF_8);
     return this;
@@ -69,12 +69,12 @@ public final class BareNode {
   }
 
   /** Uses another Kafka release for subsequent starts. */
-  public BareNode upgrade(BareMachine newMachine) {
+  public BareNode switchRelease(BareNodeEnvironment newMachine) {
     machine = newMachine;
     return this;
   }
 
-  public BareOptions options() {
+  public PropertiesLines options() {
     return options;
   }
 
@@ -83,7 +83,7 @@ public final class BareNode {
   }
 
   /** Returns the directory in {@code log.dirs}. */
-  public Path disk() {
+  public Path dataDirectory() {
     return Path.of(options.get("log.dirs"));
   }
 
@@ -106,16 +106,16 @@ public final class BareNode {
         "--config",
         propertiesFile().toString()));
     words.addAll(List.of(extraArguments));
-    return run("-Xmx96m", Map.of(), words);
+    return runMainClass("-Xmx96m", Map.of(), words);
   }
 
   /** Runs a Kafka main class and waits for it to exit. */
-  public ProcessResult run(
+  public ProcessResult runMainClass(
       String heap, Map<String, String> environment, List<String> mainClassAndArguments)
       throws IOException, InterruptedException {
     tools++;
     Path output = directory.resolve("tool-" + tools + ".log");
-    Process tool = launch(heap, environment, mainClassAndArguments, output);
+    Process tool = launchJvm(heap, environment, mainClassAndArguments, output);
     if (!tool.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       tool.destroyForcibly();
       throw new IllegalStateException(mainClassAndArguments + " did not end in time");
@@ -134,7 +134,7 @@ public final class BareNode {
       throw new IllegalStateException("already runs");
     }
     logs++;
-    process = launch(
+    process = launchJvm(
         heap,
         environment,
         List.of("kafka.Kafka", propertiesFile().toString()),
@@ -149,26 +149,26 @@ public final class BareNode {
 
   /** Waits until the node accepts connections on a port. */
   public BareNode awaitPort(int port) throws IOException, InterruptedException {
-    await("port " + port, log -> acceptsConnections(port));
+    awaitLogCondition("port " + port, log -> acceptsConnections(port));
     return this;
   }
 
   /** Waits until the log of the current process contains the given text. */
   public BareNode awaitLog(String text) throws IOException, InterruptedException {
-    await(text, log -> log.contains(text));
+    awaitLogCondition(text, log -> log.contains(text));
     return this;
   }
 
   /** Waits until the log of the current process contains either of the given texts. */
-  public BareNode awaitEitherInLog(String firstText, String secondText)
+  public BareNode awaitEitherLogMessage(String firstText, String secondText)
       throws IOException, InterruptedException {
-    await(
+    awaitLogCondition(
         firstText + " or " + secondText,
         log -> log.contains(firstText) || log.contains(secondText));
     return this;
   }
 
-  private void await(String description, Predicate<String> condition)
+  private void awaitLogCondition(String description, Predicate<String> condition)
       throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (!condition.test(log())) {
@@ -232,8 +232,8 @@ public final class BareNode {
   }
 
   /** Empties the disk to simulate a new volume. */
-  public BareNode loseDisk() throws IOException {
-    try (Stream<Path> files = Files.walk(disk())) {
+  public BareNode wipeDisk() throws IOException {
+    try (Stream<Path> files = Files.walk(dataDirectory())) {
       for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(each);
       }
@@ -257,11 +257,11 @@ public final class BareNode {
    * Launches a JVM. The first element of {@code mainClassAndArguments} is the main class, and the
    * remaining elements are its arguments.
    */
-  private Process launch(
+  private Process launchJvm(
       String heap, Map<String, String> environment, List<String> mainClassAndArguments, Path output)
       throws IOException {
     return machine.launch(
-        machine.command(
+        machine.buildCommandLine(
             heap,
             mainClassAndArguments.get(0),
             mainClassAndArguments.subList(1, mainClassAndArguments.size())),

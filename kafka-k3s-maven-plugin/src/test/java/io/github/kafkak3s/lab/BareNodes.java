@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lab;
 
-import io.github.kafkak3s.brokers.local.BareMachine;
+import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.brokers.local.LocalException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,11 +41,11 @@ public final class BareNodes implements AutoCloseable {
       "broker.heartbeat.interval.ms=500");
 
   private final String release;
-  private final BareMachine machine;
+  private final BareNodeEnvironment machine;
   private final List<LabClient> clients = new ArrayList<>();
   private int nodes;
 
-  private BareNodes(String release, BareMachine machine) {
+  private BareNodes(String release, BareNodeEnvironment machine) {
     this.release = release;
     this.machine = machine;
   }
@@ -55,7 +55,7 @@ public final class BareNodes implements AutoCloseable {
    */
   public static BareNodes of(String release) throws IOException, LocalException {
     List<String> names = IntStream.range(0, 10).mapToObj(BareNodes::hostNamesOf).toList();
-    return new BareNodes(release, BareMachine.of(release, names));
+    return new BareNodes(release, BareNodeEnvironment.of(release, names));
   }
 
   /**
@@ -68,63 +68,63 @@ public final class BareNodes implements AutoCloseable {
   }
 
   /** Returns the environment that the nodes run in. */
-  public BareMachine machine() {
+  public BareNodeEnvironment machine() {
     return machine;
   }
 
   /** Returns whether the Kafka release is at least the given minor version, such as {@code 4.1}. */
   public boolean isAtLeast(String minorVersion) {
-    return Reproduces.Releases.compare(release, minorVersion) >= 0;
+    return Reproduces.AffectedReleasesProvider.compareToMinorVersion(release, minorVersion) >= 0;
   }
 
   /** Returns the config of a combined broker and controller, with the given voter IDs. */
-  public BareOptions combinedNodeConfig(int id, int... voters) {
-    return options(id, "broker,controller", voters)
-        .with("listeners", listener("PLAINTEXT", id) + "," + listener("CONTROLLER", id))
+  public PropertiesLines combinedNodeConfig(int id, int... voters) {
+    return commonConfig(id, "broker,controller", voters)
+        .with("listeners", formatListener("PLAINTEXT", id) + "," + formatListener("CONTROLLER", id))
         .with("advertised.listeners", "PLAINTEXT://kafka-" + id + ":" + CLIENT_PORT);
   }
 
   /** Returns the config of a dedicated controller. */
-  public BareOptions controllerConfig(int id, int... voters) {
-    return options(id, "controller", voters).with("listeners", listener("CONTROLLER", id));
+  public PropertiesLines controllerConfig(int id, int... voters) {
+    return commonConfig(id, "controller", voters).with("listeners", formatListener("CONTROLLER", id));
   }
 
   /** Returns the config of a dedicated broker. */
-  public BareOptions brokerConfig(int id, int... voters) {
-    return options(id, "broker", voters)
-        .with("listeners", listener("PLAINTEXT", id))
+  public PropertiesLines brokerConfig(int id, int... voters) {
+    return commonConfig(id, "broker", voters)
+        .with("listeners", formatListener("PLAINTEXT", id))
         .with("advertised.listeners", "PLAINTEXT://kafka-" + id + ":" + CLIENT_PORT);
   }
 
   /** Shortens the broker registration timeout from 60 s to 15 s. */
-  public static BareOptions withShortRegistrationTimeout(BareOptions options) {
+  public static PropertiesLines withShortRegistrationTimeout(PropertiesLines options) {
     return options.with("initial.broker.registration.timeout.ms", "15000");
   }
 
-  private BareOptions options(int id, String roles, int... voters) {
-    return new BareOptions(FAST_TEST_SETTINGS)
+  private PropertiesLines commonConfig(int id, String roles, int... voters) {
+    return new PropertiesLines(FAST_TEST_SETTINGS)
         .with("process.roles", roles)
         .with("node.id", Integer.toString(id))
         .with("controller.listener.names", "CONTROLLER")
-        .with("controller.quorum.voters", voters(voters))
-        .with("log.dirs", root().resolve("disk-" + id).toString());
+        .with("controller.quorum.voters", formatVoters(voters))
+        .with("log.dirs", workingDirectory().resolve("disk-" + id).toString());
   }
 
   /** Returns a node's listener in the form {@code NAME://127.a.b.c:port}. */
-  public String listener(String name, int node) {
+  public String formatListener(String name, int node) {
     return name + "://" + address(node) + ":"
         + (name.equals("CONTROLLER") ? CONTROLLER_PORT : CLIENT_PORT);
   }
 
   /** Returns the {@code controller.quorum.voters} value for the given node IDs. */
-  public static String voters(int... ids) {
+  public static String formatVoters(int... ids) {
     return Arrays.stream(ids)
         .mapToObj(id -> id + "@kafka-" + id + ":" + CONTROLLER_PORT)
         .collect(Collectors.joining(","));
   }
 
   /** Returns the working directory, which is deleted on close. */
-  public Path root() {
+  public Path workingDirectory() {
     return machine.directory();
   }
 
@@ -134,8 +134,8 @@ public final class BareNodes implements AutoCloseable {
   }
 
   /** Creates a node on the loopback address with the given index. */
-  public BareNode createNode(int number, BareOptions options) throws IOException {
-    Path directory = root().resolve("node-" + nodes);
+  public BareNode createNode(int number, PropertiesLines options) throws IOException {
+    Path directory = workingDirectory().resolve("node-" + nodes);
     nodes++;
     return new BareNode(machine, address(number), directory, options);
   }
@@ -145,14 +145,14 @@ public final class BareNodes implements AutoCloseable {
     String bootstrap = Arrays.stream(brokers)
         .mapToObj(broker -> "kafka-" + broker + ":" + CLIENT_PORT)
         .collect(Collectors.joining(","));
-    Path log = root().resolve("client-" + clients.size() + ".log");
+    Path log = workingDirectory().resolve("client-" + clients.size() + ".log");
     LabClient client = new LabClient(
         machine.startChild(
             "-Xmx128m", LabClientMain.class.getName(), List.of(bootstrap, bootstrap), log),
         log);
     clients.add(client);
     client.setTimeoutSeconds(60);
-    client.setConfigs(
+    client.setClientConfigs(
         "default.api.timeout.ms=10000",
         "request.timeout.ms=8000",
         "delivery.timeout.ms=10000",

@@ -2,7 +2,7 @@ package io.github.kafkak3s.lab;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.brokers.local.BareMachine;
+import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,22 +32,22 @@ public final class InitContainer {
    * @param disks the local directory that replaces {@code /var/lib/kafka}
    */
   InitContainer(
-      BareMachine machine,
+      BareNodeEnvironment machine,
       Path directory,
       YamlNode configMap,
       String pod,
-      BareOptions options,
+      PropertiesLines options,
       Path disks)
       throws IOException {
     this.directory = Files.createDirectories(directory);
     this.log = directory.resolve("log");
     Files.write(directory.resolve(pod + ".properties"), options.lines());
-    write("format.policy", configMap.textAt("data", "format.policy"));
-    List<String> run = machine.command("-Xmx64m", "", List.of());
+    writeFile("format.policy", configMap.textAt("data", "format.policy"));
+    List<String> run = machine.buildCommandLine("-Xmx64m", "", List.of());
     writeToolScript("kafka-run-class.sh", run.subList(0, run.size() - 1));
     writeToolScript(
-        "kafka-storage.sh", machine.command("-Xmx96m", "kafka.tools.StorageTool", List.of()));
-    Path script = write(
+        "kafka-storage.sh", machine.buildCommandLine("-Xmx96m", "kafka.tools.StorageTool", List.of()));
+    Path script = writeFile(
         "format.sh",
         configMap
             .textAt("data", "format.sh")
@@ -67,11 +67,11 @@ public final class InitContainer {
 
   private void writeToolScript(String name, List<String> command) throws IOException {
     String words = command.stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
-    Path tool = write(name, "#!/bin/sh\nexec " + words + " \"$@\" <&3\n");
+    Path tool = writeFile(name, "#!/bin/sh\nexec " + words + " \"$@\" <&3\n");
     assertTrue(tool.toFile().setExecutable(true));
   }
 
-  private Path write(String name, String text) throws IOException {
+  private Path writeFile(String name, String text) throws IOException {
     return Files.writeString(directory.resolve(name), text);
   }
 
@@ -95,7 +95,7 @@ public final class InitContainer {
     }
   }
 
-  public BareNode.ProcessResult await() throws IOException, InterruptedException {
+  public BareNode.ProcessResult awaitExit() throws IOException, InterruptedException {
     if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException("the script is still running:\n" + log());
     }

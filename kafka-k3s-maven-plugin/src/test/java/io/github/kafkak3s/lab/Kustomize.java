@@ -57,12 +57,12 @@ public final class Kustomize {
   }
 
   /** Asserts that a bundle builds with no warnings and yields exactly the objects in its files. */
-  public static void assertBuildsItsFiles(Path bundle) throws IOException, InterruptedException {
+  public static void assertBuildOutputMatchesFiles(Path bundle) throws IOException, InterruptedException {
     Output output = build(bundle);
     assertEquals("", output.err());
     assertEquals(0, output.exitCode());
     List<String> texts = new ArrayList<>();
-    for (Manifest manifest : Manifest.of(bundle)) {
+    for (Manifest manifest : Manifest.readAll(bundle)) {
       texts.add(manifest.text());
     }
     assertEquals(parseObjects(texts), parseObjects(List.of(output.out())));

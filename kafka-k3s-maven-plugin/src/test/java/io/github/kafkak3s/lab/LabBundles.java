@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Classpath;
-import io.github.kafkak3s.PageFiles;
+import io.github.kafkak3s.DocumentationExamples;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.compiler.KafkaCompiler;
@@ -31,7 +31,7 @@ public final class LabBundles {
   /** The Kafka release that the kafka.yaml files of the test cases specify. */
   public static final String RELEASE = "4.3.1";
 
-  static final List<String> ALL =
+  static final List<String> CASE_NAMES =
       List.of("one-combined", "three-combined", "dedicated-3-3", "jbod");
 
   /** The Kafka releases whose jars are resolved by {@code tools/lab}. */
@@ -50,18 +50,18 @@ public final class LabBundles {
   /** Returns the bundle directory of a case, compiled for the given release. */
   public static Path bundle(String caseName, String release) throws IOException {
     Path base = CaseFiles.forkDirectory("lab-bundles").resolve(caseName + "-" + release);
-    return compile(base, Map.of("kafka.yaml", kafkaYaml(caseName, release)));
+    return compileBundle(base, Map.of("kafka.yaml", kafkaYaml(caseName, release)));
   }
 
-  private static Path compile(Path base, Map<String, String> files) throws IOException {
-    CaseFiles.replace(base, files);
+  private static Path compileBundle(Path base, Map<String, String> files) throws IOException {
+    CaseFiles.replaceContents(base, files);
     Path file = base.resolve("kafka.yaml");
     Findings findings = new Findings();
     Optional<Compilation> compilation = KafkaCompiler.compile(base, file, findings);
     assertEquals(List.of(), findings.sorted());
     Bundle bundle = compilation.orElseThrow().bundles().get(0);
     Path directory = base.resolve(bundle.directory());
-    CaseFiles.replace(directory, bundle.files());
+    CaseFiles.replaceContents(directory, bundle.files());
     return directory;
   }
 
@@ -69,25 +69,25 @@ public final class LabBundles {
    * Returns the directories of all bundles: those of the test cases, the golden bundles, the
    * example project's bundle, and the bundle compiled from the documentation on ecosystem tools.
    */
-  public static Stream<Path> everyBundle() throws IOException {
+  public static Stream<Path> allBundleDirectories() throws IOException {
     List<Path> directories = new ArrayList<>();
-    for (String caseName : ALL) {
+    for (String caseName : CASE_NAMES) {
       directories.add(bundle(caseName));
     }
     for (Path golden : CaseFiles.cases(GoldenBundles.GROUP)) {
       String name = golden.getFileName().toString();
       Path deploy = CaseFiles.forkDirectory("lab-bundles").resolve("golden").resolve(name);
-      CaseFiles.replace(deploy, CaseFiles.readFiles(GoldenBundles.compileToDirectory(name)));
+      CaseFiles.replaceContents(deploy, CaseFiles.readFiles(GoldenBundles.compileToDirectory(name)));
       directories.addAll(directoriesIn(deploy));
     }
-    directories.addAll(directoriesIn(CaseFiles.repository().resolve("example-project/deploy")));
+    directories.addAll(directoriesIn(CaseFiles.repositoryRoot().resolve("example-project/deploy")));
     directories.add(ecosystemToolsBundle());
     return directories.stream();
   }
 
   public static Path ecosystemToolsBundle() throws IOException {
-    return compile(
-        CaseFiles.forkDirectory("lab-bundles").resolve("companions"), PageFiles.ofEcosystemTools());
+    return compileBundle(
+        CaseFiles.forkDirectory("lab-bundles").resolve("companions"), DocumentationExamples.readEcosystemExamples());
   }
 
   private static List<Path> directoriesIn(Path deploy) {

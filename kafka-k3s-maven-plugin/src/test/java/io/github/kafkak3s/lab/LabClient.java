@@ -29,10 +29,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class LabClient implements AutoCloseable {
   /** An effective config value and its source, such as {@code STATIC_BROKER_CONFIG}. */
-  public record Option(String value, String source) {}
+  public record ConfigValue(String value, String source) {}
 
   /** A broker as seen by clients; {@code rack} is empty if unset. */
-  public record Node(int id, String host, int port, String rack) {}
+  public record Broker(int id, String host, int port, String rack) {}
 
   /** The leader, voters and observers of the metadata quorum. */
   public record Quorum(int leader, Set<Integer> voters, Set<Integer> observers) {}
@@ -108,7 +108,7 @@ public final class LabClient implements AutoCloseable {
   }
 
   /** Sets {@code key=value} configs for all subsequent requests. */
-  public void setConfigs(String... options) throws IOException, InterruptedException {
+  public void setClientConfigs(String... options) throws IOException, InterruptedException {
     String[] request = new String[options.length + 1];
     request[0] = "with";
     System.arraycopy(options, 0, request, 1, options.length);
@@ -147,27 +147,27 @@ public final class LabClient implements AutoCloseable {
   }
 
   /** Sets a dynamic config on one broker. */
-  public void alterBroker(int id, String option, String value)
+  public void setBrokerConfig(int id, String option, String value)
       throws IOException, InterruptedException {
     sendRequest("alter-broker", Integer.toString(id), option, value);
   }
 
   /** Sets a cluster-wide broker config, which also applies to brokers that are down. */
-  void alterBrokers(String option, String value) throws IOException, InterruptedException {
+  void setClusterWideBrokerConfig(String option, String value) throws IOException, InterruptedException {
     sendRequest("alter-broker", "", option, value);
   }
 
-  void alterTopic(String name, String option, String value)
+  void setTopicConfig(String name, String option, String value)
       throws IOException, InterruptedException {
     sendRequest("alter-topic", name, option, value);
   }
 
-  void produceLarge(String topic, int bytes) throws IOException, InterruptedException {
+  void produceLargeRecord(String topic, int bytes) throws IOException, InterruptedException {
     sendRequest("produce-large", topic, Integer.toString(bytes));
   }
 
   /** Creates an ACL that restricts a topic to one principal, such as {@code User:alice}. */
-  public void restrict(String topic, String principal) throws IOException, InterruptedException {
+  public void restrictTopicToPrincipal(String topic, String principal) throws IOException, InterruptedException {
     sendRequest("restrict", topic, principal);
   }
 
@@ -195,7 +195,7 @@ public final class LabClient implements AutoCloseable {
   }
 
   /** Returns the effective config of a broker. */
-  public Map<String, Option> brokerOptions(int id) throws IOException, InterruptedException {
+  public Map<String, ConfigValue> brokerConfigs(int id) throws IOException, InterruptedException {
     return requestConfigs("broker", Integer.toString(id));
   }
 
@@ -203,18 +203,18 @@ public final class LabClient implements AutoCloseable {
    * Returns the effective config of a dedicated controller, queried through the controller
    * listener.
    */
-  public Map<String, Option> controllerOptions(int id) throws IOException, InterruptedException {
+  public Map<String, ConfigValue> controllerConfigs(int id) throws IOException, InterruptedException {
     return requestConfigs("controller", Integer.toString(id));
   }
 
-  public Map<String, Option> topicOptions(String name) throws IOException, InterruptedException {
+  public Map<String, ConfigValue> topicConfigs(String name) throws IOException, InterruptedException {
     return requestConfigs("topic-options", name);
   }
 
-  public Map<Integer, Node> nodes() throws IOException, InterruptedException {
-    Map<Integer, Node> nodes = new TreeMap<>();
+  public Map<Integer, Broker> brokersById() throws IOException, InterruptedException {
+    Map<Integer, Broker> nodes = new TreeMap<>();
     for (String[] line : sendRequest("nodes")) {
-      Node node = new Node(Integer.parseInt(line[0]), line[1], Integer.parseInt(line[2]), line[3]);
+      Broker node = new Broker(Integer.parseInt(line[0]), line[1], Integer.parseInt(line[2]), line[3]);
       nodes.put(node.id(), node);
     }
     return nodes;
@@ -225,11 +225,11 @@ public final class LabClient implements AutoCloseable {
     return sendRequest("cluster-id").get(0)[0];
   }
 
-  private Map<String, Option> requestConfigs(String... request)
+  private Map<String, ConfigValue> requestConfigs(String... request)
       throws IOException, InterruptedException {
-    Map<String, Option> options = new LinkedHashMap<>();
+    Map<String, ConfigValue> options = new LinkedHashMap<>();
     for (String[] line : sendRequest(request)) {
-      options.put(line[0], new Option(line[1], line[2]));
+      options.put(line[0], new ConfigValue(line[1], line[2]));
     }
     return options;
   }

@@ -105,21 +105,21 @@ public final class LabClientMain {
   private void handleRequest(String[] request) throws Exception {
     switch (request[0]) {
       case "quorum" -> awaitQuorum(Integer.parseInt(request[1]), Integer.parseInt(request[2]));
-      case "create" -> create(request[1]);
+      case "create" -> createTopicWithDefaults(request[1]);
       case "create-as" -> createTopicWithSettings(request);
       case "partitions" -> printPartitions(request[1]);
-      case "with" -> setConfigs(request);
+      case "with" -> setClientConfigs(request);
       case "as" -> loadConfig(Path.of(request[1]));
       case "patience" -> timeout = Duration.ofSeconds(Integer.parseInt(request[1]));
       case "reach" -> describeTopicOnce(request[1]);
-      case "alter-broker" -> alter(ConfigResource.Type.BROKER, request);
-      case "alter-topic" -> alter(ConfigResource.Type.TOPIC, request);
+      case "alter-broker" -> alterConfig(ConfigResource.Type.BROKER, request);
+      case "alter-topic" -> alterConfig(ConfigResource.Type.TOPIC, request);
       case "add-voter" -> addVoter(Integer.parseInt(request[1]), request[2]);
       case "topic" -> printTopic(request[1]);
       case "produce" -> produce(request[1], Integer.parseInt(request[2]));
-      case "produce-large" -> produceLarge(request[1], Integer.parseInt(request[2]));
-      case "restrict" -> restrict(request[1], request[2]);
-      case "transact" -> transact(request[1], Integer.parseInt(request[2]));
+      case "produce-large" -> produceLargeRecord(request[1], Integer.parseInt(request[2]));
+      case "restrict" -> restrictTopicToPrincipal(request[1], request[2]);
+      case "transact" -> produceInTransaction(request[1], Integer.parseInt(request[2]));
       case "consume" -> consume(request[1], request[2], Integer.parseInt(request[3]));
       case "broker" -> printConfigs(ConfigResource.Type.BROKER, request[1], "bootstrap.servers");
       case "controller" ->
@@ -144,7 +144,7 @@ public final class LabClientMain {
             && quorum.voters().size() == voters
             && quorum.voters().stream().allMatch(voter -> voter.logEndOffset() > 0);
         if (together && nodes.size() == brokers) {
-          printResponseLine(quorum.leaderId(), ids(quorum.voters()), ids(quorum.observers()));
+          printResponseLine(quorum.leaderId(), formatReplicaIds(quorum.voters()), formatReplicaIds(quorum.observers()));
           return;
         }
         if (System.nanoTime() > end) {
@@ -155,13 +155,13 @@ public final class LabClientMain {
     }
   }
 
-  private static String ids(List<QuorumInfo.ReplicaState> replicas) {
+  private static String formatReplicaIds(List<QuorumInfo.ReplicaState> replicas) {
     return replicas.stream()
         .map(replica -> Integer.toString(replica.replicaId()))
         .collect(Collectors.joining(","));
   }
 
-  private void create(String name) throws Exception {
+  private void createTopicWithDefaults(String name) throws Exception {
     try (Admin admin = createAdmin("bootstrap.servers")) {
       CreateTopicsResult result =
           admin.createTopics(List.of(new NewTopic(name, Optional.empty(), Optional.empty())));
@@ -193,17 +193,17 @@ public final class LabClientMain {
       for (TopicPartitionInfo partition : topic.partitions()) {
         printResponseLine(
             partition.leader() == null ? -1 : partition.leader().id(),
-            nodeIds(partition.replicas()),
-            nodeIds(partition.isr()));
+            formatNodeIds(partition.replicas()),
+            formatNodeIds(partition.isr()));
       }
     }
   }
 
-  private static String nodeIds(List<Node> nodes) {
+  private static String formatNodeIds(List<Node> nodes) {
     return nodes.stream().map(Node::idString).collect(Collectors.joining(","));
   }
 
-  private void setConfigs(String[] request) {
+  private void setClientConfigs(String[] request) {
     for (String option : List.of(request).subList(1, request.length)) {
       String[] parts = option.split("=", 2);
       more.put(parts[0], parts[1]);
@@ -231,7 +231,7 @@ public final class LabClientMain {
     }
   }
 
-  private void alter(ConfigResource.Type type, String[] request) throws Exception {
+  private void alterConfig(ConfigResource.Type type, String[] request) throws Exception {
     ConfigResource resource = new ConfigResource(type, request[1]);
     ConfigEntry option = new ConfigEntry(request[2], request[3]);
     AlterConfigOp set = new AlterConfigOp(option, AlterConfigOp.OpType.SET);
@@ -258,7 +258,7 @@ public final class LabClientMain {
 
   private void produce(String topic, int records) throws Exception {
     try (KafkaProducer<String, String> producer = createProducer(Map.of())) {
-      printResponseLine(send(producer, topic, records));
+      printResponseLine(sendAndAwaitAcks(producer, topic, records));
     }
   }
 
@@ -266,7 +266,7 @@ public final class LabClientMain {
    * Produces a record with a header of the given size. The record value is the long 0, so that
    * consumers that expect numeric values can still read it.
    */
-  private void produceLarge(String topic, int bytes) throws Exception {
+  private void produceLargeRecord(String topic, int bytes) throws Exception {
     try (KafkaProducer<String, String> producer = createProducer(Map.of())) {
       ProducerRecord<String, String> large = new ProducerRecord<>(topic, "\0".repeat(Long.BYTES));
       large.headers().add("large", new byte[bytes]);
@@ -276,7 +276,7 @@ public final class LabClientMain {
   }
 
   /** Creates an ACL that allows only the given principal to write to a topic. */
-  private void restrict(String topic, String principal) throws Exception {
+  private void restrictTopicToPrincipal(String topic, String principal) throws Exception {
     AclBinding binding = new AclBinding(
         new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
         new AccessControlEntry(principal, "*", AclOperation.WRITE, AclPermissionType.ALLOW));
@@ -285,18 +285,18 @@ public final class LabClientMain {
     }
   }
 
-  private void transact(String topic, int records) throws Exception {
+  private void produceInTransaction(String topic, int records) throws Exception {
     try (KafkaProducer<String, String> producer =
         createProducer(Map.of("transactional.id", "lab"))) {
       producer.initTransactions();
       producer.beginTransaction();
-      int sent = send(producer, topic, records);
+      int sent = sendAndAwaitAcks(producer, topic, records);
       producer.commitTransaction();
       printResponseLine(sent);
     }
   }
 
-  private static int send(KafkaProducer<String, String> producer, String topic, int records)
+  private static int sendAndAwaitAcks(KafkaProducer<String, String> producer, String topic, int records)
       throws InterruptedException, ExecutionException {
     List<Future<RecordMetadata>> sent = new ArrayList<>();
     for (int i = 0; i < records; i++) {
@@ -310,7 +310,7 @@ public final class LabClientMain {
   }
 
   private void consume(String topic, String group, int records) {
-    Properties options = clientOptions("bootstrap.servers");
+    Properties options = clientProperties("bootstrap.servers");
     options.put("group.id", group);
     options.put("auto.offset.reset", "earliest");
     options.put("enable.auto.commit", "false");
@@ -380,17 +380,17 @@ public final class LabClientMain {
   }
 
   private Admin createAdmin(String bootstrapProperty) {
-    return Admin.create(clientOptions(bootstrapProperty));
+    return Admin.create(clientProperties(bootstrapProperty));
   }
 
   private KafkaProducer<String, String> createProducer(Map<String, String> extraConfigs) {
-    Properties options = clientOptions("bootstrap.servers");
+    Properties options = clientProperties("bootstrap.servers");
     options.put("acks", "all");
     options.putAll(extraConfigs);
     return new KafkaProducer<>(options, new StringSerializer(), new StringSerializer());
   }
 
-  private Properties clientOptions(String bootstrapProperty) {
+  private Properties clientProperties(String bootstrapProperty) {
     Properties options = new Properties();
     options.putAll(more);
     options.putIfAbsent(

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lab;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak3s.Classpath;
-import io.github.kafkak3s.brokers.local.BareMachine;
+import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.brokers.local.child.ParentWatch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ public final class LabKubectl {
       "kafka-reassign-partitions", "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
       "kafka-topics", "org.apache.kafka.tools.TopicCommand");
 
-  private static final String EXEC = """
+  private static final String STUB_KUBECTL_SCRIPT = """
       #!/bin/sh
       set -eu
       case " $* " in *" exec "*" -c kafka -- "*) ;; *) echo "only exec is known: $*"; exit 64 ;; esac
@@ -47,7 +47,7 @@ public final class LabKubectl {
 
   private static final long TIMEOUT_SECONDS = 180;
 
-  private final BareMachine machine;
+  private final BareNodeEnvironment machine;
   private final Path pod;
   private int calls;
 
@@ -55,23 +55,23 @@ public final class LabKubectl {
    * Writes the stub {@code kubectl}, and wrapper scripts for the command-line tools of the
    * machine's Kafka release.
    */
-  public LabKubectl(BareMachine machine) throws IOException {
+  public LabKubectl(BareNodeEnvironment machine) throws IOException {
     this.machine = machine;
     this.pod = Files.createTempDirectory(machine.directory(), "pod-");
     for (String each : List.of("bin", "config", "tmp")) {
       Files.createDirectory(pod.resolve(each));
     }
-    write("kubectl", EXEC);
+    writeExecutable("kubectl", STUB_KUBECTL_SCRIPT);
     for (Map.Entry<String, String> tool : TOOLS.entrySet()) {
       List<String> command =
-          new ArrayList<>(machine.command("-Xmx128m", tool.getValue(), List.of()));
+          new ArrayList<>(machine.buildCommandLine("-Xmx128m", tool.getValue(), List.of()));
       // Run the tool without ParentWatch, which halts the JVM when stdin ends, because a tool may
       // read its input file from stdin.
       command.remove(ParentWatch.class.getName());
       String words = command.stream()
           .map(word -> "'" + word.replace("'", "'\\''") + "'")
           .collect(Collectors.joining(" "));
-      write(tool.getKey() + ".sh", "#!/bin/sh\nexec " + words + " \"$@\"\n");
+      writeExecutable(tool.getKey() + ".sh", "#!/bin/sh\nexec " + words + " \"$@\"\n");
     }
   }
 
@@ -79,7 +79,7 @@ public final class LabKubectl {
    * Skips the test if the command-line tools of the Kafka release are not published as a Maven
    * artifact.
    */
-  public static void assumeTools(String release) throws IOException {
+  public static void assumeToolsAvailable(String release) throws IOException {
     assumeTrue(hasTools(release), release);
   }
 
@@ -91,7 +91,7 @@ public final class LabKubectl {
         .anyMatch(jar -> jar.endsWith("kafka-tools-" + release + ".jar"));
   }
 
-  private void write(String name, String text) throws IOException {
+  private void writeExecutable(String name, String text) throws IOException {
     Path file = Files.writeString(pod.resolve("bin").resolve(name), text);
     if (!file.toFile().setExecutable(true)) {
       throw new IOException(file + " cannot be made executable");
@@ -99,7 +99,7 @@ public final class LabKubectl {
   }
 
   /** Writes a properties file, such as {@code kafka-2}, to the simulated ConfigMap mount. */
-  public void mount(String name, BareOptions options) throws IOException {
+  public void mountPropertiesFile(String name, PropertiesLines options) throws IOException {
     Files.write(pod.resolve("config").resolve(name + ".properties"), options.lines());
   }
 

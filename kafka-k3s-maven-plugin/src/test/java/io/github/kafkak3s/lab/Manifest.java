@@ -21,18 +21,18 @@ import java.util.stream.Stream;
  */
 public record Manifest(Path path, String text, YamlNode root) {
   /** Reads all documents in a bundle directory except the kustomization, sorted by file name. */
-  public static List<Manifest> of(Path bundle) throws IOException {
+  public static List<Manifest> readAll(Path bundle) throws IOException {
     try (Stream<Path> files = Files.list(bundle)) {
       return files
           .filter(file -> file.getFileName().toString().endsWith(".yaml"))
           .filter(file -> !file.getFileName().toString().equals("kustomization.yaml"))
           .sorted()
-          .flatMap(Manifest::read)
+          .flatMap(Manifest::readFile)
           .toList();
     }
   }
 
-  private static Stream<Manifest> read(Path path) {
+  private static Stream<Manifest> readFile(Path path) {
     try {
       // Split the file into documents. A generated file holds only one, but a manifest that the
       // user adds may hold several.
@@ -46,7 +46,7 @@ public record Manifest(Path path, String text, YamlNode root) {
 
   private static YamlNode parseDocument(Path path, String text) {
     Findings findings = new Findings();
-    return YamlReader.readOne(path.getFileName().toString(), text, YamlLimits.MANIFESTS, findings)
+    return YamlReader.readSingleDocument(path.getFileName().toString(), text, YamlLimits.MANIFESTS, findings)
         .orElseThrow(() -> new IllegalArgumentException(findings.sorted().toString()));
   }
 

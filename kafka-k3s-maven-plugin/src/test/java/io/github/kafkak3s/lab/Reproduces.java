@@ -21,7 +21,7 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedTest(name = "Kafka {0}", allowZeroInvocations = true)
-@ArgumentsSource(Reproduces.Releases.class)
+@ArgumentsSource(Reproduces.AffectedReleasesProvider.class)
 public @interface Reproduces {
   /** The IDs of the reproduced rules. */
   String[] value();
@@ -30,7 +30,7 @@ public @interface Reproduces {
   String from() default "3.9";
 
   /** Provides the affected releases, filtered by {@code kafka-k3s.lab}. */
-  final class Releases implements ArgumentsProvider, AnnotationConsumer<Reproduces> {
+  final class AffectedReleasesProvider implements ArgumentsProvider, AnnotationConsumer<Reproduces> {
     private String from;
 
     @Override
@@ -50,12 +50,12 @@ public @interface Reproduces {
     /** Returns the available releases, starting at the given minor version. */
     static List<String> affectedReleases(String from) {
       return LabBundles.RELEASES.stream()
-          .filter(release -> compare(release, from) >= 0)
+          .filter(release -> compareToMinorVersion(release, from) >= 0)
           .toList();
     }
 
     /** Compares a release such as {@code 4.3.1} with a minor version such as {@code 4.3}. */
-    public static int compare(String release, String minorVersion) {
+    public static int compareToMinorVersion(String release, String minorVersion) {
       String[] numbers = release.split("\\.");
       String[] others = minorVersion.split("\\.");
       for (int i = 0; i < others.length; i++) {

@@ -10,7 +10,7 @@ import java.util.List;
 public record Runbook(String page, List<String> blocks) {
   /** Reads a page by its path relative to the repository root. */
   public static Runbook of(String page) throws IOException {
-    return of(page, Files.readString(CaseFiles.repository().resolve(page)));
+    return of(page, Files.readString(CaseFiles.repositoryRoot().resolve(page)));
   }
 
   /** Extracts the {@code sh} code blocks from the text of a page. */

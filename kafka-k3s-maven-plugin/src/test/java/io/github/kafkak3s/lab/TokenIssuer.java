@@ -3,8 +3,8 @@ package io.github.kafkak3s.lab;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.github.kafkak3s.core.certificates.Authority;
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -30,13 +30,13 @@ import javax.security.auth.x500.X500Principal;
  */
 public final class TokenIssuer implements AutoCloseable {
   /** The client secret shared by all clients. */
-  static final String SECRET = "known-to-the-issuer";
+  static final String CLIENT_SECRET = "known-to-the-issuer";
 
-  private static final String PASSWORD = "of the test";
-  private static final int SECONDS = 600;
+  private static final String KEY_STORE_PASSWORD = "of the test";
+  private static final int TOKEN_LIFETIME_SECONDS = 600;
 
   private final KeyPair key;
-  private final Authority authority = Authority.createForTests(Authority.KeyKind.RSA);
+  private final CertificateAuthority authority = CertificateAuthority.createForTests(CertificateAuthority.KeyType.RSA);
   private final HttpsServer server;
 
   public TokenIssuer() throws GeneralSecurityException, IOException {
@@ -44,19 +44,19 @@ public final class TokenIssuer implements AutoCloseable {
     generator.initialize(2048);
     key = generator.generateKeyPair();
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    Identity identity = authority.issue(
+    TlsIdentity identity = authority.issue(
         new X500Principal("CN=issuer"), List.of(), List.of(loopback.getHostAddress()));
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(
-        new ByteArrayInputStream(identity.toPkcs12Keystore(PASSWORD)), PASSWORD.toCharArray());
+        new ByteArrayInputStream(identity.toPkcs12Keystore(KEY_STORE_PASSWORD)), KEY_STORE_PASSWORD.toCharArray());
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store, PASSWORD.toCharArray());
+    keys.init(store, KEY_STORE_PASSWORD.toCharArray());
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(keys.getKeyManagers(), null, null);
     server = HttpsServer.create(new InetSocketAddress(loopback, 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(context));
     server.createContext("/keys", exchange -> sendResponse(exchange, 200, keySetJson()));
-    server.createContext("/token", this::issue);
+    server.createContext("/token", this::handleTokenRequest);
     server.start();
   }
 
@@ -66,20 +66,20 @@ public final class TokenIssuer implements AutoCloseable {
   }
 
   /** Returns the CA certificate in PEM format. */
-  public String authorityPem() throws GeneralSecurityException {
-    return Identity.toPem(authority.certificate());
+  public String caCertificatePem() throws GeneralSecurityException {
+    return TlsIdentity.toPem(authority.certificate());
   }
 
   /**
    * Returns a token that expires after the given number of seconds. A negative number gives an
    * expired token.
    */
-  public String token(String user, String audience, int seconds) {
+  public String createToken(String user, String audience, int seconds) {
     long now = System.currentTimeMillis() / 1000;
     String claims =
         "{\"iss\":\"%s\",\"aud\":[\"account\",\"%s\"],\"sub\":\"0b1e\",\"azp\":\"%s\",\"iat\":%s,\"exp\":%s}"
             .formatted(
-                url(), audience, user, Long.toString(now - SECONDS), Long.toString(now + seconds));
+                url(), audience, user, Long.toString(now - TOKEN_LIFETIME_SECONDS), Long.toString(now + seconds));
     String signed = base64("{\"alg\":\"RS256\",\"kid\":\"test\"}") + "." + base64(claims);
     try {
       Signature signature = Signature.getInstance("SHA256withRSA");
@@ -100,18 +100,18 @@ public final class TokenIssuer implements AutoCloseable {
   /**
    * Handles the client credentials grant (RFC 6749, section 4.4) with HTTP basic authentication.
    */
-  private void issue(HttpExchange exchange) throws IOException {
+  private void handleTokenRequest(HttpExchange exchange) throws IOException {
     String sent = exchange.getRequestHeaders().getFirst("Authorization");
     String[] client = new String(
             Base64.getDecoder().decode(sent.substring("Basic ".length())), StandardCharsets.UTF_8)
         .split(":");
-    boolean isKnown = client[1].equals(SECRET);
+    boolean isKnown = client[1].equals(CLIENT_SECRET);
     sendResponse(
         exchange,
         isKnown ? 200 : 401,
         isKnown
             ? "{\"access_token\":\"%s\",\"token_type\":\"Bearer\",\"expires_in\":%s}"
-                .formatted(token(client[0], "kafka", SECONDS), Integer.toString(SECONDS))
+                .formatted(createToken(client[0], "kafka", TOKEN_LIFETIME_SECONDS), Integer.toString(TOKEN_LIFETIME_SECONDS))
             : "{\"error\":\"invalid_client\"}");
   }
 

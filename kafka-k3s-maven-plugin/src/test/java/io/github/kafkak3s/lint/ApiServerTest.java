@@ -20,11 +20,11 @@ class ApiServerTest {
   private static final String MANIFESTS =
       Resources.readText(ApiServerTest.class, "/lint/api-server/manifests.yaml");
 
-  private final List<ListedRule> rules = Bundles.rules("KK1003", "KK1004", "KK1013");
+  private final List<RegisteredRule> rules = Bundles.rulesWithIds("KK1003", "KK1004", "KK1013");
 
   @Test
   void acceptsManifestsThatApiServerAccepts() {
-    assertEquals(List.of(), findings(MANIFESTS));
+    assertEquals(List.of(), lintFindings(MANIFESTS));
   }
 
   @Test
@@ -35,15 +35,15 @@ class ApiServerTest {
         Resources.readText(ApiServerTest.class, "/lint/api-server/rejected.txt").split("\n")) {
       if (!line.startsWith(" ")) {
         object = line;
-      } else if (findings(applyEdit(object, line.strip())).isEmpty()) {
+      } else if (lintFindings(applyEdit(object, line.strip())).isEmpty()) {
         missed.add(object + line);
       }
     }
     assertEquals(List.of(), missed);
   }
 
-  private List<String> findings(String text) {
-    return Bundles.check(rules, Bundles.of(Map.of("a.yaml", text), LintContext.NONE)).stream()
+  private List<String> lintFindings(String text) {
+    return Bundles.runRules(rules, Bundles.parse(Map.of("a.yaml", text), LintContext.NONE)).stream()
         .map(each -> each.finding().toString())
         .toList();
   }
@@ -56,7 +56,7 @@ class ApiServerTest {
       String name = map.get("kind") + " " + ((Map<?, ?>) map.get("metadata")).get("name");
       if (name.equals(object)) {
         String[] words = edit.split(" = ");
-        edit(map, List.of(words[0].split("\\.")), words);
+        editAtPath(map, List.of(words[0].split("\\.")), words);
         return yaml.dump(map);
       }
     }
@@ -64,13 +64,13 @@ class ApiServerTest {
   }
 
   @SuppressWarnings("unchecked")
-  private static void edit(Object node, List<String> path, String[] tokens) {
+  private static void editAtPath(Object node, List<String> path, String[] tokens) {
     String step = path.get(0);
     if (path.size() > 1) {
       Object next = node instanceof List<?> list
           ? list.get(Integer.parseInt(step))
           : ((Map<?, ?>) node).get(step);
-      edit(next, path.subList(1, path.size()), tokens);
+      editAtPath(next, path.subList(1, path.size()), tokens);
     } else if (node instanceof List<?> list) {
       ((List<Object>) list).set(Integer.parseInt(step), new Yaml().load(tokens[1]));
     } else if (tokens.length == 1) {

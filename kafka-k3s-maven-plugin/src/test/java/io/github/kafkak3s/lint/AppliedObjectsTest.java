@@ -10,7 +10,7 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.files.Manifests;
+import io.github.kafkak3s.manifests.files.ManifestReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class AppliedObjectsTest {
     return IntStream.range(1, cases.length).mapToObj(i -> {
       String[] parts = cases[i].split("\n", 2);
       return dynamicTest(
-          parts[0], () -> check(root.resolve("tree-" + i), parts[0], cases[0] + parts[1]));
+          parts[0], () -> assertFindingsMatchMarkers(root.resolve("tree-" + i), parts[0], cases[0] + parts[1]));
     });
   }
 
@@ -58,19 +58,19 @@ class AppliedObjectsTest {
     return found.finding();
   }
 
-  private static void check(Path directory, String heading, String files) throws IOException {
+  private static void assertFindingsMatchMarkers(Path directory, String heading, String files) throws IOException {
     SortedMap<String, String> texts = new TreeMap<>();
     Stream.of(files.split("(?m)^@ "))
         .skip(1)
         .map(file -> file.split("\n", 2))
         .forEach(parts -> texts.put(parts[0], parts[1]));
     RuleCase tree = RuleCase.of(texts, LintContext.NONE);
-    CaseFiles.replace(directory, tree.texts());
+    CaseFiles.replaceContents(directory, tree.texts());
     Findings faults = new Findings();
     SortedSet<String> found = new TreeSet<>();
-    for (ManifestSet set : Manifests.read(directory, "", faults)) {
+    for (ManifestSet set : ManifestReader.readBundles(directory, "", faults)) {
       ManifestModel bundle = ManifestModel.of(set, LintContext.NONE, Bundles.CATALOGUES);
-      Bundles.check(ListedRule.all(), new LintInput(bundle, faults.sorted())).stream()
+      Bundles.runRules(RegisteredRule.all(), new LintInput(bundle, faults.sorted())).stream()
           .map(AppliedObjectsTest::assertSecretIsMasked)
           .filter(finding -> finding.severity() != Severity.INFO
               && heading.contains(finding.rule().id()))

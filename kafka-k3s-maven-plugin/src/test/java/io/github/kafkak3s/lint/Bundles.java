@@ -19,28 +19,28 @@ public final class Bundles {
   private Bundles() {}
 
   /** Parses a bundle from a map of file names to contents. */
-  static LintInput of(Map<String, String> texts, LintContext context) {
-    return of("", texts, context);
+  static LintInput parse(Map<String, String> texts, LintContext context) {
+    return parse("", texts, context);
   }
 
   /**
    * Parses a bundle from a map of file names to contents, as if the files were in the given
    * directory.
    */
-  static LintInput of(String directory, Map<String, String> texts, LintContext context) {
+  static LintInput parse(String directory, Map<String, String> texts, LintContext context) {
     Findings faults = new Findings();
     ManifestSet set = ManifestSet.of(new Bundle("bundle", new TreeMap<>(texts)), directory, faults);
     return new LintInput(ManifestModel.of(set, context, CATALOGUES), faults.sorted());
   }
 
-  static List<ListedRule> rules(String... ids) {
-    return ListedRule.all().stream()
+  static List<RegisteredRule> rulesWithIds(String... ids) {
+    return RegisteredRule.all().stream()
         .filter(rule -> List.of(ids).contains(rule.rule().id()))
         .toList();
   }
 
   /** Runs the given rules on a bundle and returns their findings. */
-  static List<ObjectFinding> check(Collection<ListedRule> rules, LintInput input) {
+  static List<ObjectFinding> runRules(Collection<RegisteredRule> rules, LintInput input) {
     return new Linter(rules).check(input, new ArrayList<>());
   }
 
@@ -54,7 +54,7 @@ public final class Bundles {
    * files.
    */
   public static void lint(LintRun run, LintInput input, LintSettings settings, Origin origin) {
-    BundleFindings found = run.check(input, origin);
+    BundleFindings found = run.checkBundle(input, origin);
     run.add(found, settings);
     run.addProofs(found);
   }

@@ -29,9 +29,9 @@ class FindingWordingTest {
       KK5017 | bad-port-of-kafka-behind-traefik | advertise kafka.example.com:443
       KK6002 | bad-limit-of-a-topic | set retention.bytes=2576351232 and segment.bytes=858783744
       """)
-  void consequenceAndHelpMatchTheCase(String id, String name, String expectedText)
+  void reportsCaseSpecificConsequenceAndHelp(String id, String name, String expectedText)
       throws IOException {
-    Finding finding = RuleCases.of(id).get(name).findings().stream()
+    Finding finding = RuleCases.forRule(id).get(name).findings().stream()
         .filter(each -> each.rule().id().equals(id))
         .findFirst()
         .orElseThrow();
@@ -57,8 +57,8 @@ class FindingWordingTest {
     MutationBase base = MutationBase.read("pod-index");
     SortedMap<String, String> texts = new TreeMap<>(base.texts());
     texts.replaceAll((file, text) -> text.replace(from, to.replace("\\n", "\n")));
-    LintRun run = new LintRun(ListedRule.all(), LocalDate.of(2027, 1, 1), Baseline.none(), false);
-    Bundles.lint(run, Bundles.of(texts, base.context()), LintSettings.DEFAULT);
+    LintRun run = new LintRun(RegisteredRule.all(), LocalDate.of(2027, 1, 1), Baseline.empty(), false);
+    Bundles.lint(run, Bundles.parse(texts, base.context()), LintSettings.DEFAULT);
     String last =
         ProofText.lines(run.finish(LintSettings.DEFAULT).proofs().get(0)).get(0);
     assertEquals(line, last.replaceFirst(".*?controllers\\):? ", ""));

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Place;
-import io.github.kafkak3s.core.diagnostics.Related;
+import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.LintContext;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how the linter merges, orders and links the findings of different rules. */
 class LinterTest {
-  private static final String TEXT = """
+  private static final String MANIFESTS = """
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: one}
@@ -61,8 +61,8 @@ class LinterTest {
       return new StubRule(rule, isPerValue, supersededRules, List.of(cause), reports);
     }
 
-    ListedRule toListedRule() {
-      return new ListedRule(
+    RegisteredRule toListedRule() {
+      return new RegisteredRule(
           rule,
           rule.severity(),
           isPerValue,
@@ -78,12 +78,12 @@ class LinterTest {
   }
 
   private static List<String> lint(StubRule... rules) {
-    return findings(rules).stream().map(RuleCase::formatFinding).toList();
+    return runRules(rules).stream().map(RuleCase::formatFinding).toList();
   }
 
-  private static List<Finding> findings(StubRule... rules) {
-    LintInput subject = Bundles.of(Map.of("x.yaml", TEXT), LintContext.NONE);
-    return Bundles.check(Stream.of(rules).map(StubRule::toListedRule).toList(), subject).stream()
+  private static List<Finding> runRules(StubRule... rules) {
+    LintInput subject = Bundles.parse(Map.of("x.yaml", MANIFESTS), LintContext.NONE);
+    return Bundles.runRules(Stream.of(rules).map(StubRule::toListedRule).toList(), subject).stream()
         .map(ObjectFinding::finding)
         .toList();
   }
@@ -96,9 +96,9 @@ class LinterTest {
       reporter.at(placeAt(5, "/data/a"), "first").severity(WARNING);
     });
     assertEquals(List.of("x.yaml:6 KK1001 error", "x.yaml:12 KK1001 error"), lint(rule));
-    Finding worst = findings(rule).get(0);
+    Finding worst = runRules(rule).get(0);
     assertEquals("second", worst.message());
-    assertEquals(List.of(new Related(placeAt(5, "/data/a"), "first")), worst.related());
+    assertEquals(List.of(new RelatedLocation(placeAt(5, "/data/a"), "first")), worst.related());
     assertEquals(3, lint(rule.perValue()).size());
   }
 
@@ -113,7 +113,7 @@ class LinterTest {
           .severity(WARNING);
     });
     assertEquals(
-        List.of("brokers"), findings(rule).stream().map(Finding::message).toList());
+        List.of("brokers"), runRules(rule).stream().map(Finding::message).toList());
   }
 
   @Test
@@ -189,11 +189,11 @@ class LinterTest {
         "KK1002", reporter -> reporter.at(placeAt(12, "/data/a"), "z").causedBy("KK1001"));
     assertEquals(
         List.of("", "KK2101", ""),
-        findings(cause, effect, told).stream().map(Finding::cause).toList());
-    assertEquals(List.of(""), findings(effect).stream().map(Finding::cause).toList());
+        runRules(cause, effect, told).stream().map(Finding::cause).toList());
+    assertEquals(List.of(""), runRules(effect).stream().map(Finding::cause).toList());
     StubRule root = new StubRule("KK1001", reporter -> reporter.at(placeAt(6, "/data/b"), "x"));
     assertEquals(
-        List.of("", "KK1001"), findings(root, told).stream().map(Finding::cause).toList());
+        List.of("", "KK1001"), runRules(root, told).stream().map(Finding::cause).toList());
   }
 
   @Test
@@ -214,9 +214,9 @@ class LinterTest {
     Map<String, Impact> expected =
         Map.of(pods, Impact.IN_PRODUCTION, pods.replace("s: 1", "s: 3"), Impact.UNAVAILABLE);
     expected.forEach((text, impact) -> {
-      LintInput subject = Bundles.of(Map.of("x.yaml", text), LintContext.NONE);
+      LintInput subject = Bundles.parse(Map.of("x.yaml", text), LintContext.NONE);
       Finding finding =
-          Bundles.check(List.of(grace.toListedRule()), subject).get(0).finding();
+          Bundles.runRules(List.of(grace.toListedRule()), subject).get(0).finding();
       assertEquals(impact, finding.impact());
       assertEquals(WARNING, finding.severity());
     });
@@ -234,7 +234,7 @@ class LinterTest {
 
   @Test
   void reportsUnparsableYaml() {
-    LintInput subject = Bundles.of(Map.of("x.yaml", "a: [\n"), LintContext.NONE);
-    assertEquals(1, Bundles.check(List.of(), subject).size());
+    LintInput subject = Bundles.parse(Map.of("x.yaml", "a: [\n"), LintContext.NONE);
+    assertEquals(1, Bundles.runRules(List.of(), subject).size());
   }
 }

@@ -86,7 +86,7 @@ record Mutation(
     return new MutationBase(
         baseBundle.texts(),
         RuleCase.parseContext(
-            RuleCase.stripIntentMarkers(contextSettings, new TreeSet<>()), baseBundle.context()));
+            RuleCase.stripContextMarkers(contextSettings, new TreeSet<>()), baseBundle.context()));
   }
 
   /**
@@ -98,7 +98,7 @@ record Mutation(
         file,
         (name, text) -> lines == null ? null : LineEdits.apply(text == null ? "" : text, lines)));
     RuleCase spoilt = RuleCase.of(texts, baseBundle.context());
-    RuleCase.stripIntentMarkers(contextSettings, spoilt.expected());
+    RuleCase.stripContextMarkers(contextSettings, spoilt.expected());
     return spoilt;
   }
 }

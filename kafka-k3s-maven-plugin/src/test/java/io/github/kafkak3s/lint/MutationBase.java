@@ -27,13 +27,13 @@ import java.util.TreeMap;
  * @param context the lint context, such as the target nodes
  */
 record MutationBase(SortedMap<String, String> texts, LintContext context) {
-  private static final String SOURCE = "kafka.yaml";
+  private static final String KAFKA_YAML = "kafka.yaml";
 
   static MutationBase read(String name) throws IOException {
     Path file = CaseFiles.groupDirectory("lint/bases").resolve(name + ".yaml");
     if (Files.exists(file)) {
       return new MutationBase(
-          new TreeMap<>(Map.of(SOURCE, Files.readString(file))), LintContext.NONE);
+          new TreeMap<>(Map.of(KAFKA_YAML, Files.readString(file))), LintContext.NONE);
     }
     if (!GoodBundles.names().contains(name)) {
       return new MutationBase(
@@ -41,7 +41,7 @@ record MutationBase(SortedMap<String, String> texts, LintContext context) {
     }
     RuleCase given = RuleCase.read(GoodBundles.readFiles(name));
     SortedMap<String, String> texts = new TreeMap<>(given.texts());
-    if (texts.remove(SOURCE) != null) {
+    if (texts.remove(KAFKA_YAML) != null) {
       texts.putAll(compileManifests(file.resolveSibling(name)));
     }
     return new MutationBase(texts, given.context());
@@ -49,7 +49,7 @@ record MutationBase(SortedMap<String, String> texts, LintContext context) {
 
   private static SortedMap<String, String> compileManifests(Path directory) {
     Findings findings = new Findings();
-    return KafkaCompiler.compile(directory, directory.resolve(SOURCE), findings)
+    return KafkaCompiler.compile(directory, directory.resolve(KAFKA_YAML), findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()))
         .bundles()
         .get(0)
@@ -58,6 +58,6 @@ record MutationBase(SortedMap<String, String> texts, LintContext context) {
 
   /** Lints the given manifests in this bundle's context. */
   List<ObjectFinding> lint(SortedMap<String, String> manifests) {
-    return Bundles.check(ListedRule.all(), Bundles.of(manifests, context));
+    return Bundles.runRules(RegisteredRule.all(), Bundles.parse(manifests, context));
   }
 }

@@ -69,10 +69,10 @@ class MutationsTest {
         .filter(mutation -> RULE_FILTER.isEmpty() || RULE_FILTER.equals(mutation.rule()))
         .map(each -> dynamicTest(
             each.rule() + " " + each.name(),
-            () -> check(each, bases.get(each.base()), givens.get(each.base()))));
+            () -> assertAddsMarkedFindings(each, bases.get(each.base()), givens.get(each.base()))));
   }
 
-  private static void check(Mutation mutation, MutationBase baseBundle, List<ObjectFinding> before)
+  private static void assertAddsMarkedFindings(Mutation mutation, MutationBase baseBundle, List<ObjectFinding> before)
       throws IOException {
     MutationBase base = mutation.withContext(baseBundle);
     RuleCase spoilt = mutation.applyTo(base);
@@ -86,9 +86,9 @@ class MutationsTest {
     List<ObjectFinding> given = new ArrayList<>(before);
     // Remove the findings that existed before the mutation. Insertions shift later JSON pointers,
     // so match by exact location first, and then by rule, severity and object alone.
-    remove(
-        given, come, hit -> identity(hit) + Fingerprint.relativePointerOf(hit) + hit.valueName());
-    remove(given, come, MutationsTest::identity);
+    removeMatchingPairs(
+        given, come, hit -> ruleAndObjectKey(hit) + Fingerprint.relativePointerOf(hit) + hit.valueName());
+    removeMatchingPairs(given, come, MutationsTest::ruleAndObjectKey);
     assertEquals(
         String.join("\n", spoilt.expected()),
         come.stream()
@@ -98,7 +98,7 @@ class MutationsTest {
         () -> come.stream().map(hit -> hit.finding() + "\n").collect(Collectors.joining()));
   }
 
-  static String identity(ObjectFinding finding) {
+  static String ruleAndObjectKey(ObjectFinding finding) {
     return String.join(
         " ",
         finding.ruleId(),
@@ -107,7 +107,7 @@ class MutationsTest {
         "");
   }
 
-  static void remove(
+  static void removeMatchingPairs(
       List<ObjectFinding> baseFindings,
       List<ObjectFinding> from,
       Function<ObjectFinding, String> key) {
@@ -133,9 +133,9 @@ class MutationsTest {
       assertTrue(isNew, mutation.rule() + " has two mutations named " + mutation.name());
     }
     Set<String> few = new TreeSet<>();
-    for (ListedRule each : ListedRule.all()) {
+    for (RegisteredRule each : RegisteredRule.all()) {
       String id = each.rule().id();
-      long alone = RuleCases.of(id).keySet().stream()
+      long alone = RuleCases.forRule(id).keySet().stream()
           .filter(name -> name.startsWith("bad-"))
           .count();
       int inGoodBundles = mutations.getOrDefault(id, Set.of()).size();

@@ -16,10 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  * have no PodDisruptionBudget.
  */
 class NoDisruptionBudgetTest {
-  private static final Map<String, String> EVICTED = Map.of(
+  private static final Map<String, String> EVICTION_TEXT_BY_PLACEMENT = Map.of(
       "together", "kubectl drain can evict several pods at once: ",
       "apart", "drains of several nodes at the same time evict their pods together: ");
-  private static final Map<String, String> LOST = Map.of(
+  private static final Map<String, String> OUTAGE_TEXT_BY_ROLE = Map.of(
       "all", "the quorum is lost, and acks=all fails",
       "brokers", "partitions go offline, and acks=all fails",
       "controllers", "the quorum is lost, and no partition gets a new leader");
@@ -51,10 +51,10 @@ class NoDisruptionBudgetTest {
       texts.replaceAll((file, text) -> text.replace(from, with));
     }
     List<String> found =
-        Bundles.check(Bundles.rules("KK7005"), Bundles.of(texts, LintContext.NONE)).stream()
+        Bundles.runRules(Bundles.rulesWithIds("KK7005"), Bundles.parse(texts, LintContext.NONE)).stream()
             .map(ObjectFinding::finding)
             .map(Finding::consequence)
             .toList();
-    assertEquals(List.of(EVICTED.get(evicted) + LOST.get(lost)), found);
+    assertEquals(List.of(EVICTION_TEXT_BY_PLACEMENT.get(evicted) + OUTAGE_TEXT_BY_ROLE.get(lost)), found);
   }
 }

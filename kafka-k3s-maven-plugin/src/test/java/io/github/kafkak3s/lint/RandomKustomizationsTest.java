@@ -13,7 +13,7 @@ import io.github.kafkak3s.lab.Kustomize;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.files.Manifests;
+import io.github.kafkak3s.manifests.files.ManifestReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that lint rejects exactly the kustomizations that {@code kubectl kustomize} rejects. */
 @Tag("slow")
 class RandomKustomizationsTest {
-  private static final String OBJECTS = """
+  private static final String WORKLOAD_MANIFESTS = """
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: kafka}
@@ -44,7 +44,7 @@ class RandomKustomizationsTest {
       metadata: {name: kafka}
       spec: {clusterIP: None, selector: {app: kafka}, ports: [{port: 9092}]}
       """;
-  private static final String ACCESS = """
+  private static final String RBAC_MANIFESTS = """
       apiVersion: v1
       kind: ServiceAccount
       metadata: {name: kafka}
@@ -90,10 +90,10 @@ class RandomKustomizationsTest {
       "crds: [absent.yaml]",
       "transformers: [absent.yaml]");
 
-  private static final int INPUTS = 2 * OVERLAY_LINES.size();
+  private static final int OVERLAY_COUNT = 2 * OVERLAY_LINES.size();
 
   /** Generates a random overlay and its base. */
-  private record Input(int seed, Random random) {
+  private record RandomOverlay(int seed, Random random) {
     String pickOne(String... choices) {
       return choices[random.nextInt(choices.length)];
     }
@@ -102,11 +102,11 @@ class RandomKustomizationsTest {
       Path base = Files.createDirectories(directory.resolve("base"));
       Path overlay = Files.createDirectories(directory.resolve("prod"));
       Files.createDirectories(directory.resolve("empty"));
-      Files.writeString(base.resolve("kafka.yaml"), OBJECTS);
+      Files.writeString(base.resolve("kafka.yaml"), WORKLOAD_MANIFESTS);
       String namespace = pickOne("", "", ", namespace: events");
       Files.writeString(
           base.resolve("access.yaml"),
-          ACCESS.formatted(
+          RBAC_MANIFESTS.formatted(
               pickOne("RoleBinding", "ClusterRoleBinding"),
               pickOne("kafka", "default", "other"),
               namespace));
@@ -141,16 +141,16 @@ class RandomKustomizationsTest {
     assumeTrue(Kustomize.isAvailable(), "kubectl is not installed");
     List<String> differences = new ArrayList<>();
     int rejected = 0;
-    for (int seed = 0; seed < INPUTS; seed++) {
+    for (int seed = 0; seed < OVERLAY_COUNT; seed++) {
       Path directory = root.resolve("of-" + seed);
-      new Input(seed, new Random(seed)).write(directory);
+      new RandomOverlay(seed, new Random(seed)).write(directory);
       Kustomize.Output real = Kustomize.build(directory.resolve("prod"));
       rejected += real.exitCode() == 0 ? 0 : 1;
       ManifestSet set =
-          Manifests.read(directory.resolve("prod"), "prod", new Findings()).get(0);
+          ManifestReader.readBundles(directory.resolve("prod"), "prod", new Findings()).get(0);
       ManifestModel bundle = ManifestModel.of(set, LintContext.NONE, Bundles.CATALOGUES);
       List<String> errors =
-          Bundles.check(Bundles.rules("KK9005", "KK1005"), new LintInput(bundle, List.of()))
+          Bundles.runRules(Bundles.rulesWithIds("KK9005", "KK1005"), new LintInput(bundle, List.of()))
               .stream()
               .map(ObjectFinding::finding)
               .filter(finding -> finding.severity() == Severity.ERROR)
@@ -163,10 +163,10 @@ class RandomKustomizationsTest {
         differences.add(input + errors + "\n" + real.err());
       } else if (errors.isEmpty()) {
         Map<String, Object> followed = new TreeMap<>();
-        set.objects().forEach(object -> add(object.node(), followed));
+        set.objects().forEach(object -> putByKindAndName(object.node(), followed));
         Map<String, Object> expected = new TreeMap<>();
         YamlReader.readAll("out", real.out(), YamlLimits.MANIFESTS, new Findings())
-            .forEach(node -> add(node, expected));
+            .forEach(node -> putByKindAndName(node, expected));
         expected.forEach((id, object) -> {
           if (!object.equals(followed.get(id))) {
             differences.add(input + id + "\n" + object + "\n" + followed.get(id));
@@ -177,13 +177,13 @@ class RandomKustomizationsTest {
     assertEquals(
         "",
         String.join("\n\n", differences),
-        differences.size() + " of " + INPUTS + ", rejected " + rejected);
+        differences.size() + " of " + OVERLAY_COUNT + ", rejected " + rejected);
   }
 
-  private static void add(YamlNode object, Map<String, Object> objects) {
+  private static void putByKindAndName(YamlNode object, Map<String, Object> objects) {
     objects.put(
         object.textAt("kind") + " " + object.textAt("metadata", "namespace") + "/"
             + object.textAt("metadata", "name"),
-        YamlTrees.of(object));
+        YamlTrees.toSortedTree(object));
   }
 }

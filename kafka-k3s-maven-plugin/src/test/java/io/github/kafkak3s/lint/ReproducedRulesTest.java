@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.compiler.render.TlsConsequences;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.lab.LabBundles;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  * other rules have no such test.
  */
 class ReproducedRulesTest {
-  private static final List<Class<?>> CASES = List.of(
+  private static final List<Class<?>> CONSEQUENCE_TEST_CLASSES = List.of(
       StartConsequences.class,
       QuorumConsequences.class,
       ReplicationConsequences.class,
@@ -41,26 +41,26 @@ class ReproducedRulesTest {
       TlsConsequences.class,
       ImageConsequences.class);
 
-  private static final String KUBERNETES = "the behaviour comes from Kubernetes, not Kafka";
-  private static final String ADVICE = "advice only; nothing fails";
+  private static final String KUBERNETES_BEHAVIOUR_REASON = "the behaviour comes from Kubernetes, not Kafka";
+  private static final String ADVICE_ONLY_REASON = "advice only; nothing fails";
 
   /** The reason why a rule category has no test, keyed by the first two digits of the rule ID. */
   private static final Map<String, String> REASONS_BY_AREA = Map.of(
       "00", "checks kafka.yaml only",
-      "10", KUBERNETES,
+      "10", KUBERNETES_BEHAVIOUR_REASON,
       "31", "checks declared topics and users",
       "40", "the behaviour comes from the image's start scripts or from Kubernetes",
-      "50", KUBERNETES,
-      "60", KUBERNETES,
-      "70", KUBERNETES,
+      "50", KUBERNETES_BEHAVIOUR_REASON,
+      "60", KUBERNETES_BEHAVIOUR_REASON,
+      "70", KUBERNETES_BEHAVIOUR_REASON,
       "80", "a security exposure, or behaviour of Kubernetes",
       "90", "the behaviour comes from Kubernetes or a GitOps controller");
 
   /** The reason why an individual rule has no test, which overrides the reason for its category. */
   private static final Map<String, String> REASONS_BY_RULE = Map.of(
       "KK2104", "depends on the pod's DNS search domains",
-      "KK2105", ADVICE,
-      "KK2114", KUBERNETES,
+      "KK2105", ADVICE_ONLY_REASON,
+      "KK2114", KUBERNETES_BEHAVIOUR_REASON,
       "KK2119", "compares two successive bundles",
       "KK3508", "a proof; other tests check it against Kafka's replica placement",
       "KK5020", "appears only when a certificate expires",
@@ -68,7 +68,7 @@ class ReproducedRulesTest {
 
   private static Map<String, List<Method>> testsByRule() {
     Map<String, List<Method>> cases = new TreeMap<>();
-    for (Class<?> type : CASES) {
+    for (Class<?> type : CONSEQUENCE_TEST_CLASSES) {
       Arrays.stream(type.getDeclaredMethods())
           .filter(method -> method.isAnnotationPresent(Reproduces.class))
           .sorted(Comparator.comparing(Method::getName))
@@ -81,7 +81,7 @@ class ReproducedRulesTest {
     return cases;
   }
 
-  private static Optional<String> reason(String rule) {
+  private static Optional<String> reasonForMissingTest(String rule) {
     return Optional.ofNullable(REASONS_BY_RULE.get(rule))
         .or(() -> Optional.ofNullable(REASONS_BY_AREA.get(rule.substring(2, 4))));
   }
@@ -90,9 +90,9 @@ class ReproducedRulesTest {
     Map<String, List<Method>> cases = testsByRule();
     StringBuilder with = new StringBuilder();
     StringBuilder without = new StringBuilder();
-    for (RuleTable.Row row : RuleIndex.rows()) {
+    for (RuleTable.Row row : RuleIndex.activeRuleRows()) {
       String id = row.rule().id();
-      String start = "| " + RuleIndex.link(row.rule()) + " | " + row.rule().slug() + " | ";
+      String start = "| " + RuleIndex.markdownLinkTo(row.rule()) + " | " + row.rule().slug() + " | ";
       List<Method> methods = cases.getOrDefault(id, List.of());
       if (!methods.isEmpty()) {
         with.append(start)
@@ -105,7 +105,7 @@ class ReproducedRulesTest {
             .append(" |\n");
       }
       if (!row.check().isEmpty() && !cases.containsKey(id)) {
-        without.append(start).append(reason(id).orElse("?")).append(" |\n");
+        without.append(start).append(reasonForMissingTest(id).orElse("?")).append(" |\n");
       }
     }
     return """
@@ -146,7 +146,7 @@ class ReproducedRulesTest {
     List<String> neither = RuleTable.rows().stream()
         .filter(row -> !row.check().isEmpty())
         .map(row -> row.rule().id())
-        .filter(rule -> !cases.containsKey(rule) && reason(rule).isEmpty())
+        .filter(rule -> !cases.containsKey(rule) && reasonForMissingTest(rule).isEmpty())
         .toList();
     assertEquals(List.of(), neither);
     List<String> both =
@@ -155,7 +155,7 @@ class ReproducedRulesTest {
   }
 
   @Test
-  void listIsUpToDate() throws Exception {
-    Golden.check(CaseFiles.repository().resolve("docs/rules/reproduced.md"), renderPage());
+  void reproducedRulesPageIsUpToDate() throws Exception {
+    GoldenFiles.assertFileMatches(CaseFiles.repositoryRoot().resolve("docs/rules/reproduced.md"), renderPage());
   }
 }

@@ -46,7 +46,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
     SortedMap<String, String> texts = new TreeMap<>(files);
     SortedSet<String> expected = new TreeSet<>();
     String said = texts.containsKey(CONTEXT_FILE)
-        ? stripIntentMarkers(texts.remove(CONTEXT_FILE), expected)
+        ? stripContextMarkers(texts.remove(CONTEXT_FILE), expected)
         : "";
     return of(texts, parseContext(said, LintContext.NONE), expected);
   }
@@ -77,10 +77,10 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
             .map(each -> LintContext.parseNodes(each).orElseThrow())
             .or(() -> hosts.map(RuleCase::parseHosts))
             .or(defaults::nodes),
-        Optional.ofNullable(properties.getProperty("kubernetes")).or(defaults::kubernetes),
+        Optional.ofNullable(properties.getProperty("kubernetes")).or(defaults::kubernetesVersion),
         Optional.ofNullable(properties.getProperty("loadBalancer")).or(defaults::loadBalancer),
         defaults.release(),
-        defaults.secrets(),
+        defaults.externalSecretNames(),
         defaults.isGenerated() || Boolean.parseBoolean(properties.getProperty("ours")),
         parseGuarantees(text),
         Optional.empty());
@@ -89,7 +89,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
   /**
    * Strips the markers from {@code intent.properties} text and adds them to the expected findings.
    */
-  static String stripIntentMarkers(String text, SortedSet<String> expected) {
+  static String stripContextMarkers(String text, SortedSet<String> expected) {
     return stripMarkers(CONTEXT_FILE, text, expected);
   }
 
@@ -105,15 +105,15 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
     return new KubernetesNode(
         words.get(0),
         words.contains("server"),
-        value(words, "zone"),
-        value(words, "arch"),
-        value(words, "cpu").map(Quantity::of),
-        value(words, "memory").map(Quantity::of),
-        value(words, "disk").map(Quantity::of),
+        findTokenValue(words, "zone"),
+        findTokenValue(words, "arch"),
+        findTokenValue(words, "cpu").map(Quantity::of),
+        findTokenValue(words, "memory").map(Quantity::of),
+        findTokenValue(words, "disk").map(Quantity::of),
         !words.contains("tainted"));
   }
 
-  private static Optional<String> value(List<String> tokens, String name) {
+  private static Optional<String> findTokenValue(List<String> tokens, String name) {
     return tokens.stream()
         .filter(word -> word.startsWith(name + "="))
         .map(word -> word.substring(name.length() + 1))
@@ -127,8 +127,8 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
       String[] words = lines.get(i).split("[.=]");
       if (words[0].equals("guarantee")) {
         guarantees.add(new Guarantee(
-            Guarantee.Promise.valueOf(words[1].toUpperCase(Locale.ROOT)),
-            words[2].equals("nodeFailures") ? Guarantee.Domain.NODE : Guarantee.Domain.ZONE,
+            Guarantee.Capability.valueOf(words[1].toUpperCase(Locale.ROOT)),
+            words[2].equals("nodeFailures") ? Guarantee.FailureDomain.NODE : Guarantee.FailureDomain.ZONE,
             Integer.parseInt(words[3]),
             new Place(CONTEXT_FILE, i + 1, 1, "/" + words[1] + "/" + words[2])));
       }
@@ -140,10 +140,10 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
     StringBuilder bare = new StringBuilder();
     int number = 1;
     for (String line : text.split("(?<=\n)")) {
-      int at = line.indexOf(LineEdits.MARKER);
+      int at = line.indexOf(LineEdits.EXPECTATION_MARKER);
       if (at >= 0) {
-        for (String mark : line.substring(at + LineEdits.MARKER.length()).split(",")) {
-          expected.add(withSeverity(file + ":" + number + " " + mark.strip()));
+        for (String mark : line.substring(at + LineEdits.EXPECTATION_MARKER.length()).split(",")) {
+          expected.add(appendDefaultSeverity(file + ":" + number + " " + mark.strip()));
         }
         line = LineEdits.withoutExpectation(line) + "\n";
       }
@@ -153,7 +153,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
     return bare.toString();
   }
 
-  private static String withSeverity(String marker) {
+  private static String appendDefaultSeverity(String marker) {
     String[] words = marker.split(" ");
     if (words.length > 2) {
       return marker;
@@ -164,7 +164,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
 
   /** Runs all rules on the case and returns their findings. */
   List<Finding> findings() {
-    return Bundles.check(ListedRule.all(), Bundles.of(texts, context)).stream()
+    return Bundles.runRules(RegisteredRule.all(), Bundles.parse(texts, context)).stream()
         .map(ObjectFinding::finding)
         .toList();
   }

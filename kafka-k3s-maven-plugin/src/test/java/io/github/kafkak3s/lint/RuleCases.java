@@ -22,14 +22,14 @@ import java.util.stream.Stream;
  * mistake into a valid bundle and lists every resulting finding.
  */
 public final class RuleCases {
-  private static final String GROUP = "lint/cases";
+  private static final String CASES_DIRECTORY = "lint/cases";
   private static final String SUFFIX = ".txt";
 
   private RuleCases() {}
 
   /** Returns the ids of the rules that have cases, sorted. */
-  static List<String> ids() throws IOException {
-    try (Stream<Path> entries = Files.list(CaseFiles.groupDirectory(GROUP))) {
+  static List<String> ruleIds() throws IOException {
+    try (Stream<Path> entries = Files.list(CaseFiles.groupDirectory(CASES_DIRECTORY))) {
       return entries
           .map(entry -> entry.getFileName().toString().replace(SUFFIX, ""))
           .sorted()
@@ -39,7 +39,7 @@ public final class RuleCases {
   }
 
   /** Returns the {@code bad-…} and {@code good-…} cases of a rule, by name. */
-  static SortedMap<String, RuleCase> of(String id) throws IOException {
+  static SortedMap<String, RuleCase> forRule(String id) throws IOException {
     SortedMap<String, RuleCase> cases = new TreeMap<>();
     Map<String, MutationBase> bases = new HashMap<>();
     bases.put("nothing", new MutationBase(new TreeMap<>(), LintContext.NONE));
@@ -53,8 +53,8 @@ public final class RuleCases {
         bases.put(each.name(), new MutationBase(made.texts(), made.context()));
       }
     }
-    if (Files.isDirectory(CaseFiles.groupDirectory(GROUP).resolve(id))) {
-      for (Path directory : CaseFiles.cases(GROUP + "/" + id)) {
+    if (Files.isDirectory(CaseFiles.groupDirectory(CASES_DIRECTORY).resolve(id))) {
+      for (Path directory : CaseFiles.cases(CASES_DIRECTORY + "/" + id)) {
         cases.put(
             directory.getFileName().toString(), RuleCase.read(CaseFiles.readFiles(directory)));
       }
@@ -65,7 +65,7 @@ public final class RuleCases {
   /** Returns the mutations of valid bundles, for all rules. */
   static List<Mutation> mutations() throws IOException {
     List<Mutation> mutations = new ArrayList<>();
-    for (String id : ids()) {
+    for (String id : ruleIds()) {
       readMutations(id).stream()
           .filter(each -> !isSingleRuleCase(each.name()))
           .forEach(mutations::add);
@@ -74,10 +74,10 @@ public final class RuleCases {
   }
 
   /** Returns the manifests of every {@code bad-…} and {@code good-…} case, as one map per case. */
-  public static List<SortedMap<String, String>> texts() throws IOException {
+  public static List<SortedMap<String, String>> manifestsOfAllCases() throws IOException {
     List<SortedMap<String, String>> texts = new ArrayList<>();
-    for (String id : ids()) {
-      of(id).values().forEach(each -> texts.add(each.texts()));
+    for (String id : ruleIds()) {
+      forRule(id).values().forEach(each -> texts.add(each.texts()));
     }
     return texts;
   }
@@ -87,7 +87,7 @@ public final class RuleCases {
   }
 
   private static List<Mutation> readMutations(String id) throws IOException {
-    Path file = CaseFiles.groupDirectory(GROUP).resolve(id + SUFFIX);
+    Path file = CaseFiles.groupDirectory(CASES_DIRECTORY).resolve(id + SUFFIX);
     return Files.exists(file) ? Mutation.read(file) : List.of();
   }
 }

@@ -22,22 +22,22 @@ import org.junit.jupiter.api.TestFactory;
  */
 class RuleCasesTest {
   private static final String RULE_FILTER = System.getProperty("kafka-k3s.rule", "");
-  private static final Pattern UNFORMATTED = Pattern.compile("%([0-9]\\$)?s");
+  private static final Pattern UNFILLED_FORMAT_SPECIFIER = Pattern.compile("%([0-9]\\$)?s");
 
   @TestFactory
-  Stream<DynamicTest> ruleReportsExactlyItsMarkers() throws IOException {
+  Stream<DynamicTest> ruleReportsExactlyTheMarkedFindings() throws IOException {
     Stream.Builder<DynamicTest> tests = Stream.builder();
-    for (String id : RuleCases.ids()) {
+    for (String id : RuleCases.ruleIds()) {
       if (RULE_FILTER.isEmpty() || RULE_FILTER.equals(id)) {
-        RuleCases.of(id)
+        RuleCases.forRule(id)
             .forEach((name, each) ->
-                tests.add(dynamicTest(id + " " + name, () -> check(id, name, each))));
+                tests.add(dynamicTest(id + " " + name, () -> assertFindingsMatchMarkers(id, name, each))));
       }
     }
     return tests.build();
   }
 
-  private static void check(String id, String name, RuleCase ruleCase) {
+  private static void assertFindingsMatchMarkers(String id, String name, RuleCase ruleCase) {
     boolean isMarked = ruleCase.expected().stream().anyMatch(mark -> mark.contains(" " + id + " "));
     assertEquals(name.startsWith("bad-"), isMarked, "bad cases have a marker, good ones none");
     SortedSet<String> judged = ruleCase.expected().stream()
@@ -51,7 +51,7 @@ class RuleCasesTest {
     assertEquals(String.join("\n", ruleCase.expected()), String.join("\n", found));
     ruleCase.findings().forEach(finding -> {
       String text = finding.message() + finding.consequence() + finding.help();
-      assertFalse(UNFORMATTED.matcher(text).find(), text);
+      assertFalse(UNFILLED_FORMAT_SPECIFIER.matcher(text).find(), text);
     });
   }
 }

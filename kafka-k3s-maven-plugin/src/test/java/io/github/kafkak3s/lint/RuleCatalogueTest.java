@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
@@ -31,9 +31,9 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Checks the invariants of all rules, rule pages and rule test cases. */
 class RuleCatalogueTest {
-  private static final Path PAGES = CaseFiles.repository().resolve("docs/rules");
+  private static final Path PAGES = CaseFiles.repositoryRoot().resolve("docs/rules");
   private static final String INDEX = "index.md";
-  private static final String REPRODUCED = "reproduced.md";
+  private static final String REPRODUCED_RULES_PAGE = "reproduced.md";
   private static final List<String> SECTIONS =
       List.of("## Problem", "## Example", "## What happens", "## Fix", "## When to suppress");
 
@@ -85,7 +85,7 @@ class RuleCatalogueTest {
 
   @Test
   void manualListsUncountedInfoRules() throws IOException {
-    String manual = Files.readString(CaseFiles.repository().resolve("docs/lint.md"));
+    String manual = Files.readString(CaseFiles.repositoryRoot().resolve("docs/lint.md"));
     String uncounted = RuleTable.rows().stream()
         .filter(row -> !row.isRetired())
         .map(RuleTable.Row::rule)
@@ -99,10 +99,10 @@ class RuleCatalogueTest {
   @TestFactory
   Stream<DynamicTest> everyRuleHasAPageAndCases() {
     return RuleTable.rows().stream()
-        .map(row -> dynamicTest(row.rule().id(), () -> assertEquals(List.of(), missingParts(row))));
+        .map(row -> dynamicTest(row.rule().id(), () -> assertEquals(List.of(), missingDocumentationAndCases(row))));
   }
 
-  private static List<String> missingParts(RuleTable.Row row) throws IOException {
+  private static List<String> missingDocumentationAndCases(RuleTable.Row row) throws IOException {
     Rule rule = row.rule();
     List<String> lacks = new ArrayList<>();
     String text = RuleTable.readPageBody(rule);
@@ -127,7 +127,7 @@ class RuleCatalogueTest {
     if (row.check().isEmpty()) {
       return lacks;
     }
-    Set<String> cases = RuleCases.of(rule.id()).keySet();
+    Set<String> cases = RuleCases.forRule(rule.id()).keySet();
     for (String kind : List.of("bad-", "good-")) {
       if (cases.stream().noneMatch(name -> name.startsWith(kind))) {
         lacks.add("a case " + kind + "…");
@@ -142,13 +142,13 @@ class RuleCatalogueTest {
     try (Stream<Path> pages = Files.list(PAGES)) {
       pages
           .map(page -> page.getFileName().toString())
-          .filter(name -> !name.equals(INDEX) && !name.equals(REPRODUCED))
+          .filter(name -> !name.equals(INDEX) && !name.equals(REPRODUCED_RULES_PAGE))
           .filter(name -> RuleTable.rows().stream()
               .noneMatch(row -> row.rule().pageFileName().equals(name)))
           .forEach(orphans::add);
     }
-    for (String id : RuleCases.ids()) {
-      if (ListedRule.all().stream().noneMatch(rule -> rule.rule().id().equals(id))) {
+    for (String id : RuleCases.ruleIds()) {
+      if (RegisteredRule.all().stream().noneMatch(rule -> rule.rule().id().equals(id))) {
         orphans.add(id);
       }
     }
@@ -157,7 +157,7 @@ class RuleCatalogueTest {
 
   @Test
   void precedenceAndCausesReferToExistingRules() {
-    for (ListedRule rule : ListedRule.all()) {
+    for (RegisteredRule rule : RegisteredRule.all()) {
       Set<String> others = new HashSet<>(rule.causes());
       rule.supersededRules().forEach(each -> others.add(each.ruleId()));
       others.forEach(
@@ -177,7 +177,7 @@ class RuleCatalogueTest {
   @Test
   void precedenceHasNoCycles() {
     Map<String, Set<String>> superseded = new HashMap<>();
-    for (ListedRule rule : ListedRule.all()) {
+    for (RegisteredRule rule : RegisteredRule.all()) {
       Set<String> ids = new HashSet<>();
       rule.supersededRules().forEach(each -> ids.add(each.ruleId()));
       superseded.put(rule.rule().id(), ids);
@@ -191,7 +191,7 @@ class RuleCatalogueTest {
   /** Lint runs only the classes that the rule table names, so an unlisted class would never run. */
   @Test
   void everyRuleClassIsListedInRuleTable() throws IOException {
-    Path classes = CaseFiles.repository()
+    Path classes = CaseFiles.repositoryRoot()
         .resolve("kafka-k3s-maven-plugin/src/main/java/io/github/kafkak3s/lint/rules");
     Set<String> left = new TreeSet<>();
     try (Stream<Path> files = Files.walk(classes)) {
@@ -215,6 +215,6 @@ class RuleCatalogueTest {
 
   @Test
   void indexIsUpToDate() throws IOException {
-    Golden.check(PAGES.resolve(INDEX), RuleIndex.markdown());
+    GoldenFiles.assertFileMatches(PAGES.resolve(INDEX), RuleIndex.renderMarkdown());
   }
 }

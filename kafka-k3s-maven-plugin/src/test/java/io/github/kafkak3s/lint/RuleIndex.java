@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.core.diagnostics.Area;
+import io.github.kafkak3s.core.diagnostics.RuleCategory;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.core.diagnostics.Severity;
@@ -14,15 +14,15 @@ import java.util.List;
 public final class RuleIndex {
   private RuleIndex() {}
 
-  public static String link(Rule rule) {
+  public static String markdownLinkTo(Rule rule) {
     return "[" + rule.id() + "](" + rule.pageFileName() + ")";
   }
 
   /** Returns the table rows of all active rules, sorted by area. */
-  public static List<RuleTable.Row> rows() {
+  public static List<RuleTable.Row> activeRuleRows() {
     return RuleTable.rows().stream()
         .filter(row -> !row.isRetired())
-        .sorted(Comparator.comparing(row -> Area.of(row.rule().id())))
+        .sorted(Comparator.comparing(row -> RuleCategory.forRuleId(row.rule().id())))
         .toList();
   }
 
@@ -30,7 +30,7 @@ public final class RuleIndex {
    * Returns the index as Markdown: the active rules by area, followed by the error conditions and
    * the retired rules.
    */
-  static String markdown() throws IOException {
+  static String renderMarkdown() throws IOException {
     StringBuilder text = new StringBuilder("""
         # Rules
 
@@ -40,15 +40,15 @@ public final class RuleIndex {
         as a drain or a failed node; an **info** is worth knowing. `mvn kafka-k3s:explain -Drule=KK2101` prints
         a page without a network.
         """);
-    Area area = null;
-    for (RuleTable.Row row : rows()) {
+    RuleCategory area = null;
+    for (RuleTable.Row row : activeRuleRows()) {
       Rule rule = row.rule();
-      if (Area.of(rule.id()) != area) {
-        area = Area.of(rule.id());
+      if (RuleCategory.forRuleId(rule.id()) != area) {
+        area = RuleCategory.forRuleId(rule.id());
         text.append("\n## ").append(area.title()).append("\n\n");
         text.append("| id | name | severity | reported by | when |\n|---|---|---|---|---|\n");
       }
-      text.append("| ").append(link(rule));
+      text.append("| ").append(markdownLinkTo(rule));
       text.append(" | ").append(rule.slug());
       text.append(" | ").append(rule.severity().label());
       text.append(" | ").append(!row.check().isEmpty() ? "lint" : "compiler");
@@ -64,11 +64,11 @@ public final class RuleIndex {
         | id | name | what happens |
         |---|---|---|
         """);
-    for (RuleTable.Row row : rows()) {
+    for (RuleTable.Row row : activeRuleRows()) {
       if (isErrorInHandWrittenManifests(row)) {
         Rule rule = row.rule();
         text.append(
-            "| %s | %s | %s |\n".formatted(link(rule), rule.slug(), firstConsequence(rule)));
+            "| %s | %s | %s |\n".formatted(markdownLinkTo(rule), rule.slug(), firstConsequence(rule)));
       }
     }
     text.append(
@@ -77,7 +77,7 @@ public final class RuleIndex {
     for (RuleTable.Row row : RuleTable.rows()) {
       if (row.isRetired()) {
         String what = row.rule().summary();
-        text.append("| %s | %s | %s |\n".formatted(link(row.rule()), row.rule().slug(), what));
+        text.append("| %s | %s | %s |\n".formatted(markdownLinkTo(row.rule()), row.rule().slug(), what));
       }
     }
     return text.toString();
@@ -88,7 +88,7 @@ public final class RuleIndex {
     String mark = " " + row.rule().id() + " error";
     return !row.check().isEmpty()
         && (row.rule().severity() == Severity.ERROR
-            || RuleCases.of(row.rule().id()).values().stream()
+            || RuleCases.forRule(row.rule().id()).values().stream()
                 .filter(each -> !each.context().isGenerated())
                 .anyMatch(each -> each.expected().stream().anyMatch(line -> line.endsWith(mark))));
   }
@@ -96,7 +96,7 @@ public final class RuleIndex {
   /** Returns the first sentence of the "What happens" section of a rule's page. */
   static String firstConsequence(Rule rule) throws IOException {
     String page =
-        Files.readString(CaseFiles.repository().resolve("docs/rules").resolve(rule.pageFileName()));
+        Files.readString(CaseFiles.repositoryRoot().resolve("docs/rules").resolve(rule.pageFileName()));
     String text =
         page.substring(page.indexOf("## What happens\n\n") + "## What happens\n\n".length());
     return text.substring(0, text.indexOf("\n\n")).replace('\n', ' ').split("[.:]( |$)", 2)[0];

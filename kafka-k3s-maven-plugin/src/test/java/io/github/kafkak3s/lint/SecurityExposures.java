@@ -15,20 +15,20 @@ final class SecurityExposures {
   private SecurityExposures() {}
 
   static Set<String> of(RuleCase ruleCase) {
-    ManifestModel bundle = Bundles.of(ruleCase.texts(), ruleCase.context()).bundle();
+    ManifestModel bundle = Bundles.parse(ruleCase.texts(), ruleCase.context()).bundle();
     Set<String> open = new TreeSet<>();
-    for (KafkaNode node : bundle.firstNodes()) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
       String name = node.podName();
       for (NodeListener listener : node.listeners()) {
         String protocol = listener.protocol().map(Enum::name).orElse("");
         if (protocol.endsWith("PLAINTEXT")) {
-          open.add(protocol + " at " + listener.bind().port() + " of " + name);
+          open.add(protocol + " at " + listener.bindAddress().port() + " of " + name);
         }
       }
-      if (node.declared().value("authorizer.class.name").isEmpty()) {
+      if (node.declaredConfig().value("authorizer.class.name").isEmpty()) {
         open.add("no authorizer: " + name);
       }
-      if (node.declared().flag("allow.everyone.if.no.acl.found").orElse(false)) {
+      if (node.declaredConfig().booleanValue("allow.everyone.if.no.acl.found").orElse(false)) {
         open.add("everyone without ACLs: " + name);
       }
       if (bundle.policiesOf(node.workload()).isEmpty()) {

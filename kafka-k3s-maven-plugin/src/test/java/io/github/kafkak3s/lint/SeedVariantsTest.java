@@ -38,15 +38,15 @@ class SeedVariantsTest {
   private static final String SECRET = "kafka-secrets.yaml";
   private static final String NAMESPACE = "kafka-namespace.yaml";
 
-  private static SortedMap<String, String> seed() throws IOException {
+  private static SortedMap<String, String> readSeedManifests() throws IOException {
     return SeedCase.read().texts();
   }
 
   /** Returns the sorted findings, each formatted as rule, severity, object and pointer. */
   private static List<String> lintFindings(Map<String, String> texts) {
-    return Bundles.check(
-            ListedRule.all(),
-            Bundles.of(texts, LintContext.NONE.withNodes(LintContext.placeholderNodes(1, 2))))
+    return Bundles.runRules(
+            RegisteredRule.all(),
+            Bundles.parse(texts, LintContext.NONE.withNodes(LintContext.placeholderNodes(1, 2))))
         .stream()
         .map(hit -> String.join(
             " ",
@@ -59,7 +59,7 @@ class SeedVariantsTest {
   }
 
   /** Returns a diff of two lists of findings, taking duplicates into account. */
-  private static String difference(List<String> expected, List<String> found) {
+  private static String diffFindings(List<String> expected, List<String> found) {
     List<String> missing = new ArrayList<>(expected);
     found.forEach(missing::remove);
     List<String> extra = new ArrayList<>(found);
@@ -68,85 +68,85 @@ class SeedVariantsTest {
         + extra.stream().map(each -> "+ " + each + "\n").collect(Collectors.joining());
   }
 
-  private static void assertSame(Map<String, String> texts) throws IOException {
-    assertNotEquals(seed(), texts);
-    assertEquals("", difference(lintFindings(seed()), lintFindings(texts)));
+  private static void assertSameFindingsAsSeed(Map<String, String> texts) throws IOException {
+    assertNotEquals(readSeedManifests(), texts);
+    assertEquals("", diffFindings(lintFindings(readSeedManifests()), lintFindings(texts)));
   }
 
   private static Map<String, String> reformatSeedFiles(
       Function<YamlNode, String> formatter, String extension) throws IOException {
     Map<String, String> texts = new TreeMap<>();
-    seed()
+    readSeedManifests()
         .forEach((file, text) ->
-            texts.put(file.replace(".yaml", extension), formatter.apply(document(file, text))));
+            texts.put(file.replace(".yaml", extension), formatter.apply(parseDocument(file, text))));
     return texts;
   }
 
-  private static YamlNode document(String file, String text) {
+  private static YamlNode parseDocument(String file, String text) {
     Findings faults = new Findings();
-    YamlNode node = YamlReader.readOne(file, text, YamlLimits.MANIFESTS, faults).orElseThrow();
+    YamlNode node = YamlReader.readSingleDocument(file, text, YamlLimits.MANIFESTS, faults).orElseThrow();
     assertEquals(List.of(), faults.sorted());
     return node;
   }
 
   @Test
   void sameFindingsWithWideIndentAndQuotes() throws IOException {
-    assertSame(reformatSeedFiles(YamlStyles::writeWideBlockStyle, ".yaml"));
+    assertSameFindingsAsSeed(reformatSeedFiles(YamlStyles::writeWideBlockStyle, ".yaml"));
   }
 
   @Test
   void sameFindingsInFlowStyle() throws IOException {
-    assertSame(reformatSeedFiles(node -> YamlStyles.toFlowStyle(node) + "\n", ".yml"));
+    assertSameFindingsAsSeed(reformatSeedFiles(node -> YamlStyles.toFlowStyle(node) + "\n", ".yml"));
   }
 
   @Test
   void sameFindingsInCanonicalForm() throws IOException {
-    assertSame(reformatSeedFiles(node -> YamlWriter.write(YamlStyles.toTree(node)), ".yaml"));
+    assertSameFindingsAsSeed(reformatSeedFiles(node -> YamlWriter.write(YamlStyles.toTree(node)), ".yaml"));
   }
 
   @Test
   void sameFindingsInJson() throws IOException {
-    assertSame(reformatSeedFiles(node -> JsonWriter.write(YamlStyles.toTree(node)), ".json"));
+    assertSameFindingsAsSeed(reformatSeedFiles(node -> JsonWriter.write(YamlStyles.toTree(node)), ".json"));
   }
 
   @Test
   void sameFindingsWithWindowsLineEndings() throws IOException {
     Map<String, String> texts = new TreeMap<>();
-    seed().forEach((file, text) -> texts.put(file, text.replace("\n", "\r\n")));
-    assertSame(texts);
+    readSeedManifests().forEach((file, text) -> texts.put(file, text.replace("\n", "\r\n")));
+    assertSameFindingsAsSeed(texts);
   }
 
   @Test
   void sameFindingsWithFilesReordered() throws IOException {
-    List<Map.Entry<String, String>> files = new ArrayList<>(seed().entrySet());
+    List<Map.Entry<String, String>> files = new ArrayList<>(readSeedManifests().entrySet());
     Map<String, String> texts = new TreeMap<>();
     for (int i = 0; i < files.size(); i++) {
       texts.put((files.size() - i) + "-" + files.get(i).getKey(), files.get(i).getValue());
     }
-    assertSame(texts);
+    assertSameFindingsAsSeed(texts);
   }
 
   @Test
   void sameFindingsWithComments() throws IOException {
     Map<String, String> texts = new TreeMap<>();
-    seed()
+    readSeedManifests()
         .forEach((file, text) -> texts.put(
             file,
             "---\n# Source: kafka/templates/" + file + "\n# of release 1\n\n"
                 + text.replace("spec:\n", "spec:\n  # as the chart has it\n")
                     .replace("image: busybox", "image: busybox # any will do")));
-    assertSame(texts);
+    assertSameFindingsAsSeed(texts);
   }
 
   @Test
   void sameFindingsInSingleFile() throws IOException {
-    assertSame(Map.of("kafka.yaml", String.join("---\n", seed().values())));
+    assertSameFindingsAsSeed(Map.of("kafka.yaml", String.join("---\n", readSeedManifests().values())));
   }
 
   @Test
   void sameFindingsInSingleFileWithWorkloadFirst() throws IOException {
-    SortedMap<String, String> seed = seed();
-    assertSame(Map.of(
+    SortedMap<String, String> seed = readSeedManifests();
+    assertSameFindingsAsSeed(Map.of(
         "all.yaml",
         Stream.of(STATEFUL_SET, NAMESPACE, SECRET, SERVICE, CONFIG_MAP)
             .map(file -> "# Source: chart/templates/" + file + "\n" + seed.get(file))
@@ -159,10 +159,10 @@ class SeedVariantsTest {
     list.put("apiVersion", "v1");
     list.put("kind", "List");
     List<Object> items = new ArrayList<>();
-    seed().forEach((file, text) -> items.add(YamlStyles.toTree(document(file, text))));
+    readSeedManifests().forEach((file, text) -> items.add(YamlStyles.toTree(parseDocument(file, text))));
     list.put("items", items);
-    assertSame(Map.of("kafka.yaml", YamlWriter.write(list)));
-    assertSame(Map.of("kafka.json", JsonWriter.write(list)));
+    assertSameFindingsAsSeed(Map.of("kafka.yaml", YamlWriter.write(list)));
+    assertSameFindingsAsSeed(Map.of("kafka.json", JsonWriter.write(list)));
   }
 
   /**
@@ -187,7 +187,7 @@ class SeedVariantsTest {
 
   private static Map<String, String> renameObjects(String service) throws IOException {
     Map<String, String> texts = new TreeMap<>();
-    seed().forEach((file, text) -> {
+    readSeedManifests().forEach((file, text) -> {
       String name =
           file.equals(NAMESPACE) ? "streaming" : file.equals(SERVICE) ? service : "events";
       texts.put(
@@ -209,21 +209,21 @@ class SeedVariantsTest {
   }
 
   @Test
-  void sameRulesReportWhenObjectsAreRenamed() throws IOException {
-    List<String> expected = new ArrayList<>(withoutObjectNames(lintFindings(seed())));
+  void sameFindingsWhenObjectsAreRenamed() throws IOException {
+    List<String> expected = new ArrayList<>(withoutObjectNames(lintFindings(readSeedManifests())));
     // After the rename, KK5004 is only an info finding. Confluent's image fails only if KAFKA_PORT
     // is set, and Kubernetes injects that variable only for a Service named "kafka".
     expected.replaceAll(finding -> finding.replace("KK5004 warning", "KK5004 info"));
     assertEquals(
-        "", difference(expected, withoutObjectNames(lintFindings(renameObjects("kafka-peers")))));
+        "", diffFindings(expected, withoutObjectNames(lintFindings(renameObjects("kafka-peers")))));
   }
 
   @Test
   void noServiceLinkFindingWhenServiceLacksKafkaPrefix() throws IOException {
-    List<String> expected = new ArrayList<>(withoutObjectNames(lintFindings(seed())));
+    List<String> expected = new ArrayList<>(withoutObjectNames(lintFindings(readSeedManifests())));
     expected.removeIf(finding -> finding.startsWith("KK5004"));
     assertEquals(
-        "", difference(expected, withoutObjectNames(lintFindings(renameObjects("peers")))));
+        "", diffFindings(expected, withoutObjectNames(lintFindings(renameObjects("peers")))));
   }
 
   /**
@@ -240,8 +240,8 @@ class SeedVariantsTest {
       this(name, List.of(file, from, to), List.of(gone), List.of());
     }
 
-    Map<String, String> texts() throws IOException {
-      SortedMap<String, String> texts = new TreeMap<>(seed());
+    Map<String, String> applyToSeedManifests() throws IOException {
+      SortedMap<String, String> texts = new TreeMap<>(readSeedManifests());
       for (int i = 0; i < edits.size(); i += 3) {
         String from = edits.get(i + 1);
         String text = texts.getOrDefault(edits.get(i), "");
@@ -255,12 +255,12 @@ class SeedVariantsTest {
     }
   }
 
-  private static final String POD = "    spec:\n      affinity:\n";
-  private static final String NODE_ID = """
+  private static final String POD_SPEC_START = "    spec:\n      affinity:\n";
+  private static final String CONSTANT_NODE_ID_ENV = """
         - name: KAFKA_BROKER_ID
           value: "1"
 """;
-  private static final String ORDINAL = """
+  private static final String POD_INDEX_NODE_ID_ENV = """
         - name: KAFKA_BROKER_ID
           valueFrom:
             fieldRef:
@@ -299,8 +299,8 @@ class SeedVariantsTest {
     return new DefectFix(
         name,
         STATEFUL_SET,
-        POD,
-        POD.replace("      affinity", lines + "      affinity"),
+        POD_SPEC_START,
+        POD_SPEC_START.replace("      affinity", lines + "      affinity"),
         resolvedRules);
   }
 
@@ -356,13 +356,13 @@ class SeedVariantsTest {
           "KK7003"),
       new DefectFix("no liveness", STATEFUL_SET, LIVENESS, "", "KK7001", "KK7002"),
       new DefectFix("a startup probe", STATEFUL_SET, LIVENESS, LIVENESS + STARTUP, "KK7001"),
-      new DefectFix("unique ids", STATEFUL_SET, NODE_ID, ORDINAL, "KK2101", "KK3006"),
+      new DefectFix("unique ids", STATEFUL_SET, CONSTANT_NODE_ID_ENV, POD_INDEX_NODE_ID_ENV, "KK2101", "KK3006"),
       new DefectFix(
           "unique ids that match the voter list",
           List.of(
               STATEFUL_SET,
-              NODE_ID,
-              ORDINAL,
+              CONSTANT_NODE_ID_ENV,
+              POD_INDEX_NODE_ID_ENV,
               STATEFUL_SET,
               "1@kafka-0.kafka:9093,2@kafka-1.kafka:9093,3@kafka-2.kafka:9093",
               "0@kafka-0.kafka:9093,1@kafka-1.kafka:9093,2@kafka-2.kafka:9093"),
@@ -453,12 +453,12 @@ class SeedVariantsTest {
 
   @TestFactory
   Stream<DynamicTest> fixingDefectRemovesItsFindings() {
-    return FIXES.stream().map(mend -> dynamicTest(mend.name(), () -> check(mend)));
+    return FIXES.stream().map(mend -> dynamicTest(mend.name(), () -> assertFixRemovesFindings(mend)));
   }
 
-  private static void check(DefectFix fix) throws IOException {
-    List<String> before = lintFindings(seed());
-    List<String> after = lintFindings(fix.texts());
+  private static void assertFixRemovesFindings(DefectFix fix) throws IOException {
+    List<String> before = lintFindings(readSeedManifests());
+    List<String> after = lintFindings(fix.applyToSeedManifests());
     List<String> gone = new ArrayList<>(before);
     after.forEach(gone::remove);
     List<String> come = new ArrayList<>(after);

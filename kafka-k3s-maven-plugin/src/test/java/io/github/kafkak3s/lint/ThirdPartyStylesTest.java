@@ -3,13 +3,13 @@ package io.github.kafkak3s.lint;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.files.Manifests;
+import io.github.kafkak3s.manifests.files.ManifestReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,28 +25,28 @@ import org.junit.jupiter.api.TestFactory;
  * commit it.
  */
 class ThirdPartyStylesTest {
-  private static final String GROUP = "lint/foreign";
+  private static final String CASES_DIRECTORY = "lint/foreign";
   private static final OptionCatalogues CATALOGUES = new OptionCatalogues();
 
   @TestFactory
   Stream<DynamicTest> findingsMatchGoldenFile() throws IOException {
-    return CaseFiles.cases(GROUP).stream()
-        .map(directory -> dynamicTest(directory.getFileName().toString(), () -> check(directory)));
+    return CaseFiles.cases(CASES_DIRECTORY).stream()
+        .map(directory -> dynamicTest(directory.getFileName().toString(), () -> assertMatchesGoldenFile(directory)));
   }
 
-  private static void check(Path directory) throws IOException {
+  private static void assertMatchesGoldenFile(Path directory) throws IOException {
     String said =
-        findings(directory).stream().map(line -> line + "\n").collect(Collectors.joining());
-    Golden.check(directory.resolveSibling(directory.getFileName() + ".txt"), said);
+        lintDirectory(directory).stream().map(line -> line + "\n").collect(Collectors.joining());
+    GoldenFiles.assertFileMatches(directory.resolveSibling(directory.getFileName() + ".txt"), said);
   }
 
-  private static List<String> findings(Path directory) {
+  private static List<String> lintDirectory(Path directory) {
     Findings faults = new Findings();
     List<String> said = new ArrayList<>();
-    for (ManifestSet set : Manifests.read(directory, "", faults)) {
+    for (ManifestSet set : ManifestReader.readBundles(directory, "", faults)) {
       ManifestModel observation = ManifestModel.of(set, LintContext.NONE, CATALOGUES);
       for (ObjectFinding hit :
-          Bundles.check(ListedRule.all(), new LintInput(observation, List.of()))) {
+          Bundles.runRules(RegisteredRule.all(), new LintInput(observation, List.of()))) {
         said.add(hit.finding().toString());
       }
     }

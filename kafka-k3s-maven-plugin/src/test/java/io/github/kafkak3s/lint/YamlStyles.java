@@ -23,7 +23,7 @@ final class YamlStyles {
     }
     return node instanceof YamlList list
         ? list.items().stream().map(YamlStyles::toTree).toList()
-        : YamlTrees.of(node);
+        : YamlTrees.toSortedTree(node);
   }
 
   /** Writes a document on one line in flow style, with every string quoted. */

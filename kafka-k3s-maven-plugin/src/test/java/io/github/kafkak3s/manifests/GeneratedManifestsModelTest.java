@@ -9,13 +9,13 @@ import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.files.Manifests;
+import io.github.kafkak3s.manifests.files.ManifestReader;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Service;
-import io.github.kafkak3s.manifests.start.KafkaStart;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -37,31 +37,31 @@ class GeneratedManifestsModelTest {
   void generatedBundleHasNoUnknownValues(String name) throws IOException {
     Findings findings = new Findings();
     List<ManifestSet> sets =
-        Manifests.read(GoldenBundles.compileToDirectory(name), "deploy", findings);
+        ManifestReader.readBundles(GoldenBundles.compileToDirectory(name), "deploy", findings);
     assertEquals(List.of(), findings.sorted());
     assertFalse(sets.isEmpty());
     for (ManifestSet set : sets) {
-      assertIsKnown(ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()));
+      assertNoUnknownValues(ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()));
     }
   }
 
-  private static void assertIsKnown(ManifestModel bundle) {
-    assertEquals(List.of(), bundle.unknowns());
+  private static void assertNoUnknownValues(ManifestModel bundle) {
+    assertEquals(List.of(), bundle.unresolvedConstructs());
     assertEquals(1, bundle.clusters().size());
     KafkaCluster cluster = bundle.clusters().get(0);
-    assertTrue(cluster.isComplete());
+    assertTrue(cluster.isFullyAnalyzed());
     Set<Integer> ids = new HashSet<>();
     for (KafkaNode node : cluster.nodes()) {
       assertTrue(ids.add(node.nodeId().orElseThrow()), node.podName());
-      assertEquals(KafkaStart.By.COMMAND, node.start().by());
+      assertEquals(KafkaStartMethod.Mechanism.COMMAND, node.startMethod().mechanism());
       assertTrue(node.isReleaseKnown());
       assertTrue(
           node.propertiesFileInUse().orElseThrow().path().endsWith(node.podName() + ".properties"));
       assertEquals(List.of(), node.unreadFiles());
       assertEquals(
-          node.declared().all().stream().map(NodeOption::value).toList(),
-          node.effective().all().stream().map(NodeOption::value).toList());
-      assertTrue(node.environment().text("KAFKA_HEAP_OPTS").orElseThrow().startsWith("-Xms"));
+          node.declaredConfig().allProperties().stream().map(NodeProperty::value).toList(),
+          node.effectiveConfig().allProperties().stream().map(NodeProperty::value).toList());
+      assertTrue(node.environment().knownValue("KAFKA_HEAP_OPTS").orElseThrow().startsWith("-Xms"));
       assertFalse(node.listeners().isEmpty());
       assertEquals(node.voters().orElseThrow().ids(), idsOf(cluster.controllers()));
       node.logDirectories().forEach(directory -> {
@@ -83,11 +83,11 @@ class GeneratedManifestsModelTest {
   void formatStepQueriesOtherControllersFirst() {
     ManifestModel bundle = TestModels.fromDirectory("bundles/smallest/deploy");
     for (KafkaNode node : bundle.nodes()) {
-      assertEquals(FormatCommand.Formatter.SCRIPT, node.format().formatter());
-      assertEquals(FormatCommand.Guard.CONTROLLERS, node.format().guard());
-      assertEquals(22, node.format().clusterId().orElseThrow().length());
-      assertFalse(node.format().isRandom());
-      assertEquals("kafka/kafka-configmap.yaml", node.format().place().file());
+      assertEquals(FormatCommand.Formatter.SCRIPT, node.formatCommand().formatter());
+      assertEquals(FormatCommand.EmptyDiskGuard.CONTROLLERS, node.formatCommand().guard());
+      assertEquals(22, node.formatCommand().clusterId().orElseThrow().length());
+      assertFalse(node.formatCommand().hasRandomClusterId());
+      assertEquals("kafka/kafka-configmap.yaml", node.formatCommand().place().file());
     }
   }
 }

@@ -10,10 +10,10 @@ import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
-import io.github.kafkak3s.manifests.nodes.OptionOrigin;
+import io.github.kafkak3s.manifests.nodes.PropertyOrigin;
 import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.Service;
-import io.github.kafkak3s.manifests.start.KafkaStart;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,23 +61,23 @@ class HandWrittenManifestsTest {
     assertEquals(Set.of(Role.BROKER, Role.CONTROLLER), node.roles());
     assertEquals(
         "kafka-0.kafka-headless.shop.svc",
-        node.listeners().get(0).advertised().orElseThrow().host());
+        node.listeners().get(0).advertisedAddress().orElseThrow().host());
     assertEquals(Optional.of(SecurityProtocol.SASL_SSL), node.listeners().get(0).protocol());
     assertEquals(
-        OptionOrigin.ENVIRONMENT,
-        node.effective().withDefaults("node.id").orElseThrow().origin());
-    assertFalse(node.effective().withImageDefaults("heap.opts").isPresent());
-    assertTrue(node.effective()
-        .withImageDefaults("listener.name.plain.scram-sha-256.sasl.jaas.config")
+        PropertyOrigin.ENVIRONMENT,
+        node.effectiveConfig().findOrDefault("node.id").orElseThrow().origin());
+    assertFalse(node.effectiveConfig().findExplicitOrImageDefault("heap.opts").isPresent());
+    assertTrue(node.effectiveConfig()
+        .findExplicitOrImageDefault("listener.name.plain.scram-sha-256.sasl.jaas.config")
         .isPresent());
-    assertEquals(FormatCommand.Formatter.IMAGE, node.format().formatter());
-    assertEquals(Optional.of("5L6g3nShT-eMCtK--X86sw"), node.format().clusterId());
+    assertEquals(FormatCommand.Formatter.IMAGE, node.formatCommand().formatter());
+    assertEquals(Optional.of("5L6g3nShT-eMCtK--X86sw"), node.formatCommand().clusterId());
     assertEquals(LogDirectory.Kind.CLAIM_TEMPLATE, node.logDirectories().get(0).kind());
     assertEquals(Optional.of("local-path"), node.logDirectories().get(0).storageClass());
     assertFalse(node.logDirectories().get(0).isVolumeRoot());
     // Kafka's default applies, because the image ignores its own default properties file once
     // properties are set through environment variables.
-    assertEquals(Optional.of(3L), node.effective().number("offsets.topic.replication.factor"));
+    assertEquals(Optional.of(3L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
   }
 
   @Test
@@ -85,12 +85,12 @@ class HandWrittenManifestsTest {
     KafkaNode node =
         assertSingleNode(TestModels.fromYaml(TestModels.podYaml("apache/kafka:3.9.1", "")));
     assertEquals(Optional.of(1), node.nodeId());
-    assertEquals(Optional.of(1L), node.effective().number("offsets.topic.replication.factor"));
+    assertEquals(Optional.of(1L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
     assertEquals(
-        OptionOrigin.IMAGE,
-        node.effective().withDefaults("log.dirs").orElseThrow().origin());
+        PropertyOrigin.IMAGE,
+        node.effectiveConfig().findOrDefault("log.dirs").orElseThrow().origin());
     assertEquals(LogDirectory.Kind.CONTAINER, node.logDirectories().get(0).kind());
-    assertFalse(node.declared().findExplicit("log.dirs").isPresent());
+    assertFalse(node.declaredConfig().findExplicit("log.dirs").isPresent());
     assertEquals(1, node.voters().orElseThrow().ids().size());
   }
 
@@ -122,9 +122,9 @@ class HandWrittenManifestsTest {
     assertTrue(node.isReleaseKnown());
     assertEquals("server.properties", node.propertiesFileInUse().orElseThrow().key());
     assertEquals(List.of(), node.unreadFiles());
-    assertEquals(Optional.of("1"), node.effective().value("min.insync.replicas"));
-    assertEquals(Optional.of("1"), node.declared().value("min.insync.replicas"));
-    assertEquals(6, node.declared().placeOfAbsent().line());
+    assertEquals(Optional.of("1"), node.effectiveConfig().value("min.insync.replicas"));
+    assertEquals(Optional.of("1"), node.declaredConfig().value("min.insync.replicas"));
+    assertEquals(6, node.declaredConfig().placeForMissingProperty().line());
     assertEquals(LogDirectory.Kind.EMPTY_DIR, node.logDirectories().get(0).kind());
   }
 
@@ -145,11 +145,11 @@ class HandWrittenManifestsTest {
     assertEquals(KafkaImage.BITNAMI, node.image());
     assertEquals(Optional.of(0), node.nodeId());
     assertEquals(Set.of(Role.BROKER, Role.CONTROLLER), node.roles());
-    assertEquals(Optional.of("1"), node.effective().value("min.insync.replicas"));
-    assertEquals(Optional.of(1L), node.effective().number("offsets.topic.replication.factor"));
-    assertEquals(Optional.of("/bitnami/kafka/data"), node.effective().value("log.dirs"));
-    assertTrue(node.format().isRandom());
-    assertEquals(Optional.empty(), node.format().clusterId());
+    assertEquals(Optional.of("1"), node.effectiveConfig().value("min.insync.replicas"));
+    assertEquals(Optional.of(1L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
+    assertEquals(Optional.of("/bitnami/kafka/data"), node.effectiveConfig().value("log.dirs"));
+    assertTrue(node.formatCommand().hasRandomClusterId());
+    assertEquals(Optional.empty(), node.formatCommand().clusterId());
   }
 
   @Test
@@ -172,8 +172,8 @@ class HandWrittenManifestsTest {
     assertEquals(Optional.of(4), node.nodeId());
     assertEquals("3.9.2", node.release().version());
     assertFalse(node.isReleaseKnown());
-    assertEquals(Optional.of("abcdefghijklmnopqrstuv"), node.format().clusterId());
-    assertEquals(Optional.of(3L), node.effective().number("offsets.topic.replication.factor"));
+    assertEquals(Optional.of("abcdefghijklmnopqrstuv"), node.formatCommand().clusterId());
+    assertEquals(Optional.of(3L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
   }
 
   @Test
@@ -198,12 +198,12 @@ class HandWrittenManifestsTest {
             volumeMounts: [{name: c, mountPath: /conf/}]
           volumes: [{name: c, configMap: {name: conf, items: [{key: kafka.properties, path: x/kafka.properties}]}}]
         """)));
-    assertEquals(KafkaStart.By.COMMAND, node.start().by());
+    assertEquals(KafkaStartMethod.Mechanism.COMMAND, node.startMethod().mechanism());
     assertEquals("4.1.2", node.release().version());
     assertEquals(Optional.of(5), node.nodeId());
-    assertEquals(OptionOrigin.ARGUMENT, node.idOption().orElseThrow().origin());
-    assertEquals(Optional.of("2"), node.effective().value("min.insync.replicas"));
-    assertEquals(FormatCommand.Formatter.NOTHING, node.format().formatter());
+    assertEquals(PropertyOrigin.ARGUMENT, node.nodeIdProperty().orElseThrow().origin());
+    assertEquals(Optional.of("2"), node.effectiveConfig().value("min.insync.replicas"));
+    assertEquals(FormatCommand.Formatter.NOTHING, node.formatCommand().formatter());
     assertEquals(
         "/conf/x/kafka.properties", node.propertiesFileInUse().orElseThrow().path());
   }
@@ -216,17 +216,17 @@ class HandWrittenManifestsTest {
             envFrom: [{secretRef: {name: elsewhere}}]
         """));
     KafkaNode node = assertSingleNode(bundle);
-    assertFalse(node.effective().complete());
+    assertFalse(node.effectiveConfig().isComplete());
     assertEquals(Optional.of(5), node.nodeId());
-    assertEquals(Optional.empty(), node.effective().value("min.insync.replicas"));
-    assertFalse(node.effective().lacks("process.roles"));
+    assertEquals(Optional.empty(), node.effectiveConfig().value("min.insync.replicas"));
+    assertFalse(node.effectiveConfig().isDefinitelyUnset("process.roles"));
     assertEquals(Set.of(), node.roles());
-    assertEquals(1, bundle.unknowns().size());
-    assertEquals(FormatCommand.Formatter.UNKNOWN, node.format().formatter());
+    assertEquals(1, bundle.unresolvedConstructs().size());
+    assertEquals(FormatCommand.Formatter.UNKNOWN, node.formatCommand().formatter());
   }
 
   @Test
-  void resolvesEnvProviderOnlyWhenConfigured() {
+  void resolvesEnvPlaceholdersOnlyWithEnvConfigProvider() {
     String manifests = """
         apiVersion: v1
         kind: ConfigMap
@@ -256,10 +256,10 @@ class HandWrittenManifestsTest {
               volumes: [{name: c, configMap: {name: conf}}]
         """;
     ManifestModel with = TestModels.fromYaml(manifests.formatted("config.providers=env"));
-    assertEquals(Optional.of("11"), with.nodes().get(1).effective().value("node.id"));
+    assertEquals(Optional.of("11"), with.nodes().get(1).effectiveConfig().value("node.id"));
     assertEquals(Optional.of(10), with.nodes().get(0).nodeId());
     ManifestModel without = TestModels.fromYaml(manifests.formatted("num.partitions=1"));
-    assertEquals(Optional.empty(), without.nodes().get(1).effective().value("node.id"));
+    assertEquals(Optional.empty(), without.nodes().get(1).effectiveConfig().value("node.id"));
     assertEquals(Optional.of(11), without.nodes().get(1).nodeId());
   }
 
@@ -291,7 +291,7 @@ class HandWrittenManifestsTest {
               - {name: exporter, image: "danielqsj/kafka-exporter:v1.7.0"}
         """);
     assertEquals(List.of(), bundle.nodes());
-    assertEquals(List.of(), bundle.unknowns());
+    assertEquals(List.of(), bundle.unresolvedConstructs());
   }
 
   @Test
@@ -303,11 +303,11 @@ class HandWrittenManifestsTest {
             - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zk:2181"}
             - {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://kafka:9092"}
         """)));
-    assertTrue(node.isZooKeeper());
+    assertTrue(node.usesZooKeeper());
     assertEquals(Optional.of(3), node.nodeId());
     assertEquals(Set.of(Role.BROKER), node.roles());
     assertEquals("3.9.2", node.release().version());
-    assertEquals(Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effective().value("listeners"));
+    assertEquals(Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effectiveConfig().value("listeners"));
   }
 
   @Test
@@ -331,7 +331,7 @@ class HandWrittenManifestsTest {
     assertEquals(List.of(), bundle.nodes());
     assertEquals(
         "what is generated from Kafka orders (kafka.strimzi.io)",
-        bundle.unknowns().get(0).description());
+        bundle.unresolvedConstructs().get(0).description());
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.github.kafkak3s.manifests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.objects.PodIdentity;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -150,7 +150,7 @@ class HostNamesTest {
     "kafka-1.kafka.kafka.svc.cluster.local, HOSTS_FILE kafka-1",
     "kafka-1.kafka, POD kafka-1"
   })
-  void resolvesOwnNamesAndAliasesFromHostsFile(String host, String expected) {
+  void resolvesPodHostNameAndAliasesFromHostsFile(String host, String expected) {
     PodIdentity second = BUNDLE.nodes().get(1).pod();
     assertEquals(expected, describeResolution(BUNDLE.dns().resolve(host, second)));
   }
@@ -169,7 +169,7 @@ class HostNamesTest {
   void mapsServicePortToPodPort(String host, int port, Integer expected) {
     Workload brokers = BUNDLE.kafkaWorkloads().get(0);
     assertEquals(
-        Optional.ofNullable(expected), BUNDLE.dns().resolve(host, "kafka").portOf(brokers, port));
+        Optional.ofNullable(expected), BUNDLE.dns().resolve(host, "kafka").findTargetPort(brokers, port));
   }
 
   @Test
@@ -218,7 +218,7 @@ class HostNamesTest {
     "1.2.3.4.5, NAME",
     "localhost.example.com, NAME"
   })
-  void classifiesHostsBySyntax(String host, HostForm expected) {
-    assertEquals(expected, HostForm.of(host));
+  void classifiesHostsBySyntax(String host, HostSyntax expected) {
+    assertEquals(expected, HostSyntax.classify(host));
   }
 }

@@ -13,7 +13,7 @@ import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.ReleaseReader;
+import io.github.kafkak3s.manifests.nodes.DetectedRelease;
 import io.github.kafkak3s.manifests.objects.ImageRef;
 import io.github.kafkak3s.manifests.objects.Selector;
 import io.github.kafkak3s.manifests.start.Environment;
@@ -89,7 +89,7 @@ class ManifestParsersTest {
   })
   void derivesKafkaReleaseFromImageTag(String image, String version, boolean isKnown) {
     ImageRef reference = ImageRef.parse(image);
-    ReleaseReader read = ReleaseReader.of(reference, Optional.empty());
+    DetectedRelease read = DetectedRelease.of(reference, Optional.empty());
     assertEquals(
         version.replace("newest", KafkaReleases.newest().version()),
         read.release().version());
@@ -133,7 +133,7 @@ class ManifestParsersTest {
             new Reference("${env:D}", "env", "D", 20)),
         Placeholders.findReferences("x${A}-$(B_1){{ .C }}${env:D}"));
     assertEquals("", Placeholders.findReferences("${A:-b}").get(0).provider());
-    assertFalse(Placeholders.findReferences("${HOSTNAME##*-}").get(0).isPlain());
+    assertFalse(Placeholders.findReferences("${HOSTNAME##*-}").get(0).isPlainVariableName());
     assertEquals(
         "/a/b:key", Placeholders.findReferences("${file:/a/b:key}").get(0).name());
     assertEquals(List.of(), Placeholders.findReferences("$A ${ $( {{ {A"));
@@ -151,7 +151,7 @@ class ManifestParsersTest {
     assertEquals(
         Optional.empty(), KafkaImage.BITNAMI.propertyForVariable("KAFKA_KRAFT_CLUSTER_ID"));
     assertEquals(Optional.of("node.id"), KafkaImage.BITNAMI.propertyForVariable("KAFKA_NODE_ID"));
-    assertEquals(Optional.empty(), KafkaImage.OTHER.propertyForVariable("KAFKA_NODE_ID"));
+    assertEquals(Optional.empty(), KafkaImage.UNKNOWN.propertyForVariable("KAFKA_NODE_ID"));
   }
 
   @Property
@@ -194,12 +194,12 @@ class ManifestParsersTest {
                 - {name: E, value: "a$(D)"}
         """);
     Environment environment = bundle.nodes().get(0).environment();
-    assertEquals(Optional.of("1-$(X_A)-$(C)-$(HOSTNAME)-$"), environment.text("B"));
-    assertEquals(Optional.empty(), environment.text("E"));
+    assertEquals(Optional.of("1-$(X_A)-$(C)-$(HOSTNAME)-$"), environment.knownValue("B"));
+    assertEquals(Optional.empty(), environment.knownValue("E"));
     assertTrue(environment.get("E").isPresent());
-    assertEquals(Optional.empty(), environment.text("HOSTNAME"));
-    assertFalse(environment.lacks("HOSTNAME"));
-    assertTrue(environment.lacks("A"));
+    assertEquals(Optional.empty(), environment.knownValue("HOSTNAME"));
+    assertFalse(environment.isDefinitelyUnset("HOSTNAME"));
+    assertTrue(environment.isDefinitelyUnset("A"));
   }
 
   @Test
@@ -220,11 +220,11 @@ class ManifestParsersTest {
             - {name: GONE, valueFrom: {secretKeyRef: {name: s, key: gone, optional: true}}}
         """));
     KafkaNode node = bundle.nodes().get(0);
-    assertEquals(Optional.of("q1Sh-9_ISia_zwGINzRvyQ"), node.format().clusterId());
+    assertEquals(Optional.of("q1Sh-9_ISia_zwGINzRvyQ"), node.formatCommand().clusterId());
     assertTrue(node.environment().get("CLUSTER_ID").orElseThrow().isSecret());
-    assertEquals(Optional.of("abc"), node.environment().text("PLAIN"));
-    assertEquals(Optional.empty(), node.environment().text("BROKEN"));
-    assertTrue(node.environment().lacks("GONE"));
+    assertEquals(Optional.of("abc"), node.environment().knownValue("PLAIN"));
+    assertEquals(Optional.empty(), node.environment().knownValue("BROKEN"));
+    assertTrue(node.environment().isDefinitelyUnset("GONE"));
   }
 
   @ParameterizedTest
@@ -270,6 +270,6 @@ class ManifestParsersTest {
   })
   void detectsReleasesOlderThanThreshold(String image, boolean isOlder) {
     KafkaNode node = TestModels.fromYaml(TestModels.podYaml(image, "")).nodes().get(0);
-    assertEquals(isOlder, node.isBefore(Threshold.CLUSTER_ID_AS_TEXT));
+    assertEquals(isOlder, node.runsReleaseBefore(Threshold.CLUSTER_ID_AS_TEXT));
   }
 }

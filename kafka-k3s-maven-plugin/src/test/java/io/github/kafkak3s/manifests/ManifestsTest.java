@@ -9,7 +9,7 @@ import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.files.Manifests;
+import io.github.kafkak3s.manifests.files.ManifestReader;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -28,18 +28,18 @@ class ManifestsTest {
   private final Findings findings = new Findings();
 
   @AfterEach
-  void close() throws IOException {
+  void closeFileSystem() throws IOException {
     fileSystem.close();
   }
 
-  private void write(String name, String text) throws IOException {
+  private void writeFile(String name, String text) throws IOException {
     Path file = root.resolve(name);
     Files.createDirectories(file.getParent());
     Files.writeString(file, text);
   }
 
-  private List<ManifestSet> read() {
-    return Manifests.read(root, "deploy", findings);
+  private List<ManifestSet> readBundles() {
+    return ManifestReader.readBundles(root, "deploy", findings);
   }
 
   private List<String> findingTexts() {
@@ -47,26 +47,26 @@ class ManifestsTest {
   }
 
   @Test
-  void readsFilesThatOnlyResembleReports() throws IOException {
-    write("a/gl-code-quality-report.json", "{}");
-    write("a/lint.json", "{\"apiVersion\": \"kafka-k3s/v1\"}");
-    write("run/kafka-k3s.mark", "");
-    write("run/pods/x.yaml", NAMESPACE);
+  void doesNotMistakeSimilarFilesForPluginReports() throws IOException {
+    writeFile("a/gl-code-quality-report.json", "{}");
+    writeFile("a/lint.json", "{\"apiVersion\": \"kafka-k3s/v1\"}");
+    writeFile("run/kafka-k3s.mark", "");
+    writeFile("run/pods/x.yaml", NAMESPACE);
     assertEquals(
         List.of(List.of("deploy/a/gl-code-quality-report.json", "deploy/a/lint.json")),
-        read().stream().map(set -> List.copyOf(set.texts().keySet())).toList());
+        readBundles().stream().map(set -> List.copyOf(set.texts().keySet())).toList());
   }
 
   @Test
   void treatsEachDirectoryAsOneBundle() throws IOException {
-    write("a/ns.yaml", NAMESPACE);
-    write("b/c/ns.yml", NAMESPACE);
-    write(
+    writeFile("a/ns.yaml", NAMESPACE);
+    writeFile("b/c/ns.yml", NAMESPACE);
+    writeFile(
         "b/c/ns.json",
         "{\"apiVersion\": \"v1\", \"kind\": \"Namespace\", \"metadata\": {\"name\": \"b\"}}");
-    write("b/readme.md", "# no manifest");
-    write(".git/config.yaml", "no manifest");
-    List<ManifestSet> sets = read();
+    writeFile("b/readme.md", "# no manifest");
+    writeFile(".git/config.yaml", "no manifest");
+    List<ManifestSet> sets = readBundles();
     assertEquals(
         List.of("deploy/a", "deploy/b/c"),
         sets.stream().map(ManifestSet::directory).toList());
@@ -79,23 +79,23 @@ class ManifestsTest {
 
   @Test
   void skipsPluginOutputDirectory() throws IOException {
-    write("ns.yaml", NAMESPACE);
-    write("target/kafka-k3s/lint.json", "{}");
-    write("orders/target/kafka-k3s/local/pods/orders-0/x.yaml", "no manifest");
+    writeFile("ns.yaml", NAMESPACE);
+    writeFile("target/kafka-k3s/lint.json", "{}");
+    writeFile("orders/target/kafka-k3s/local/pods/orders-0/x.yaml", "no manifest");
     assertEquals(
         List.of("deploy/ns.yaml"),
-        read().stream().flatMap(set -> set.texts().keySet().stream()).toList());
+        readBundles().stream().flatMap(set -> set.texts().keySet().stream()).toList());
     assertEquals(List.of(), findingTexts());
   }
 
   @Test
   void groupsKustomizationResourcesIntoOneBundle() throws IOException {
-    write("kustomization.yaml", "resources: [ns.yaml, base, ../work/more/b.yaml]\n");
-    write("ns.yaml", NAMESPACE);
-    write("base/kustomization.yml", "resources:\n- ../deeper/\n");
-    write("deeper/c.yaml", NAMESPACE);
-    write("more/b.yaml", NAMESPACE);
-    List<ManifestSet> sets = Manifests.read(root, "", findings);
+    writeFile("kustomization.yaml", "resources: [ns.yaml, base, ../work/more/b.yaml]\n");
+    writeFile("ns.yaml", NAMESPACE);
+    writeFile("base/kustomization.yml", "resources:\n- ../deeper/\n");
+    writeFile("deeper/c.yaml", NAMESPACE);
+    writeFile("more/b.yaml", NAMESPACE);
+    List<ManifestSet> sets = ManifestReader.readBundles(root, "", findings);
     assertEquals(List.of("", "more"), sets.stream().map(ManifestSet::directory).toList());
     assertEquals(
         List.of("base/kustomization.yml", "deeper/c.yaml", "kustomization.yaml", "ns.yaml"),
@@ -109,15 +109,15 @@ class ManifestsTest {
    */
   @Test
   void readsOverlayBaseOutsideScannedDirectory() throws IOException {
-    write("base/kustomization.yaml", "resources: [ns.yaml, ../common]\n");
-    write("base/ns.yaml", NAMESPACE);
-    write("base/below/ns.yaml", NAMESPACE);
-    write("common/Kustomization", "resources: [other.yaml, ../base]\n");
-    write("common/other.yaml", NAMESPACE);
-    write("plain/ns.yaml", NAMESPACE);
-    write("overlays/dev/kustomization.yaml", "resources: [../../base, ../../plain, \"a\\0\"]\n");
+    writeFile("base/kustomization.yaml", "resources: [ns.yaml, ../common]\n");
+    writeFile("base/ns.yaml", NAMESPACE);
+    writeFile("base/below/ns.yaml", NAMESPACE);
+    writeFile("common/Kustomization", "resources: [other.yaml, ../base]\n");
+    writeFile("common/other.yaml", NAMESPACE);
+    writeFile("plain/ns.yaml", NAMESPACE);
+    writeFile("overlays/dev/kustomization.yaml", "resources: [../../base, ../../plain, \"a\\0\"]\n");
     List<ManifestSet> sets =
-        Manifests.read(root.resolve("overlays/dev"), "deploy/overlays/dev", findings);
+        ManifestReader.readBundles(root.resolve("overlays/dev"), "deploy/overlays/dev", findings);
     assertEquals(1, sets.size());
     assertEquals(
         List.of(
@@ -131,36 +131,36 @@ class ManifestsTest {
 
   @Test
   void sharesBaseBetweenOverlaysAndExcludesPatches() throws IOException {
-    write("base/kustomization.yaml", "resources: [ns.yaml]\n");
-    write("base/ns.yaml", NAMESPACE);
-    write("dev/kustomization.yaml", "resources: [../base]\npatches: [{path: p.yaml}]\n");
-    write("dev/p.yaml", NAMESPACE);
-    write("prod/kustomization.yaml", "bases: [../base]\nnamePrefix: x-\n");
-    List<ManifestSet> sets = read();
+    writeFile("base/kustomization.yaml", "resources: [ns.yaml]\n");
+    writeFile("base/ns.yaml", NAMESPACE);
+    writeFile("dev/kustomization.yaml", "resources: [../base]\npatches: [{path: p.yaml}]\n");
+    writeFile("dev/p.yaml", NAMESPACE);
+    writeFile("prod/kustomization.yaml", "bases: [../base]\nnamePrefix: x-\n");
+    List<ManifestSet> sets = readBundles();
     assertEquals(
         List.of("deploy/dev", "deploy/prod"),
         sets.stream().map(ManifestSet::directory).toList());
     for (ManifestSet set : sets) {
       assertEquals(1, set.objects().size());
       ManifestModel bundle = ManifestModel.of(set, LintContext.NONE, new OptionCatalogues());
-      assertEquals(List.of(), bundle.unknowns(), set.directory());
+      assertEquals(List.of(), bundle.unresolvedConstructs(), set.directory());
     }
   }
 
   @Test
   void terminatesOnCyclicKustomizations() throws IOException {
-    write("a/kustomization.yaml", "resources: [../b]\n");
-    write("b/kustomization.yaml", "resources: [../a]\n");
-    assertEquals(1, read().size());
+    writeFile("a/kustomization.yaml", "resources: [../b]\n");
+    writeFile("b/kustomization.yaml", "resources: [../a]\n");
+    assertEquals(1, readBundles().size());
   }
 
   @Test
   void flattensListObjects() throws IOException {
-    write(
+    writeFile(
         "all.yaml",
         "apiVersion: v1\nkind: List\nitems:\n- {apiVersion: v1, kind: Service, metadata: {name: a}}\n"
             + "- {kind: x}\n---\n" + NAMESPACE);
-    ManifestSet set = read().get(0);
+    ManifestSet set = readBundles().get(0);
     assertEquals(
         List.of("Service", "Namespace"),
         set.objects().stream().map(K8sObject::kind).toList());
@@ -169,10 +169,10 @@ class ManifestsTest {
 
   @Test
   void reportsUnreadableFiles() throws IOException {
-    write("a.yaml", "a: [\n");
-    write("b.yaml", "kind: A\napiVersion: v1\nkind: B\n");
+    writeFile("a.yaml", "a: [\n");
+    writeFile("b.yaml", "kind: A\napiVersion: v1\nkind: B\n");
     Files.write(root.resolve("c.yaml"), new byte[] {(byte) 0xFF, (byte) 0xFE, 0, 0});
-    ManifestSet set = read().get(0);
+    ManifestSet set = readBundles().get(0);
     assertEquals("B", set.objects().get(0).kind());
     List<String> found = findingTexts();
     assertEquals(3, found.size());
@@ -187,7 +187,7 @@ class ManifestsTest {
 
   @Test
   void reportsMissingDirectory() {
-    assertEquals(List.of(), Manifests.read(root.resolve("nowhere"), "nowhere", findings));
+    assertEquals(List.of(), ManifestReader.readBundles(root.resolve("nowhere"), "nowhere", findings));
     assertEquals(
         List.of("nowhere: error KK1008 not-a-manifest: the directory cannot be read: "
             + "there is no such file"),
@@ -196,28 +196,28 @@ class ManifestsTest {
 
   @Test
   void reportsHelmChartAsNotAnalyzed() throws IOException {
-    write("chart/Chart.yaml", "apiVersion: v2\nname: x\n");
-    write("chart/templates/a.yaml", "a: {{ .Values.a }}\n");
-    assertEquals(List.of(), read());
+    writeFile("chart/Chart.yaml", "apiVersion: v2\nname: x\n");
+    writeFile("chart/templates/a.yaml", "a: {{ .Values.a }}\n");
+    assertEquals(List.of(), readBundles());
     assertEquals("KK1015", findings.sorted().get(0).rule().id());
     Findings below = new Findings();
-    assertEquals(List.of(), Manifests.read(root.resolve("chart/templates"), "templates", below));
+    assertEquals(List.of(), ManifestReader.readBundles(root.resolve("chart/templates"), "templates", below));
     assertEquals(
         List.of("KK1015"), below.sorted().stream().map(each -> each.rule().id()).toList());
   }
 
   @Test
   void readsSingleFileAsBundle() throws IOException {
-    write("a.yaml", NAMESPACE);
-    List<ManifestSet> sets = Manifests.read(root.resolve("a.yaml"), "k8s/a.yaml", findings);
+    writeFile("a.yaml", NAMESPACE);
+    List<ManifestSet> sets = ManifestReader.readBundles(root.resolve("a.yaml"), "k8s/a.yaml", findings);
     assertEquals("k8s", sets.get(0).directory());
     assertEquals("k8s/a.yaml:1:1", sets.get(0).objects().get(0).place().toString());
   }
 
   @Test
   void linksToDirectoriesAreNotFollowed() throws IOException {
-    write("a/ns.yaml", NAMESPACE);
+    writeFile("a/ns.yaml", NAMESPACE);
     Files.createSymbolicLink(root.resolve("a/up"), root);
-    assertEquals(1, read().size());
+    assertEquals(1, readBundles().size());
   }
 }

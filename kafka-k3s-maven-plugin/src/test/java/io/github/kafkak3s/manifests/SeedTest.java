@@ -12,11 +12,11 @@ import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.Voters;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.start.ConfigFile;
-import io.github.kafkak3s.manifests.start.KafkaStart;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,8 +33,8 @@ class SeedTest {
     assertEquals(
         List.of("kafka-0", "kafka-1", "kafka-2"),
         nodes.stream().map(KafkaNode::podName).toList());
-    assertEquals(List.of(), seed.unknowns());
-    assertEquals(KafkaReleases.newest(), seed.clusters().get(0).release());
+    assertEquals(List.of(), seed.unresolvedConstructs());
+    assertEquals(KafkaReleases.newest(), seed.clusters().get(0).oldestRelease());
   }
 
   @Test
@@ -43,10 +43,10 @@ class SeedTest {
       assertEquals(Optional.of(1), node.nodeId());
       assertEquals(
           "kafka-statefulset.yaml:44",
-          formatLocation(node.idOption().orElseThrow().definitionPlace()));
+          formatLocation(node.nodeIdProperty().orElseThrow().definitionPlace()));
       assertEquals(
           "kafka-statefulset.yaml:45",
-          formatLocation(node.idOption().orElseThrow().valuePlace()));
+          formatLocation(node.nodeIdProperty().orElseThrow().valuePlace()));
     }
     assertEquals(Optional.of(Set.of(1)), seed.clusters().get(0).brokerIds());
   }
@@ -60,8 +60,8 @@ class SeedTest {
             new Voter(2, "kafka-1.kafka", 9093),
             new Voter(3, "kafka-2.kafka", 9093)),
         voters.voters());
-    assertEquals("kafka-statefulset.yaml:46", formatLocation(voters.option().definitionPlace()));
-    assertEquals("kafka-statefulset.yaml:47", formatLocation(voters.option().valuePlace()));
+    assertEquals("kafka-statefulset.yaml:46", formatLocation(voters.property().definitionPlace()));
+    assertEquals("kafka-statefulset.yaml:47", formatLocation(voters.property().valuePlace()));
   }
 
   @Test
@@ -74,7 +74,7 @@ class SeedTest {
   @Test
   void detectsUnreadPropertiesFile() {
     KafkaNode node = nodes.get(0);
-    assertEquals(KafkaStart.By.IMAGE, node.start().by());
+    assertEquals(KafkaStartMethod.Mechanism.IMAGE, node.startMethod().mechanism());
     assertEquals(Optional.empty(), node.propertiesFileInUse());
     assertEquals(1, node.unreadFiles().size());
     ConfigFile file = node.unreadFiles().get(0);
@@ -93,21 +93,21 @@ class SeedTest {
   @Test
   void declaredConfigDiffersFromEffectiveConfig() {
     KafkaNode node = nodes.get(2);
-    assertTrue(node.declared().complete());
-    assertEquals(Optional.of("3"), node.declared().value("default.replication.factor"));
-    assertEquals(Optional.of("1"), node.effective().value("default.replication.factor"));
-    assertEquals(Optional.of("2"), node.declared().value("min.insync.replicas"));
-    assertEquals(Optional.of("1"), node.effective().value("min.insync.replicas"));
-    assertEquals(Optional.of(true), node.effective().flag("auto.create.topics.enable"));
+    assertTrue(node.declaredConfig().isComplete());
+    assertEquals(Optional.of("3"), node.declaredConfig().value("default.replication.factor"));
+    assertEquals(Optional.of("1"), node.effectiveConfig().value("default.replication.factor"));
+    assertEquals(Optional.of("2"), node.declaredConfig().value("min.insync.replicas"));
+    assertEquals(Optional.of("1"), node.effectiveConfig().value("min.insync.replicas"));
+    assertEquals(Optional.of(true), node.effectiveConfig().booleanValue("auto.create.topics.enable"));
     assertEquals(
-        Optional.of("PLAINTEXT://kafka-2:9092"), node.declared().value("advertised.listeners"));
-    NodeOption advertised = node.declared().findExplicit("advertised.listeners").orElseThrow();
+        Optional.of("PLAINTEXT://kafka-2:9092"), node.declaredConfig().value("advertised.listeners"));
+    NodeProperty advertised = node.declaredConfig().findExplicit("advertised.listeners").orElseThrow();
     assertEquals("kafka-configmap.yaml:10", formatLocation(advertised.keyPlace()));
-    assertEquals("PLAINTEXT://${HOSTNAME}:9092", advertised.raw());
-    assertTrue(node.declared().lacks("process.roles"));
-    assertTrue(node.effective().lacks("listeners"));
-    assertEquals("kafka-configmap.yaml:8", formatLocation(node.declared().placeOfAbsent()));
-    assertEquals("kafka-statefulset.yaml:43", formatLocation(node.effective().placeOfAbsent()));
+    assertEquals("PLAINTEXT://${HOSTNAME}:9092", advertised.rawValue());
+    assertTrue(node.declaredConfig().isDefinitelyUnset("process.roles"));
+    assertTrue(node.effectiveConfig().isDefinitelyUnset("listeners"));
+    assertEquals("kafka-configmap.yaml:8", formatLocation(node.declaredConfig().placeForMissingProperty()));
+    assertEquals("kafka-statefulset.yaml:43", formatLocation(node.effectiveConfig().placeForMissingProperty()));
   }
 
   @Test
@@ -118,12 +118,12 @@ class SeedTest {
     assertTrue(data.isVolumeRoot());
     assertEquals(Optional.empty(), data.storageClass());
     assertEquals("10Gi", data.size().orElseThrow().toCanonicalForm());
-    assertEquals("kafka-configmap.yaml:14", formatLocation(data.option().keyPlace()));
+    assertEquals("kafka-configmap.yaml:14", formatLocation(data.property().keyPlace()));
   }
 
   @Test
   void detectsMissingFormatStep() {
-    assertEquals(FormatCommand.Formatter.NOTHING, nodes.get(0).format().formatter());
+    assertEquals(FormatCommand.Formatter.NOTHING, nodes.get(0).formatCommand().formatter());
   }
 
   @Test
@@ -134,7 +134,7 @@ class SeedTest {
         listeners.stream().map(NodeListener::name).toList());
     assertEquals(Optional.of(SecurityProtocol.PLAINTEXT), listeners.get(1).protocol());
     assertTrue(listeners.get(1).isController());
-    assertEquals("kafka-0", listeners.get(0).advertised().orElseThrow().host());
+    assertEquals("kafka-0", listeners.get(0).advertisedAddress().orElseThrow().host());
   }
 
   @Test

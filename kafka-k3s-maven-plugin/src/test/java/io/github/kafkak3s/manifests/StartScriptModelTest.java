@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.OptionOrigin;
+import io.github.kafkak3s.manifests.nodes.PropertyOrigin;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
 import io.github.kafkak3s.manifests.start.ContainerRun;
-import io.github.kafkak3s.manifests.start.KafkaStart;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -48,15 +48,15 @@ class StartScriptModelTest {
                 - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "0@kafka-0.kafka:9093,1@kafka-1.kafka:9093,2@kafka-2.kafka:9093"}
         """);
     assertEquals(List.of(Optional.of(0), Optional.of(1), Optional.of(2)), nodeIdsOf(bundle));
-    assertEquals(List.of(), bundle.unknowns());
+    assertEquals(List.of(), bundle.unresolvedConstructs());
     KafkaNode node = bundle.nodes().get(2);
-    assertTrue(node.effective().complete());
-    assertEquals(KafkaStart.By.IMAGE, node.start().by());
-    assertEquals(OptionOrigin.SCRIPT, node.idOption().orElseThrow().origin());
-    assertEquals(16, node.idOption().orElseThrow().definitionPlace().line());
-    assertEquals(Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effective().value("listeners"));
-    assertEquals(FormatCommand.Formatter.IMAGE, node.format().formatter());
-    assertEquals(Optional.of("q1Sh-9_ISia_zwGINzRvyQ"), node.format().clusterId());
+    assertTrue(node.effectiveConfig().isComplete());
+    assertEquals(KafkaStartMethod.Mechanism.IMAGE, node.startMethod().mechanism());
+    assertEquals(PropertyOrigin.SCRIPT, node.nodeIdProperty().orElseThrow().origin());
+    assertEquals(16, node.nodeIdProperty().orElseThrow().definitionPlace().line());
+    assertEquals(Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effectiveConfig().value("listeners"));
+    assertEquals(FormatCommand.Formatter.IMAGE, node.formatCommand().formatter());
+    assertEquals(Optional.of("q1Sh-9_ISia_zwGINzRvyQ"), node.formatCommand().clusterId());
   }
 
   @Test
@@ -98,18 +98,18 @@ class StartScriptModelTest {
         """);
     assertEquals(List.of(Optional.of(100), Optional.of(101)), nodeIdsOf(bundle));
     KafkaNode node = bundle.nodes().get(1);
-    assertEquals(KafkaStart.By.COMMAND, node.start().by());
-    assertEquals(KafkaImage.OTHER, node.image());
+    assertEquals(KafkaStartMethod.Mechanism.COMMAND, node.startMethod().mechanism());
+    assertEquals(KafkaImage.UNKNOWN, node.image());
     assertFalse(node.isReleaseKnown());
     assertEquals(
-        OptionOrigin.SCRIPT,
-        node.effective().withDefaults("log.dirs").orElseThrow().origin());
+        PropertyOrigin.SCRIPT,
+        node.effectiveConfig().findOrDefault("log.dirs").orElseThrow().origin());
     assertEquals(
-        13, node.effective().withDefaults("log.dirs").orElseThrow().keyPlace().line());
-    assertEquals(FormatCommand.Formatter.SCRIPT, node.format().formatter());
-    assertTrue(node.format().isRandom());
-    assertEquals(FormatCommand.Guard.NONE, node.format().guard());
-    assertEquals(17, node.format().place().line());
+        13, node.effectiveConfig().findOrDefault("log.dirs").orElseThrow().keyPlace().line());
+    assertEquals(FormatCommand.Formatter.SCRIPT, node.formatCommand().formatter());
+    assertTrue(node.formatCommand().hasRandomClusterId());
+    assertEquals(FormatCommand.EmptyDiskGuard.NONE, node.formatCommand().guard());
+    assertEquals(17, node.formatCommand().place().line());
   }
 
   @Test
@@ -147,7 +147,7 @@ class StartScriptModelTest {
               - {name: made, emptyDir: {}}
         """);
     assertEquals(List.of(Optional.of(0), Optional.of(1)), nodeIdsOf(bundle));
-    assertTrue(bundle.nodes().get(0).effective().complete());
+    assertTrue(bundle.nodes().get(0).effectiveConfig().isComplete());
     assertEquals(List.of(), bundle.nodes().get(0).unreadFiles());
   }
 
@@ -175,8 +175,8 @@ class StartScriptModelTest {
         """);
     KafkaNode node = bundle.nodes().get(0);
     assertEquals(Optional.of(7), node.nodeId());
-    assertTrue(node.effective().withImageDefaults("min.insync.replicas").isPresent());
-    assertEquals(Optional.empty(), node.effective().value("min.insync.replicas"));
+    assertTrue(node.effectiveConfig().findExplicitOrImageDefault("min.insync.replicas").isPresent());
+    assertEquals(Optional.empty(), node.effectiveConfig().value("min.insync.replicas"));
   }
 
   @Test
@@ -197,12 +197,12 @@ class StartScriptModelTest {
               volumes: [{name: s, configMap: {name: elsewhere}}]
         """);
     assertEquals(3, bundle.nodes().size());
-    assertEquals(KafkaStart.By.UNKNOWN, bundle.nodes().get(0).start().by());
-    assertFalse(bundle.nodes().get(0).declared().complete());
-    assertEquals(1, bundle.unknowns().size());
+    assertEquals(KafkaStartMethod.Mechanism.UNKNOWN, bundle.nodes().get(0).startMethod().mechanism());
+    assertFalse(bundle.nodes().get(0).declaredConfig().isComplete());
+    assertEquals(1, bundle.unresolvedConstructs().size());
     assertEquals(
         "the script /scripts/start.sh, which is not in the bundle",
-        bundle.unknowns().get(0).description());
+        bundle.unresolvedConstructs().get(0).description());
   }
 
   @Test
@@ -213,8 +213,8 @@ class StartScriptModelTest {
             env: [{name: KAFKA_NODE_ID, value: "1"}]
         """));
     KafkaNode node = bundle.nodes().get(0);
-    assertFalse(node.effective().complete());
-    assertFalse(node.effective().lacks("process.roles"));
+    assertFalse(node.effectiveConfig().isComplete());
+    assertFalse(node.effectiveConfig().isDefinitelyUnset("process.roles"));
     assertEquals(Optional.empty(), node.nodeId());
   }
 
@@ -251,16 +251,16 @@ class StartScriptModelTest {
     ManifestModel bundle = TestModels.fromYaml(SHARED_CONFIG_MANIFEST.formatted(
         "busybox\n    command: [sh, -c, 'echo node.id=3 > /work/server.properties']"));
     assertEquals(List.of(Optional.of(3)), nodeIdsOf(bundle));
-    assertTrue(bundle.nodes().get(0).effective().complete());
+    assertTrue(bundle.nodes().get(0).effectiveConfig().isComplete());
   }
 
   @Test
   void configWrittenByUnknownImageIsUnknown() {
     ManifestModel bundle =
         TestModels.fromYaml(SHARED_CONFIG_MANIFEST.formatted("example/config-maker:1"));
-    assertFalse(bundle.nodes().get(0).effective().complete());
+    assertFalse(bundle.nodes().get(0).effectiveConfig().isComplete());
     assertEquals(
         "the file /mnt/shared/config/server.properties, which is not in the bundle",
-        bundle.unknowns().get(0).description());
+        bundle.unresolvedConstructs().get(0).description());
   }
 }

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 /** Tests how a module's brokers are tracked between {@code start} and {@code stop}. */
 class BuildBrokersTest {
   private final Map<Object, Object> context = new HashMap<>();
-  private final BuildBrokers kept = new BuildBrokers(context, "");
+  private final LocalBrokerRegistry kept = new LocalBrokerRegistry(context, "");
   private final AtomicInteger closed = new AtomicInteger();
 
   @SuppressWarnings("deprecation")
-  private void registerBrokers(BuildBrokers buildBrokers, String subject) {
+  private void registerBrokers(LocalBrokerRegistry buildBrokers, String subject) {
     MavenSession session = new MavenSession(null, null, new DefaultMavenExecutionRequest(), null);
     BuildModule module = new BuildModule(new SystemStreamLog(), session, new MavenProject(), null);
     buildBrokers.register(closed::incrementAndGet, subject, module);
@@ -33,8 +33,8 @@ class BuildBrokersTest {
     assertFalse(kept.areRunning("kafka.yaml"));
     registerBrokers(kept, "kafka.yaml");
     assertTrue(kept.areRunning("kafka.yaml"));
-    assertTrue(BuildBrokers.stop(context));
-    assertFalse(BuildBrokers.stop(context));
+    assertTrue(LocalBrokerRegistry.stopAllBrokers(context));
+    assertFalse(LocalBrokerRegistry.stopAllBrokers(context));
     assertFalse(kept.areRunning("billing.yaml"));
     assertEquals(1, closed.get());
   }
@@ -54,12 +54,12 @@ class BuildBrokersTest {
 
   @Test
   void tracksBrokersPerExecution() throws Exception {
-    BuildBrokers other = new BuildBrokers(context, "billing");
+    LocalBrokerRegistry other = new LocalBrokerRegistry(context, "billing");
     registerBrokers(kept, "kafka.yaml");
     assertFalse(other.areRunning("billing.yaml"));
     registerBrokers(other, "billing.yaml");
     assertTrue(kept.areRunning("kafka.yaml"));
-    assertTrue(BuildBrokers.stop(context));
+    assertTrue(LocalBrokerRegistry.stopAllBrokers(context));
     assertEquals(2, closed.get());
   }
 }

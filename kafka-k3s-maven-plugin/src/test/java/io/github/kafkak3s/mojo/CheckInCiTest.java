@@ -6,7 +6,7 @@ import static org.mockito.Mockito.mockingDetails;
 import static org.mockito.Mockito.when;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,29 +43,29 @@ class CheckInCiTest {
           kafka: {replicas: 1, storage: {size: 10Gi}}
       """;
 
-  private static final String EVENT =
+  private static final String GITHUB_EVENT_JSON =
       "{\"before\": \"%s\", \"merge_group\": {\"base_sha\": \"%<s\"}, \"repository\": {\"default_branch\": \"main\"}}";
 
   /** A script that clones a pull request or branch in the same way as actions/checkout. */
-  private static final String GITHUB = """
+  private static final String GITHUB_CLONE_SCRIPT = """
       git init -q .
       git remote add origin "$ORIGIN"
       git fetch -q %s
       git checkout -q --detach "$COMMIT"
       """;
 
-  private static final String GITHUB_SHALLOW = GITHUB.formatted("--depth=1 origin $COMMIT");
+  private static final String GITHUB_SHALLOW = GITHUB_CLONE_SCRIPT.formatted("--depth=1 origin $COMMIT");
   private static final String GITHUB_FULL =
-      GITHUB.formatted("origin +refs/heads/*:refs/remotes/origin/* $COMMIT");
+      GITHUB_CLONE_SCRIPT.formatted("origin +refs/heads/*:refs/remotes/origin/* $COMMIT");
 
   /**
    * A script that clones a single branch with depth 20, as the GitLab runner does by default. The
    * Jenkins branch build case uses it too.
    */
-  private static final String ONE_BRANCH =
-      GITHUB.formatted("--depth=20 origin +refs/heads/feature:refs/remotes/origin/feature");
+  private static final String SINGLE_BRANCH_CLONE_SCRIPT =
+      GITHUB_CLONE_SCRIPT.formatted("--depth=20 origin +refs/heads/feature:refs/remotes/origin/feature");
 
-  private static final String AUTHOR =
+  private static final String GIT_AUTHOR_VARIABLES =
       "GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@example.org GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@example.org";
 
   @Inject
@@ -93,9 +93,9 @@ class CheckInCiTest {
     commit(generate, work, KAFKA_YAML);
     commit(generate, work, KAFKA_YAML.replace("replicas: 1", "replicas: 3"));
     before = runShellScript(work, "git rev-parse HEAD");
-    runShellScript(work, "git checkout -q -b feature && " + AUTHOR + " git revert --no-edit HEAD");
+    runShellScript(work, "git checkout -q -b feature && " + GIT_AUTHOR_VARIABLES + " git revert --no-edit HEAD");
     commit = runShellScript(work, "git rev-parse HEAD");
-    Path event = Files.writeString(directory.resolve("event.json"), EVENT.formatted(before));
+    Path event = Files.writeString(directory.resolve("event.json"), GITHUB_EVENT_JSON.formatted(before));
     Map<String, String> github =
         Map.of("CI", "true", "GITHUB_ACTIONS", "true", "GITHUB_EVENT_PATH", event.toString());
     Map<String, String> gitlab =
@@ -104,69 +104,69 @@ class CheckInCiTest {
 
     Map<String, String> pull =
         withVariables(github, "GITHUB_EVENT_NAME", "pull_request", "GITHUB_BASE_REF", "main");
-    check("GitHub, pull request, fetch-depth: 0", GITHUB_FULL, pull);
-    check("GitHub, pull request", GITHUB_SHALLOW, pull);
-    check(
+    cloneAndRecordCheckOutput("GitHub, pull request, fetch-depth: 0", GITHUB_FULL, pull);
+    cloneAndRecordCheckOutput("GitHub, pull request", GITHUB_SHALLOW, pull);
+    cloneAndRecordCheckOutput(
         "GitHub, push to a branch, fetch-depth: 0",
         GITHUB_FULL,
         withVariables(github, "GITHUB_EVENT_NAME", "push", "GITHUB_REF_NAME", "feature"));
-    check(
+    cloneAndRecordCheckOutput(
         "GitHub, push to the default branch",
         GITHUB_SHALLOW,
         withVariables(github, "GITHUB_EVENT_NAME", "push", "GITHUB_REF_NAME", "main"));
-    check(
+    cloneAndRecordCheckOutput(
         "GitHub, merge queue, fetch-depth: 0",
         GITHUB_FULL,
         withVariables(
             github, "GITHUB_EVENT_NAME", "merge_group", "GITHUB_REF_NAME", "gh-readonly-queue/1"));
-    check(
+    cloneAndRecordCheckOutput(
         "GitHub, container without Git: the files alone",
         "git clone -q \"$ORIGIN\" . && rm -rf .git",
         pull);
-    check(
+    cloneAndRecordCheckOutput(
         "GitLab, branch pipeline, GIT_DEPTH: 0",
         GITHUB_FULL,
         withVariables(gitlab, "CI_COMMIT_BRANCH", "feature"));
-    check(
+    cloneAndRecordCheckOutput(
         "GitLab, branch pipeline",
-        ONE_BRANCH,
+        SINGLE_BRANCH_CLONE_SCRIPT,
         withVariables(gitlab, "CI_COMMIT_BRANCH", "feature"));
-    check(
+    cloneAndRecordCheckOutput(
         "GitLab, merge request pipeline",
-        ONE_BRANCH,
+        SINGLE_BRANCH_CLONE_SCRIPT,
         withVariables(gitlab, "CI_MERGE_REQUEST_DIFF_BASE_SHA", before));
-    check(
+    cloneAndRecordCheckOutput(
         "GitLab, scheduled pipeline of the default branch",
-        ONE_BRANCH,
+        SINGLE_BRANCH_CLONE_SCRIPT,
         withVariables(gitlab, "CI_COMMIT_BRANCH", "main", "CI_COMMIT_BEFORE_SHA", "0".repeat(40)));
-    check("Jenkins, pull request", GITHUB_FULL, withVariables(jenkins, "CHANGE_TARGET", "main"));
-    check(
+    cloneAndRecordCheckOutput("Jenkins, pull request", GITHUB_FULL, withVariables(jenkins, "CHANGE_TARGET", "main"));
+    cloneAndRecordCheckOutput(
         "Jenkins, pull request, only its own branch",
-        ONE_BRANCH,
+        SINGLE_BRANCH_CLONE_SCRIPT,
         withVariables(jenkins, "CHANGE_TARGET", "main"));
-    check("Jenkins, branch", ONE_BRANCH, withVariables(jenkins, "BRANCH_NAME", "feature"));
-    check(
+    cloneAndRecordCheckOutput("Jenkins, branch", SINGLE_BRANCH_CLONE_SCRIPT, withVariables(jenkins, "BRANCH_NAME", "feature"));
+    cloneAndRecordCheckOutput(
         "Bitbucket, pull request",
-        ONE_BRANCH,
+        SINGLE_BRANCH_CLONE_SCRIPT,
         Map.of("CI", "true", "BITBUCKET_PR_DESTINATION_BRANCH", "main"));
     Map<String, String> buildkite =
         Map.of("CI", "true", "BUILDKITE_PIPELINE_DEFAULT_BRANCH", "main");
-    check(
+    cloneAndRecordCheckOutput(
         "Buildkite, branch", GITHUB_FULL, withVariables(buildkite, "BUILDKITE_BRANCH", "feature"));
-    check(
+    cloneAndRecordCheckOutput(
         "Buildkite, push to the default branch",
         GITHUB_FULL,
         withVariables(buildkite, "BUILDKITE_BRANCH", "main"));
-    check("Azure, branch", GITHUB_FULL, Map.of("TF_BUILD", "True"));
-    check("a server without variables", GITHUB_FULL, Map.of("CI", "true"));
-    check("a developer's computer", GITHUB_FULL, Map.of());
+    cloneAndRecordCheckOutput("Azure, branch", GITHUB_FULL, Map.of("TF_BUILD", "True"));
+    cloneAndRecordCheckOutput("a server without variables", GITHUB_FULL, Map.of("CI", "true"));
+    cloneAndRecordCheckOutput("a developer's computer", GITHUB_FULL, Map.of());
     MojoExtension.setVariableValueToObject(check, "base", "origin/main");
-    check("-Dkafka-k3s.base=origin/main", GITHUB_FULL, Map.of());
-    check("-Dkafka-k3s.base=origin/main, not in the clone", ONE_BRANCH, jenkins);
+    cloneAndRecordCheckOutput("-Dkafka-k3s.base=origin/main", GITHUB_FULL, Map.of());
+    cloneAndRecordCheckOutput("-Dkafka-k3s.base=origin/main, not in the clone", SINGLE_BRANCH_CLONE_SCRIPT, jenkins);
     MojoExtension.setVariableValueToObject(check, "base", "HEAD");
-    check("-Dkafka-k3s.base=HEAD", ONE_BRANCH, jenkins);
+    cloneAndRecordCheckOutput("-Dkafka-k3s.base=HEAD", SINGLE_BRANCH_CLONE_SCRIPT, jenkins);
 
-    Golden.check(
+    GoldenFiles.assertFileMatches(
         CaseFiles.groupDirectory("check").resolve("build-servers.txt"),
         outputs.entrySet().stream()
             .map(each -> each.getKey() + "\n" + each.getValue().indent(2))
@@ -176,8 +176,8 @@ class CheckInCiTest {
   private void commit(GenerateMojo generate, Path work, String text) throws Exception {
     Files.writeString(work.resolve("kafka.yaml"), text);
     MojoExtension.setVariableValueToObject(generate, "skipLint", true);
-    run(generate, work);
-    runShellScript(work, "git add -A && " + AUTHOR + " git commit -qm Change");
+    runGoal(generate, work);
+    runShellScript(work, "git add -A && " + GIT_AUTHOR_VARIABLES + " git commit -qm Change");
   }
 
   private static Map<String, String> withVariables(
@@ -189,14 +189,14 @@ class CheckInCiTest {
     return all;
   }
 
-  private void check(String name, String clone, Map<String, String> environment) throws Exception {
+  private void cloneAndRecordCheckOutput(String name, String clone, Map<String, String> environment) throws Exception {
     Path work = Files.createDirectory(directory.resolve("clone" + outputs.size()));
     runShellScript(work, clone);
     MojoExtension.setVariableValueToObject(check, "variables", environment);
     clearInvocations(log);
     String result = "BUILD SUCCESS";
     try {
-      run(check, work);
+      runGoal(check, work);
     } catch (MojoFailureException e) {
       result = "BUILD FAILURE: " + e.getMessage().lines().findFirst().orElseThrow();
     }
@@ -212,7 +212,7 @@ class CheckInCiTest {
             + result.replaceAll(" \\S+/deploy: ", " deploy: "));
   }
 
-  private void run(AbstractMojo goal, Path work) throws Exception {
+  private void runGoal(AbstractMojo goal, Path work) throws Exception {
     when(session.getExecutionRootDirectory()).thenReturn(work.toString());
     MojoExtension.setVariableValueToObject(
         goal, "file", work.resolve("kafka.yaml").toFile());

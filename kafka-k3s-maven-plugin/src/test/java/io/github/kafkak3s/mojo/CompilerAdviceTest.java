@@ -42,10 +42,10 @@ class CompilerAdviceTest {
     assertFalse(proposals.isEmpty());
     return proposals.entrySet().stream()
         .map(each -> dynamicTest(
-            each.getKey(), () -> check(Path.of(each.getKey().split(" ")[0]), each.getValue())));
+            each.getKey(), () -> assertCausesNoNewErrors(Path.of(each.getKey().split(" ")[0]), each.getValue())));
   }
 
-  private static void check(Path directory, String proposal) throws IOException {
+  private static void assertCausesNoNewErrors(Path directory, String proposal) throws IOException {
     String text = Files.readString(directory.resolve("kafka.yaml"));
     List<String> added =
         new ArrayList<>(findErrors(text.replace("\nspec:\n", "\nspec:\n  " + proposal + "\n")));

@@ -33,14 +33,14 @@ import org.w3c.dom.NodeList;
 class DescriptorTest {
   private static final Map<String, MojoDescriptor> GOALS = new TreeMap<>();
 
-  private static final Pattern GROUPED = Pattern.compile("^(rehearse|local|forward)([A-Z])");
+  private static final Pattern GOAL_NAME_PREFIX = Pattern.compile("^(rehearse|local|forward)([A-Z])");
 
   /** The properties that Maven and Failsafe use to skip tests. */
   private static final Map<String, String> STANDARD_SKIP_PROPERTIES =
       Map.of("skipTests", "skipTests", "skipITs", "skipITs", "mavenTestSkip", "maven.test.skip");
 
   @BeforeAll
-  static void read() throws Exception {
+  static void loadPluginDescriptor() throws Exception {
     try (Reader in = new InputStreamReader(
         DescriptorTest.class.getResourceAsStream("/META-INF/maven/plugin.xml"),
         StandardCharsets.UTF_8)) {
@@ -66,7 +66,7 @@ class DescriptorTest {
    */
   @Test
   void pluginPomHasNoParent() throws Exception {
-    String pom = Files.readString(CaseFiles.repository().resolve("kafka-k3s-maven-plugin/pom.xml"));
+    String pom = Files.readString(CaseFiles.repositoryRoot().resolve("kafka-k3s-maven-plugin/pom.xml"));
     assertFalse(pom.contains("<parent>"));
   }
 
@@ -152,7 +152,7 @@ class DescriptorTest {
   }
 
   /** The parameter types to which Maven can convert any string without an error. */
-  private static final Set<String> TYPES =
+  private static final Set<String> ALLOWED_PARAMETER_TYPES =
       Set.of("java.lang.String", "java.io.File", "java.util.Set", "boolean");
 
   private static void assertNamedLikeItsProperty(MojoDescriptor goal, Parameter parameter) {
@@ -164,7 +164,7 @@ class DescriptorTest {
     assertFalse(parameter.getDescription().isBlank(), parameter.getName());
     // Disallow numeric types, because Maven's error for an invalid number mentions a Java class
     // instead of the expected format.
-    assertTrue(TYPES.contains(parameter.getType()), parameter.getName());
+    assertTrue(ALLOWED_PARAMETER_TYPES.contains(parameter.getType()), parameter.getName());
   }
 
   private static String expectedPropertyName(String goal, String name) {
@@ -183,7 +183,7 @@ class DescriptorTest {
     // A parameter such as rehearseHeap maps to kafka-k3s.rehearse.heap. Its name includes the goal,
     // because all goals share the plugin configuration in the POM.
     return "kafka-k3s."
-        + GROUPED
+        + GOAL_NAME_PREFIX
             .matcher(name)
             .replaceAll(part -> part.group(1) + "." + part.group(2).toLowerCase(Locale.ROOT));
   }

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.PageFiles;
+import io.github.kafkak3s.DocumentationExamples;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.lint.Baseline;
 import io.github.kafkak3s.lint.LintReport;
-import io.github.kafkak3s.lint.ListedRule;
+import io.github.kafkak3s.lint.RegisteredRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class DocsExamplesTest {
       Pattern.DOTALL | Pattern.MULTILINE);
 
   /** The base file that partial examples are merged into. */
-  private static final String BASE = """
+  private static final String BASE_KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: %1$s}
@@ -67,10 +67,10 @@ class DocsExamplesTest {
           long line = text.substring(0, example.start()).lines().count() + 1;
           String fragment = example.group(1);
           tests.add(dynamicTest(page.getFileName() + ":" + line, () -> {
-            Map<String, String> files = PageFiles.ofEcosystemTools();
-            files.putAll(PageFiles.of(page));
-            CaseFiles.replace(directory, files);
-            check(toCompleteFile(fragment));
+            Map<String, String> files = DocumentationExamples.readEcosystemExamples();
+            files.putAll(DocumentationExamples.readExampleFiles(page));
+            CaseFiles.replaceContents(directory, files);
+            assertCompilesWithoutErrors(toCompleteFile(fragment));
           }));
         }
       }
@@ -92,11 +92,11 @@ class DocsExamplesTest {
   })
   void reportsErrorsInEcosystemToolExamples(
       String name, String original, String replacement, String rule) throws IOException {
-    Map<String, String> files = PageFiles.ofEcosystemTools();
+    Map<String, String> files = DocumentationExamples.readEcosystemExamples();
     files.computeIfPresent(
         "apps/" + name + ".yaml", (file, text) -> text.replace(original, replacement));
-    CaseFiles.replace(directory, files);
-    LintReport report = lint(files.get("kafka.yaml"), new Findings(), ListedRule.all());
+    CaseFiles.replaceContents(directory, files);
+    LintReport report = lint(files.get("kafka.yaml"), new Findings(), RegisteredRule.all());
     assertTrue(
         report.findings().stream().anyMatch(finding -> finding.rule().id().equals(rule)),
         () -> report.findings().toString());
@@ -108,22 +108,22 @@ class DocsExamplesTest {
    */
   @Test
   void ecosystemToolExamplesHaveNoWarningsOrErrors() throws IOException {
-    Map<String, String> files = PageFiles.ofEcosystemTools();
+    Map<String, String> files = DocumentationExamples.readEcosystemExamples();
     assertTrue(files.size() > 4, files.keySet()::toString);
     assertNoWarningsOrErrors(files);
   }
 
   @Test
   void migrationExampleHasNoWarningsOrErrors() throws IOException {
-    Map<String, String> files = PageFiles.of(ROOT.resolve("docs/migrating.md"));
+    Map<String, String> files = DocumentationExamples.readExampleFiles(ROOT.resolve("docs/migrating.md"));
     assertEquals(Set.of("kafka.yaml", "apps/mirror.yaml"), files.keySet());
     assertNoWarningsOrErrors(files);
   }
 
   private void assertNoWarningsOrErrors(Map<String, String> files) throws IOException {
-    CaseFiles.replace(directory, files);
+    CaseFiles.replaceContents(directory, files);
     Findings findings = new Findings();
-    LintReport report = lint(files.get("kafka.yaml"), findings, ListedRule.all());
+    LintReport report = lint(files.get("kafka.yaml"), findings, RegisteredRule.all());
     assertEquals(List.of(), findings.sorted());
     assertEquals(
         List.of(),
@@ -132,21 +132,21 @@ class DocsExamplesTest {
             .toList());
   }
 
-  private void check(String text) throws IOException {
+  private void assertCompilesWithoutErrors(String text) throws IOException {
     Findings findings = new Findings();
-    LintReport report = lint(text, findings, ListedRule.errorRules());
+    LintReport report = lint(text, findings, RegisteredRule.errorRules());
     assertEquals(0, findings.errorCount(), () -> text + findings.sorted());
-    assertEquals(List.of(), report.errors().findings(), text);
+    assertEquals(List.of(), report.withErrorsOnly().findings(), text);
   }
 
-  private LintReport lint(String text, Findings findings, Collection<ListedRule> rules)
+  private LintReport lint(String text, Findings findings, Collection<RegisteredRule> rules)
       throws IOException {
     Path file = Files.writeString(directory.resolve("kafka.yaml"), text);
     Compilation compilation = KafkaCompiler.compile(directory, file, findings)
         .orElseThrow(() -> new AssertionError(text + findings.sorted()));
-    BundleLint lint = new BundleLint(LintOptions.FOR_GENERATE, rules, Baseline.none(), false);
-    lint.lint("kafka.yaml", "deploy", compilation, Map.of());
-    return lint.run().finishPartialRun();
+    BundleLinter lint = new BundleLinter(LintOptions.FOR_GENERATE, rules, Baseline.empty(), false);
+    lint.lintCompiledManifests("kafka.yaml", "deploy", compilation, Map.of());
+    return lint.lintRun().finishPartialRun();
   }
 
   private static String toCompleteFile(String example) {
@@ -157,7 +157,7 @@ class DocsExamplesTest {
       return "apiVersion: kafka-k3s/v1\nkind: KafkaCluster\n" + example;
     }
     String name = example.contains("    orders:\n") ? "orders" : "kafka";
-    return BASE.formatted(name)
+    return BASE_KAFKA_YAML.formatted(name)
         + (example.startsWith(" ") ? "spec:\n" + example : example).indent(4);
   }
 }

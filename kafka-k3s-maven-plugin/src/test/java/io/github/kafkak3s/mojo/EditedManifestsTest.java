@@ -7,7 +7,7 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.BundleStore;
-import io.github.kafkak3s.manifests.bundle.Comparison;
+import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.GeneratedOutput;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ class EditedManifestsTest {
     String after = before.replace(text, edited.replace("\\n", "\n"));
     assertNotEquals(before, after, before);
     Files.writeString(manifest, after);
-    Comparison comparison = store.compare(output, findings).orElseThrow();
+    OutputComparison comparison = store.compare(output, findings).orElseThrow();
     assertEquals(
         List.of(field.replaceFirst("(?=(kafka|more)[.]yaml)", "shop/")),
         EditedManifests.findEditedFields(

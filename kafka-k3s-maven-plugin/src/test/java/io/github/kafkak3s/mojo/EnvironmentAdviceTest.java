@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.lint.fix.Fixes;
+import io.github.kafkak3s.lint.fix.KafkaYamlFixer;
 import io.github.kafkak3s.lint.fix.LintOutcome;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the advice for one environment does not weaken another environment. */
 class EnvironmentAdviceTest {
-  private static final String BASE = """
+  private static final String KAFKA_YAML_TEMPLATE = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: kafka}
@@ -40,10 +40,10 @@ class EnvironmentAdviceTest {
   }
 
   private static String buildKafkaYaml(String config, String topic, String dev) {
-    return BASE.replace("CONFIG", config).replace("TOPIC", topic).replace("DEV", dev);
+    return KAFKA_YAML_TEMPLATE.replace("CONFIG", config).replace("TOPIC", topic).replace("DEV", dev);
   }
 
-  private String help(String id, String text) {
+  private String helpTextOfRule(String id, String text) {
     List<Finding> findings = linter().apply(text).findings();
     return findings.stream()
         .filter(finding -> finding.rule().id().equals(id))
@@ -57,7 +57,7 @@ class EnvironmentAdviceTest {
     assertEquals(
         "change environments.dev, since spec.topics.orders.replicationFactor also applies to prod:"
             + " write replicationFactor: 1 or less",
-        help(
+        helpTextOfRule(
             "KK0003",
             buildKafkaYaml(
                 "num.partitions: 3", "replicationFactor: 3", "nodePools: {kafka: {replicas: 1}}")));
@@ -69,7 +69,7 @@ class EnvironmentAdviceTest {
    */
   @Test
   void advisesOverridingSharedSettingsOnlyInSingleBrokerEnvironment() {
-    String help = help(
+    String help = helpTextOfRule(
         "KK3006",
         buildKafkaYaml(
             "num.partitions: 3", "replicationFactor: 1", "nodePools: {kafka: {replicas: 1}}"));
@@ -80,7 +80,7 @@ class EnvironmentAdviceTest {
   void advisesChangingSharedLineWhenAllEnvironmentsAreAffected() {
     assertEquals(
         "set it to false, the default: the partition stays offline until an in-sync replica is back",
-        help(
+        helpTextOfRule(
             "KK3014",
             buildKafkaYaml(
                 "unclean.leader.election.enable: true", "replicationFactor: 3", "lint: {}")));
@@ -98,8 +98,8 @@ class EnvironmentAdviceTest {
             "prod: {}",
             "prod: {spec: {config: {default.replication.factor: 4}, nodePools:"
                 + " {kafka: {replicas: 5}}}}");
-    String help = help("KK3501", text);
+    String help = helpTextOfRule("KK3501", text);
     assertTrue(help.startsWith("change environments.dev"), help);
-    assertEquals(text, new Fixes("kafka.yaml", linter()).fix(text).text());
+    assertEquals(text, new KafkaYamlFixer("kafka.yaml", linter()).fix(text).text());
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * finding.
  */
 class ExposedLocalhostTest {
-  private static final String KAFKA = """
+  private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: kafka, namespace: kafka}
@@ -49,7 +49,7 @@ class ExposedLocalhostTest {
         List.of("info KK5017 the listener LAPTOP is advertised as localhost: only clients on a"
             + " computer that forwards " + forwarded + " can connect; for other computers, "
             + HELP),
-        findings(directory, KAFKA.formatted(replicas, type, host, port)));
+        externalAccessFindings(directory, KAFKA_YAML.formatted(replicas, type, host, port)));
   }
 
   @ParameterizedTest
@@ -59,15 +59,15 @@ class ExposedLocalhostTest {
     assertEquals(
         List.of("error KK5017 Service kafka-0-laptop exposes the listener LAPTOP of kafka-0, which"
             + " is advertised as " + host + ":30001; " + HELP),
-        findings(directory, KAFKA.formatted(1, "NodePort", host, 30000)));
+        externalAccessFindings(directory, KAFKA_YAML.formatted(1, "NodePort", host, 30000)));
   }
 
   /** Returns the findings about host names and external access. */
-  private static List<String> findings(Path directory, String text) throws IOException {
+  private static List<String> externalAccessFindings(Path directory, String text) throws IOException {
     Path file = Files.writeString(directory.resolve("kafka.yaml"), text);
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(directory, file, findings).orElseThrow();
-    return OwnOutputTest.lint(compilation, findings).findings().stream()
+    return GoldenBundleLintTest.lint(compilation, findings).findings().stream()
         .filter(finding -> List.of("KK5002", "KK5011", "KK5017", "KK5018")
             .contains(finding.rule().id()))
         .map(finding -> "%s %s %s; %s"

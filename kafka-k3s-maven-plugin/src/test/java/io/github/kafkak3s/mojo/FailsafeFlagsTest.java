@@ -36,17 +36,17 @@ class FailsafeFlagsTest {
 
   @Test
   void detectsArgLineThatOmitsArgLineProperty() throws Exception {
-    assertTrue(dropsArguments("<argLine>-Xmx512m</argLine>"));
-    assertFalse(dropsArguments("<argLine>@{argLine} -Xmx512m</argLine>"));
-    assertFalse(dropsArguments("<argLine>${argLine} -Xmx512m</argLine>"));
-    assertFalse(dropsArguments("<forkCount>2</forkCount>"));
-    assertFalse(dropsArguments("<argLine>-Xmx512m</argLine><systemPropertyVariables>"
+    assertTrue(omitsArgLineProperty("<argLine>-Xmx512m</argLine>"));
+    assertFalse(omitsArgLineProperty("<argLine>@{argLine} -Xmx512m</argLine>"));
+    assertFalse(omitsArgLineProperty("<argLine>${argLine} -Xmx512m</argLine>"));
+    assertFalse(omitsArgLineProperty("<forkCount>2</forkCount>"));
+    assertFalse(omitsArgLineProperty("<argLine>-Xmx512m</argLine><systemPropertyVariables>"
         + "<kafka-k3s.bootstrapServers>x</kafka-k3s.bootstrapServers></systemPropertyVariables>"));
     assertFalse(FailsafeFlags.overridesArgLine(projectWithFailsafe(null)));
     assertFalse(FailsafeFlags.overridesArgLine(new MavenProject(new Model())));
   }
 
-  private static boolean dropsArguments(String configuration) throws Exception {
+  private static boolean omitsArgLineProperty(String configuration) throws Exception {
     MavenProject project = projectWithFailsafe("3.6.0");
     PluginExecution execution = new PluginExecution();
     execution.setConfiguration(Xpp3DomBuilder.build(

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.InputRules;
-import io.github.kafkak3s.lint.ListedRule;
-import io.github.kafkak3s.lint.fix.Fixes;
+import io.github.kafkak3s.lint.RegisteredRule;
+import io.github.kafkak3s.lint.fix.KafkaYamlFixer;
 import io.github.kafkak3s.lint.fix.LintOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,8 +38,8 @@ class FixCasesTest {
     return FixTask.createLinter(paths, options, file, "deploy");
   }
 
-  private static Fixes.FixResult fix(Path directory, String text) {
-    return new Fixes("kafka.yaml", linter(directory)).fix(text);
+  private static KafkaYamlFixer.FixResult fix(Path directory, String text) {
+    return new KafkaYamlFixer("kafka.yaml", linter(directory)).fix(text);
   }
 
   @TestFactory
@@ -51,20 +51,20 @@ class FixCasesTest {
 
   private static void assertFixCase(Path directory) throws IOException {
     String before = Files.readString(directory.resolve("before.yaml")).replace("\r\n", "\n");
-    Fixes.FixResult fixed = fix(directory, before);
+    KafkaYamlFixer.FixResult fixed = fix(directory, before);
     if (directory.getFileName().toString().startsWith("nothing-")) {
       assertEquals(before, fixed.text());
       assertEquals(List.of(), fixed.findings());
       return;
     }
-    Golden.check(directory.resolve("after.yaml"), fixed.text());
-    assertIsClean(linter(directory).apply(fixed.text()), fixed);
+    GoldenFiles.assertFileMatches(directory.resolve("after.yaml"), fixed.text());
+    assertFixedFindingsAreGone(linter(directory).apply(fixed.text()), fixed);
     assertEquals(fixed.text(), fix(directory, fixed.text()).text());
     String windows = before.replace("\n", "\r\n");
     assertEquals(fixed.text().replace("\n", "\r\n"), fix(directory, windows).text());
   }
 
-  private static void assertIsClean(LintOutcome outcome, Fixes.FixResult fixed) {
+  private static void assertFixedFindingsAreGone(LintOutcome outcome, KafkaYamlFixer.FixResult fixed) {
     assertTrue(outcome.isCompiled(), outcome.toString());
     List<String> said = outcome.findings().stream()
         .map(finding -> finding.rule().id() + finding.message())
@@ -76,9 +76,9 @@ class FixCasesTest {
 
   @Test
   void everyRuleWithAFixHasACase() throws IOException {
-    Path classes = CaseFiles.repository().resolve("kafka-k3s-maven-plugin/src/main/java");
+    Path classes = CaseFiles.repositoryRoot().resolve("kafka-k3s-maven-plugin/src/main/java");
     Set<String> fixed = new TreeSet<>(Set.of(InputRules.UNUSED_SUPPRESSION.id()));
-    for (ListedRule rule : ListedRule.all()) {
+    for (RegisteredRule rule : RegisteredRule.all()) {
       Path file = classes.resolve(rule.check().getClass().getName().replace('.', '/') + ".java");
       if (Files.readString(file).matches("(?s).*\\bfix\\(.*")) {
         fixed.add(rule.rule().id());

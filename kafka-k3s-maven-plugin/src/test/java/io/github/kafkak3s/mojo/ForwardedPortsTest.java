@@ -15,7 +15,7 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
-import io.github.kafkak3s.compiler.secrets.ForwardedClient;
+import io.github.kafkak3s.compiler.secrets.PortForwardClientConfig;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.io.IOException;
@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 class ForwardedPortsTest {
   private static final int PARTITIONS = 3;
-  private static final Locale LOCALE = Locale.getDefault();
+  private static final Locale ORIGINAL_LOCALE = Locale.getDefault();
 
   @TempDir
   private Path directory;
@@ -73,7 +73,7 @@ class ForwardedPortsTest {
 
   @AfterAll
   static void restoreLocale() {
-    Locale.setDefault(LOCALE);
+    Locale.setDefault(ORIGINAL_LOCALE);
   }
 
   @Tag("slow")
@@ -92,17 +92,17 @@ class ForwardedPortsTest {
       LocalBundles.startAndAwaitReady(local);
       int port = findFreeBasePort();
       Path options = writeClientProperties(cluster, local, port);
-      try (ForwardedPorts ports = forward(local, cluster, release, port)) {
+      try (PortForwardProcess ports = startPortForwarding(local, cluster, release, port)) {
         assertTrue(ports.awaitFirstConnection(), output::toString);
-        write(options, "before");
+        produceRecords(options, "before");
         LocalPod restarted = local.pods().get(1);
         restarted.kill();
         assertEquals(Optional.empty(), restarted.start());
         LocalBundles.await(restarted, LocalPod.State.READY);
-        write(options, "after");
+        produceRecords(options, "after");
         assertEquals(
             List.of("after-0", "after-1", "after-2", "before-0", "before-1", "before-2"),
-            read(options));
+            consumeRecords(options));
       }
       assertFalse(isOpen(port), "a port is still forwarded");
     }
@@ -111,8 +111,8 @@ class ForwardedPortsTest {
   @Test
   void rerunOverwritesClientFiles() throws Exception {
     for (String servers : List.of("127.0.0.1:9092", "127.0.0.1:9192")) {
-      ForwardedClient.of(cluster("smallest"), Optional.empty(), servers, name -> "")
-          .write(directory);
+      PortForwardClientConfig.of(cluster("smallest"), Optional.empty(), servers, name -> "")
+          .writeClientFiles(directory);
       assertEquals(
           "bootstrap.servers=" + servers + "\nsecurity.protocol=PLAINTEXT\n",
           Files.readString(directory.resolve("client.properties")));
@@ -125,15 +125,15 @@ class ForwardedPortsTest {
     List<Path> classes = LocalBundles.jars("4.3.1").classPath();
     List<String> missing = List.of(directory.resolve("kubectl").toString());
     int port = findFreeBasePort();
-    try (ForwardedPorts ports =
-        ForwardedPorts.start(classes, none, port, cluster("smallest"), missing, output::add)) {
+    try (PortForwardProcess ports =
+        PortForwardProcess.start(classes, none, port, cluster("smallest"), missing, output::add)) {
       assertFalse(ports.awaitFirstConnection());
     }
     assertTrue(output.get(0).contains("No such file or directory"), output::toString);
     output.clear();
     try (ServerSocket used =
             new ServerSocket(port, 1, java.net.InetAddress.getByName("127.0.0.1"));
-        ForwardedPorts ports = ForwardedPorts.start(
+        PortForwardProcess ports = PortForwardProcess.start(
             classes, none, used.getLocalPort(), cluster("smallest"), missing, output::add)) {
       assertFalse(ports.awaitFirstConnection());
     }
@@ -149,7 +149,7 @@ class ForwardedPortsTest {
     Compilation compilation = KafkaCompiler.compile(
             project, project.resolve("kafka.yaml"), findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
-    return LocalSecrets.cluster(compilation.files().values().iterator().next()).orElseThrow();
+    return LocalSecrets.resolveCluster(compilation.files().values().iterator().next()).orElseThrow();
   }
 
   /**
@@ -158,18 +158,18 @@ class ForwardedPortsTest {
    */
   private Path writeClientProperties(Cluster cluster, LocalCluster local, int port)
       throws Exception {
-    String secret = Files.readString(local.clientProperties(local.clientListener()))
+    String secret = Files.readString(local.writeClientProperties(local.preferredClientListener()))
         .lines()
         .map(line -> "    " + line + "\n")
         .collect(Collectors.joining("", "kind: Secret\nstringData:\n  client.properties: |\n", ""));
     String servers = "127.0.0.1:" + port;
     Optional<String> user =
         cluster.security().map(each -> each.presentUsers().get(0).name());
-    ForwardedClient.of(cluster, user, servers, name -> secret).write(directory.resolve("client"));
+    PortForwardClientConfig.of(cluster, user, servers, name -> secret).writeClientFiles(directory.resolve("client"));
     return directory.resolve("client/client.properties");
   }
 
-  private ForwardedPorts forward(LocalCluster local, Cluster cluster, String release, int port)
+  private PortForwardProcess startPortForwarding(LocalCluster local, Cluster cluster, String release, int port)
       throws IOException {
     Properties pods = new Properties();
     for (LocalPod pod : local.pods()) {
@@ -183,16 +183,16 @@ class ForwardedPortsTest {
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Djdk.net.hosts.file=" + directory.resolve("pods/hosts"),
         "-cp",
-        Classpath.of(ForwardedPortsTest.class).toString(),
+        Classpath.locationOf(ForwardedPortsTest.class).toString(),
         KubectlStandIn.class.getName(),
         addresses.toString(),
         "--namespace=" + cluster.namespace());
     assertEquals(
         cluster.brokers().stream().map(ClusterNode::podName).collect(Collectors.toSet()),
         pods.stringPropertyNames());
-    return ForwardedPorts.start(
+    return PortForwardProcess.start(
         LocalBundles.jars(release).classPath(),
-        directory.resolve("client").resolve(ForwardedClient.TLS),
+        directory.resolve("client").resolve(PortForwardClientConfig.TLS_PROPERTIES_FILE),
         port,
         cluster,
         kubectl,
@@ -209,7 +209,7 @@ class ForwardedPortsTest {
     return options;
   }
 
-  private void write(Path file, String text) throws Exception {
+  private void produceRecords(Path file, String text) throws Exception {
     try (Admin admin = Admin.create(loadClientProperties(file, Map.of()))) {
       if (!admin.listTopics().names().get().contains("orders")) {
         admin
@@ -228,7 +228,7 @@ class ForwardedPortsTest {
     }
   }
 
-  private static List<String> read(Path file) throws IOException {
+  private static List<String> consumeRecords(Path file) throws IOException {
     Map<String, String> group = Map.of("group.id", "billing", "auto.offset.reset", "earliest");
     try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
         loadClientProperties(file, group), new StringDeserializer(), new StringDeserializer())) {

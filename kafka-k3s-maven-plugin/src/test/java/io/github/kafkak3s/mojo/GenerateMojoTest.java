@@ -77,7 +77,7 @@ class GenerateMojoTest {
   @Test
   @InjectMojo(goal = "generate", pom = "pom.xml")
   @MojoParameter(name = "skipLint", value = "true")
-  void asksToDisableBootstrapWhileBrokersCouldOutliveAllControllers(GenerateMojo generate)
+  void advisesDisablingBootstrapIfBrokersCouldOutliveAllControllers(GenerateMojo generate)
       throws Exception {
     String advice = "once the cluster is running, set bootstrap: false";
     String brokers =

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the Argo CD and Flux objects that are filled in for a repository. */
 class GitOpsPageTest {
   private static final Pattern BLOCK = Pattern.compile("(?s)```yaml\n(.*?)```\n");
-  private static final String PAGE = RulePages.text(GitOpsPage.NAME).orElseThrow();
+  private static final String PAGE = RulePages.readPage(GitOpsPage.NAME).orElseThrow();
 
   private static final List<String> SOPS =
       List.of("kind: Secret\nsops:\n  age:\n    - recipient: age1\n  pgp: []\n");
@@ -37,8 +37,8 @@ class GitOpsPageTest {
         .toList();
   }
 
-  private static YamlNode read(String document) {
-    return YamlReader.readOne("", document, YamlLimits.MANIFESTS, new Findings())
+  private static YamlNode parseYaml(String document) {
+    return YamlReader.readSingleDocument("", document, YamlLimits.MANIFESTS, new Findings())
         .orElseThrow();
   }
 
@@ -54,13 +54,13 @@ class GitOpsPageTest {
                     "infra/deploy/prod",
                     GitOpsPage.fluxDecryptionLine(SOPS)),
                 new GitOpsPage.Cluster("orders-dev", "orders-dev", "infra/deploy/dev", "")))
-        .fill(PAGE));
+        .fillInClusters(PAGE));
   }
 
   @Test
   void generatesObjectsForEachCluster() {
     List<YamlNode> objects =
-        documentsWithPlaceholdersFilled().stream().map(GitOpsPageTest::read).toList();
+        documentsWithPlaceholdersFilled().stream().map(GitOpsPageTest::parseYaml).toList();
     assertEquals(
         List.of(
             "Application orders-prod infra/deploy/prod orders",
@@ -88,7 +88,7 @@ class GitOpsPageTest {
   @Test
   void addsDecryptionForSopsSecrets() {
     List<YamlNode> objects =
-        documentsWithPlaceholdersFilled().stream().map(GitOpsPageTest::read).toList();
+        documentsWithPlaceholdersFilled().stream().map(GitOpsPageTest::parseYaml).toList();
     assertEquals("sops-age", objects.get(3).textAt("spec", "decryption", "secretRef", "name"));
     assertEquals("", objects.get(4).textAt("spec", "decryption", "provider"));
     Map.of(
@@ -110,7 +110,7 @@ class GitOpsPageTest {
   void objectsMatchArgoCdAndFluxSchemas() throws Exception {
     Path folder = Path.of(System.getProperty("kafka-k3s.schemas", "no-folder-given"));
     for (String document : documentsWithPlaceholdersFilled()) {
-      YamlNode object = read(document);
+      YamlNode object = parseYaml(document);
       Path file = folder.resolve("%s_%s.json"
           .formatted(
               object.textAt("apiVersion").replace('/', '_'),

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that docs/goals.md matches the plugin descriptor. */
 class GoalsPageTest {
-  private static final String HEAD = """
+  private static final String PAGE_HEADER = """
       # Goals
 
       <!-- Generated from the plugin's descriptor. Do not edit: CONTRIBUTING.md says how to regenerate it. -->
@@ -30,10 +30,10 @@ class GoalsPageTest {
 
   @Test
   void pageIsUpToDate() throws Exception {
-    Golden.check(CaseFiles.repository().resolve("docs/goals.md"), renderPage(goals()));
+    GoldenFiles.assertFileMatches(CaseFiles.repositoryRoot().resolve("docs/goals.md"), renderPage(loadGoalDescriptors()));
   }
 
-  private static List<MojoDescriptor> goals() throws Exception {
+  private static List<MojoDescriptor> loadGoalDescriptors() throws Exception {
     // Unlike plugin.xml, this descriptor keeps the Javadoc markup.
     try (Reader in = Files.newBufferedReader(Path.of("target", "plugin-enhanced.xml"))) {
       return new PluginDescriptorBuilder()
@@ -45,7 +45,7 @@ class GoalsPageTest {
   }
 
   private static String renderPage(List<MojoDescriptor> goals) throws IOException {
-    StringBuilder page = new StringBuilder(HEAD);
+    StringBuilder page = new StringBuilder(PAGE_HEADER);
     for (MojoDescriptor goal : goals) {
       page.append("\n## ").append(goal.getGoal()).append("\n\n");
       page.append(htmlToMarkdownLine(goal.getDescription())).append("\n\n");

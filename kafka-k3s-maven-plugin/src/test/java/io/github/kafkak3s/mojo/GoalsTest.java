@@ -41,10 +41,10 @@ class GoalsTest {
   }
 
   @Test
-  void headingDefersManualStepsOfRejectedChange() {
+  void manualStepsHeadingStatesThatRejectedChangeWasNotWritten() {
     assertEquals(
-        "Manual steps for deploy/kafka:", GenerateOutput.manualStepsHeading("deploy/kafka", true));
-    String refused = GenerateOutput.manualStepsHeading("deploy/kafka", false);
+        "Manual steps for deploy/kafka:", GenerateResultPrinter.manualStepsHeading("deploy/kafka", true));
+    String refused = GenerateResultPrinter.manualStepsHeading("deploy/kafka", false);
     assertTrue(refused.startsWith("Nothing was written."), refused);
     assertTrue(refused.contains("only after"), refused);
   }

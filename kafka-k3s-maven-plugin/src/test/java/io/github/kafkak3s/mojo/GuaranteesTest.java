@@ -12,7 +12,7 @@ import io.github.kafkak3s.lint.Bundles;
 import io.github.kafkak3s.lint.LintInput;
 import io.github.kafkak3s.lint.LintRun;
 import io.github.kafkak3s.lint.LintSettings;
-import io.github.kafkak3s.lint.ListedRule;
+import io.github.kafkak3s.lint.RegisteredRule;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.files.ManifestSet;
@@ -42,7 +42,7 @@ class GuaranteesTest {
     Compilation compilation = KafkaCompiler.compile(directory, yaml, findings).orElseThrow();
     Bundle bundle = compilation.bundles().get(0);
     KafkaFile file = compilation.files().get(bundle.directory());
-    LintRun run = new LintRun(ListedRule.all(), LocalDate.of(2026, 11, 24), Baseline.none(), false);
+    LintRun run = new LintRun(RegisteredRule.all(), LocalDate.of(2026, 11, 24), Baseline.empty(), false);
     ManifestSet set = ManifestSet.of(bundle, "deploy/kafka", findings);
     Bundles.lint(
         run,

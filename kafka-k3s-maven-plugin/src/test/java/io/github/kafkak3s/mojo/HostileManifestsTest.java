@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class HostileManifestsTest {
   private static final int SCALE_FACTOR = Integer.getInteger("kafka-k3s.hostile", 1);
-  private static final com.sun.management.ThreadMXBean THREADS =
+  private static final com.sun.management.ThreadMXBean THREAD_MX_BEAN =
       (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   private static final String STATEFUL_SET = """
@@ -317,6 +317,6 @@ class HostileManifestsTest {
   }
 
   private static long allocatedBytes() {
-    return THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
+    return THREAD_MX_BEAN.getThreadAllocatedBytes(Thread.currentThread().getId());
   }
 }

@@ -36,16 +36,16 @@ class ImportOmissionsTest {
         "events-bootstrap | ports: [{port: 80, targetPort: 9092}] | events-bootstrap:80"
       })
   void reportsRemovedServiceAddresses(String name, String spec, String address) throws Exception {
-    write(
+    writeManifest(
         "kafka.yaml",
-        oneNode()
+        oneNodeManifests()
             + objectYaml("v1", "Service", name, "spec: {selector: {app: events}, " + spec + "}"));
-    assertContains("has no Service for " + address + ". Point clients to events-bootstrap:9092.");
+    assertImportContains("has no Service for " + address + ". Point clients to events-bootstrap:9092.");
   }
 
   @Test
   void doesNotReportPreservedAddress() throws Exception {
-    write("kafka.yaml", oneNode());
+    writeManifest("kafka.yaml", oneNodeManifests());
     assertFalse(importAsSingleLine().contains("has no Service for"));
   }
 
@@ -59,19 +59,19 @@ class ImportOmissionsTest {
     "storage.k8s.io/v1, StorageClass",
     "kafka.strimzi.io/v1, KafkaTopic"
   })
-  void listsObjectsOfOtherPrograms(String version, String kind) throws Exception {
-    for (String kafka : List.of(oneNode(), strimziManifests())) {
-      write("kafka.yaml", kafka + objectYaml(version, kind, "clerk", ""));
-      assertContains("Not in here: " + kind + " clerk.");
+  void listsUnrelatedObjectsAsNotImported(String version, String kind) throws Exception {
+    for (String kafka : List.of(oneNodeManifests(), strimziManifests())) {
+      writeManifest("kafka.yaml", kafka + objectYaml(version, kind, "clerk", ""));
+      assertImportContains("Not in here: " + kind + " clerk.");
     }
   }
 
   @Test
-  void keepsConfigMapThatAnotherProgramShares() throws Exception {
+  void keepsConfigMapSharedWithAnotherWorkload() throws Exception {
     String envFrom = "envFrom: [{configMapRef: {name: common}}]";
-    write(
+    writeManifest(
         "kafka.yaml",
-        oneNode().replace("env:\n", envFrom + "\n        env:\n")
+        oneNodeManifests().replace("env:\n", envFrom + "\n        env:\n")
             + objectYaml(
                 "v1", "ConfigMap", "common", "data: {KAFKA_NUM_PARTITIONS: '5', REGION: north}")
             + objectYaml(
@@ -79,7 +79,7 @@ class ImportOmissionsTest {
                 "Pod",
                 "clerk",
                 "spec: {containers: [{name: clerk, image: clerk, " + envFrom + "}]}"));
-    assertContains(
+    assertImportContains(
         "num.partitions: 5",
         "Variables that are not carried over: REGION.",
         "Not in here: ConfigMap common, Pod clerk.");
@@ -100,16 +100,16 @@ class ImportOmissionsTest {
       })
   void reportsTopicArgumentsThatCannotBeEvaluated(String arguments, String expectedText)
       throws Exception {
-    write("kafka.yaml", oneNode() + topicJob("topics", arguments));
-    assertContains("please compare: " + expectedText + " of the topic crossings");
+    writeManifest("kafka.yaml", oneNodeManifests() + topicJob("topics", arguments));
+    assertImportContains("please compare: " + expectedText + " of the topic crossings");
   }
 
   @Test
   void keepsFirstDefinitionOfTopicAndReportsSecond() throws Exception {
-    write(
+    writeManifest(
         "kafka.yaml",
-        oneNode() + topicJob("a", "--partitions 3") + topicJob("b", "--partitions 1"));
-    assertContains(
+        oneNodeManifests() + topicJob("a", "--partitions 3") + topicJob("b", "--partitions 1"));
+    assertImportContains(
         "crossings: {partitions: 3}", "a second definition of crossings, {partitions: 1}");
   }
 
@@ -121,14 +121,14 @@ class ImportOmissionsTest {
       rpk           | rpk topic create tolls -p 5
       """)
   void reportsCommandsThatChangeTopicsOrSettings(String tool, String command) throws Exception {
-    write("kafka.yaml", oneNode() + topicJob("topics", "--partitions 3; " + command));
-    assertContains("crossings: {partitions: 3}", "please compare: a call of " + tool);
+    writeManifest("kafka.yaml", oneNodeManifests() + topicJob("topics", "--partitions 3; " + command));
+    assertImportContains("crossings: {partitions: 3}", "please compare: a call of " + tool);
   }
 
   @Test
   void keepsListValueWithSpace() throws Exception {
-    write("kafka.yaml", oneNode() + topicJob("a", "--config 'cleanup.policy=compact, delete'"));
-    assertContains("cleanup.policy: \"compact, delete\"");
+    writeManifest("kafka.yaml", oneNodeManifests() + topicJob("a", "--config 'cleanup.policy=compact, delete'"));
+    assertImportContains("cleanup.policy: \"compact, delete\"");
   }
 
   @Test
@@ -138,16 +138,16 @@ class ImportOmissionsTest {
         - {name: KAFKA_CREATE_TOPICS, value: "a:3:1:compact,delete;b:2"}
         - {name: KAFKA_CREATE_TOPICS_SEPARATOR, value: ";"}\
         """.replace("\n", "\n        ");
-    write("kafka.yaml", oneNode().replace(VOTERS, VOTERS + variables));
-    assertContains("cleanup.policy: \"compact,delete\"", "b: {partitions: 2}");
+    writeManifest("kafka.yaml", oneNodeManifests().replace(VOTERS, VOTERS + variables));
+    assertImportContains("cleanup.policy: \"compact,delete\"", "b: {partitions: 2}");
   }
 
   @ParameterizedTest
   @CsvSource({"shop, events:9092", "jobs, events.shop:9092", "jobs, events.shop.svc:9092"})
   void assignsTopicToClusterOfItsBootstrapServer(String namespace, String server) throws Exception {
-    String events = oneNode().replace("{name: events}", "{name: events, namespace: shop}");
+    String events = oneNodeManifests().replace("{name: events}", "{name: events, namespace: shop}");
     String job = topicJob("topics, namespace: " + namespace, "--partitions 6");
-    write(
+    writeManifest(
         "kafka.yaml",
         events + "---\n" + events.replace("events", "audit") + job.replace("events:9092", server));
     assertTrue(importAsSingleLine("events").contains("crossings: {partitions: 6}"));
@@ -164,7 +164,7 @@ class ImportOmissionsTest {
   void listsClusterIpUnlessKubernetesAssignedIt(String metadata, String address, boolean isListed)
       throws Exception {
     String spec = "spec: {selector: {app: events}, ports: [{port: 9092}], " + address + "}";
-    write("kafka.yaml", oneNode() + objectYaml("v1", "Service", "fixed" + metadata, spec));
+    writeManifest("kafka.yaml", oneNodeManifests() + objectYaml("v1", "Service", "fixed" + metadata, spec));
     assertEquals(isListed, importAsSingleLine().contains("from Service fixed: clusterIP"));
   }
 
@@ -175,29 +175,29 @@ class ImportOmissionsTest {
       secretKeyRef: {name: agent, key: host}
       configMapKeyRef: {name: agent, key: host}
       """)
-  void listsVariableOfAnySource(String source) throws Exception {
+  void listsOmittedVariableForEveryValueFromSource(String source) throws Exception {
     String variable = "\n        - {name: DD_AGENT_HOST, valueFrom: {%s}}".formatted(source);
-    write("kafka.yaml", oneNode().replace(VOTERS, VOTERS + variable));
-    assertContains("Variables that are not carried over: DD_AGENT_HOST.");
+    writeManifest("kafka.yaml", oneNodeManifests().replace(VOTERS, VOTERS + variable));
+    assertImportContains("Variables that are not carried over: DD_AGENT_HOST.");
   }
 
   @Test
-  void listsVolumeOfConfigMapThatAnotherProgramShares() throws Exception {
+  void listsVolumeOfConfigMapSharedWithAnotherWorkload() throws Exception {
     String volumes = "volumes: [{name: log4j, configMap: {name: logging}}]";
-    write(
+    writeManifest(
         "kafka.yaml",
-        oneNode().replace("containers:", volumes + "\n      containers:")
+        oneNodeManifests().replace("containers:", volumes + "\n      containers:")
             + objectYaml("v1", "ConfigMap", "logging", "data: {log4j2.yaml: ''}")
             + objectYaml(
                 "v1", "Pod", "clerk", "spec: {containers: [{image: a}], " + volumes + "}"));
-    assertContains("from StatefulSet events: volumes[log4j].", "Not in here: ConfigMap logging");
+    assertImportContains("from StatefulSet events: volumes[log4j].", "Not in here: ConfigMap logging");
   }
 
   @ParameterizedTest
   @CsvSource({"8.4.0, 4.4.", "8.4.1-1-ubi9, 4.4.", "8.3.0.arm64, 4.3."})
   void translatesConfluentRelease(String tag, String release) throws Exception {
-    write("kafka.yaml", oneNode().replace("apache/kafka:4.1.1", "confluentinc/cp-kafka:" + tag));
-    assertContains("version: " + release, "tag: " + tag);
+    writeManifest("kafka.yaml", oneNodeManifests().replace("apache/kafka:4.1.1", "confluentinc/cp-kafka:" + tag));
+    assertImportContains("version: " + release, "tag: " + tag);
   }
 
   @ParameterizedTest
@@ -207,30 +207,30 @@ class ImportOmissionsTest {
     "infra/kafka/kafka.yaml, apps/shop/topics.yaml"
   })
   void importsTopicsFromOtherDirectories(String kafka, String topics) throws Exception {
-    write(kafka, oneNode());
-    write(topics, topicJob("lay-topics", "--partitions 6"));
-    assertContains("crossings: {partitions: 6}", "Not in here: Job lay-topics.");
+    writeManifest(kafka, oneNodeManifests());
+    writeManifest(topics, topicJob("lay-topics", "--partitions 6"));
+    assertImportContains("crossings: {partitions: 6}", "Not in here: Job lay-topics.");
   }
 
   @Test
   void importsStrimziTopicsFromOtherDirectories() throws Exception {
-    write("cluster/kafka.yaml", strimziManifests());
-    write("topics/crossings.yaml", """
+    writeManifest("cluster/kafka.yaml", strimziManifests());
+    writeManifest("topics/crossings.yaml", """
         apiVersion: kafka.strimzi.io/v1
         kind: KafkaTopic
         metadata: {name: crossings, labels: {strimzi.io/cluster: kafka}}
         spec: {partitions: 6}
         """);
-    assertContains("crossings: {partitions: 6}");
+    assertImportContains("crossings: {partitions: 6}");
   }
 
   @Test
   void listsFilesThatWereNotImported() throws Exception {
-    write("dev/kafka.yaml", oneNode().replace("events", "other"));
-    write("prod/kafka.yaml", oneNode());
-    write("prod/values.yaml", "topics: [crossings]\n");
-    write("prod/broken.yaml", "a: [\n");
-    write("jobs/topics.yaml", topicJob("lay-topics", "--partitions 6"));
+    writeManifest("dev/kafka.yaml", oneNodeManifests().replace("events", "other"));
+    writeManifest("prod/kafka.yaml", oneNodeManifests());
+    writeManifest("prod/values.yaml", "topics: [crossings]\n");
+    writeManifest("prod/broken.yaml", "a: [\n");
+    writeManifest("jobs/topics.yaml", topicJob("lay-topics", "--partitions 6"));
     String text = importAsSingleLine("events");
     assertTrue(
         text.contains("not imported: dev/kafka.yaml, jobs/topics.yaml, prod/values.yaml."), text);
@@ -246,9 +246,9 @@ class ImportOmissionsTest {
         "{name: KAFKA_PROCESS_ROLES, value: \"broker,controller\"} | {name: TZ, value: UTC}",
         VOTERS + "  | {name: KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS, value: \"localhost:9093\"}"
       })
-  void doesNotOfferQuorumPortToClients(String original, String replacement) throws Exception {
-    assertTrue(oneNode().contains(CONTROLLER_NAMES) && oneNode().contains(original));
-    write("kafka.yaml", oneNode().replace(CONTROLLER_NAMES, "").replace(original, replacement));
+  void doesNotImportControllerPortAsClientListener(String original, String replacement) throws Exception {
+    assertTrue(oneNodeManifests().contains(CONTROLLER_NAMES) && oneNodeManifests().contains(original));
+    writeManifest("kafka.yaml", oneNodeManifests().replace(CONTROLLER_NAMES, "").replace(original, replacement));
     String text = importAsSingleLine();
     assertFalse(text.contains("9093"), text);
   }
@@ -261,8 +261,8 @@ class ImportOmissionsTest {
     "kafka_2.13-3.9.1, 3.9.1, false",
     "nightly, 4., true"
   })
-  void readsReleaseAnywhereInTag(String tag, String release, boolean mayDiffer) throws Exception {
-    write("kafka.yaml", oneNode().replace("apache/kafka:4.1.1", "quay.io/strimzi/kafka:" + tag));
+  void findsKafkaVersionAnywhereInImageTag(String tag, String release, boolean mayDiffer) throws Exception {
+    writeManifest("kafka.yaml", oneNodeManifests().replace("apache/kafka:4.1.1", "quay.io/strimzi/kafka:" + tag));
     String text = importAsSingleLine();
     assertTrue(text.contains("version: " + release), text);
     assertEquals(mayDiffer, text.contains("may differ from the old one"), text);
@@ -276,11 +276,11 @@ class ImportOmissionsTest {
         "KAFKA_HEAP_OPTS        | -Xmx1g -XX:+UseZGC    | not carried over: KAFKA_HEAP_OPTS.",
         "OTEL_SERVICE_NAME      | kafka                 | not carried over: OTEL_SERVICE_NAME."
       })
-  void listsVariablesThatAreNotFullyCarriedOver(String name, String value, String comment)
+  void listsPartlyImportedVariables(String name, String value, String comment)
       throws Exception {
     String variable = "\n        - {name: %s, value: '%s'}".formatted(name, value);
-    write("kafka.yaml", oneNode().replace(VOTERS, VOTERS + variable));
-    assertContains(comment);
+    writeManifest("kafka.yaml", oneNodeManifests().replace(VOTERS, VOTERS + variable));
+    assertImportContains(comment);
   }
 
   /** Each row applies a modification that is common in manifests for the Bitnami image. */
@@ -305,12 +305,12 @@ class ImportOmissionsTest {
         "registry.lan/mirror/kafka",
         "registry.lan/queue",
         "registry.lan/kafka-mirror")) {
-      write("kafka.yaml", manifests.replace("bitnamilegacy/kafka", image));
-      assertContains("it reuses the disks", "logDir: data", "runAsUser: 1001", "size: 8Gi");
+      writeManifest("kafka.yaml", manifests.replace("bitnamilegacy/kafka", image));
+      assertImportContains("it reuses the disks", "logDir: data", "runAsUser: 1001", "size: 8Gi");
     }
   }
 
-  private static String oneNode() throws IOException {
+  private static String oneNodeManifests() throws IOException {
     return Files.readString(CaseFiles.groupDirectory("lint/bases").resolve("one-node.yaml"));
   }
 
@@ -338,12 +338,12 @@ class ImportOmissionsTest {
         """.formatted(arguments));
   }
 
-  private void write(String name, String text) throws IOException {
+  private void writeManifest(String name, String text) throws IOException {
     Files.createDirectories(directory.resolve(name).getParent());
     Files.writeString(directory.resolve(name), text);
   }
 
-  private void assertContains(String... parts) throws MojoFailureException {
+  private void assertImportContains(String... parts) throws MojoFailureException {
     String text = importAsSingleLine();
     for (String part : parts) {
       assertTrue(text.contains(part), () -> part + " is missing from " + text);

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.operations.importer.ForeignCluster;
+import io.github.kafkak3s.operations.importer.ImportedCluster;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -44,19 +44,19 @@ class ImportTaskTest {
     styles.addAll(CaseFiles.cases("import"));
     styles.add(CaseFiles.groupDirectory("lint/seed").resolve("manifests"));
     return styles.stream()
-        .map(style -> dynamicTest(style.getFileName().toString(), () -> check(style)));
+        .map(style -> dynamicTest(style.getFileName().toString(), () -> assertImportMatchesGoldenFile(style)));
   }
 
-  private static void check(Path style) throws IOException {
+  private static void assertImportMatchesGoldenFile(Path style) throws IOException {
     ProjectPaths paths = new ProjectPaths(style.getParent(), style.getParent());
     ImportTask task =
         new ImportTask(new SystemStreamLog(), paths, style.resolveSibling("kafka.yaml"));
-    ImportTask.ReadResult found = task.read(style);
+    ImportTask.ReadResult found = task.readClusters(style);
     assertEquals(List.of(), found.errors());
-    for (ForeignCluster cluster : found.clusters()) {
+    for (ImportedCluster cluster : found.clusters()) {
       String suffix = found.clusters().size() == 1 ? "" : "-" + cluster.namespace();
       String text = task.generateKafkaYaml(cluster, style);
-      Golden.check(
+      GoldenFiles.assertFileMatches(
           CaseFiles.groupDirectory("import").resolve(style.getFileName() + suffix + ".yaml"), text);
       List<Finding> errors = task.linter().apply(text).stream()
           .filter(finding -> finding.severity() == Severity.ERROR)
@@ -179,7 +179,7 @@ class ImportTaskTest {
   }
 
   @Test
-  void severalClustersAreChosenByName() throws MojoFailureException {
+  void selectsOneOfSeveralClustersByName() throws MojoFailureException {
     MojoFailureException open =
         assertThrows(MojoFailureException.class, () -> importStyle("several-clusters", null));
     assertEquals("""
@@ -252,7 +252,7 @@ class ImportTaskTest {
    * Windows uses.
    */
   @Test
-  void exportsAreReadInAnyEncoding(@TempDir Path directory) throws Exception {
+  void readsKubectlExportsInWindowsEncodings(@TempDir Path directory) throws Exception {
     String source = Files.readString(CaseFiles.groupDirectory("import").resolve("export/all.yaml"));
     Path file = directory.resolve("all.yaml");
     ProjectPaths paths = new ProjectPaths(directory, directory);
@@ -307,7 +307,7 @@ class ImportTaskTest {
       Files.writeString(style.resolve("kafka.yaml"), source);
       ImportTask task = new ImportTask(
           new SystemStreamLog(), new ProjectPaths(directory, directory), directory.resolve("a"));
-      String text = task.generateKafkaYaml(task.read(style).clusters().get(0), style)
+      String text = task.generateKafkaYaml(task.readClusters(style).clusters().get(0), style)
           .replaceAll("\n *# ", " ");
       parents.forEach((marker, parent) -> assertTrue(
           text.contains(marker)

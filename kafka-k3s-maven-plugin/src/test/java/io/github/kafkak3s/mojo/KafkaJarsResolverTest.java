@@ -57,7 +57,7 @@ class KafkaJarsResolverTest {
         .filter(jar -> !jar.endsWith("kafka-tools-" + version + ".jar"))
         .toList();
     KafkaJars found = resolver(repositoryOf(jars), List.of()).resolve(release(version));
-    assertEquals(names(jars), names(found.jars()));
+    assertEquals(fileNames(jars), fileNames(found.jars()));
     assertTrue(found.jars().stream().allMatch(Files::isRegularFile));
     assertTrue(
         Files.exists(found.childClasses().resolve("io/github/kafkak3s/brokers/local/child")));
@@ -158,7 +158,7 @@ class KafkaJarsResolverTest {
     return kafka.getParent().getParent().getParent().getParent().getParent().getParent();
   }
 
-  private static Set<String> names(Collection<Path> jars) {
+  private static Set<String> fileNames(Collection<Path> jars) {
     Set<String> names = new TreeSet<>();
     jars.forEach(jar -> names.add(jar.getFileName().toString()));
     return names;

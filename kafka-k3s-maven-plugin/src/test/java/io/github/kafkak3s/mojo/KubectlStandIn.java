@@ -37,8 +37,8 @@ final class KubectlStandIn {
         Socket client = server.accept();
         System.out.println("Handling connection for " + server.getLocalPort());
         Socket broker = new Socket(address[0], Integer.parseInt(address[1]));
-        pipe(client, broker);
-        pipe(broker, client);
+        copyBetweenSockets(client, broker);
+        copyBetweenSockets(broker, client);
       }
     } catch (IOException e) {
       System.err.println("error: lost connection to pod");
@@ -46,7 +46,7 @@ final class KubectlStandIn {
     }
   }
 
-  private static void pipe(Socket from, Socket to) {
+  private static void copyBetweenSockets(Socket from, Socket to) {
     Thread thread = new Thread(() -> {
       try (from;
           to) {

@@ -8,7 +8,7 @@ import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Choices;
-import io.github.kafkak3s.OddValues;
+import io.github.kafkak3s.EdgeCaseValues;
 import io.github.kafkak3s.TextMutator;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
@@ -24,14 +24,14 @@ import io.github.kafkak3s.lint.LintInput;
 import io.github.kafkak3s.lint.LintReport;
 import io.github.kafkak3s.lint.LintRun;
 import io.github.kafkak3s.lint.LintSettings;
-import io.github.kafkak3s.lint.ListedRule;
+import io.github.kafkak3s.lint.RegisteredRule;
 import io.github.kafkak3s.lint.Origin;
 import io.github.kafkak3s.lint.report.GitHubCommands;
 import io.github.kafkak3s.lint.report.LintConsole;
 import io.github.kafkak3s.lint.report.ProofText;
 import io.github.kafkak3s.lint.report.ReportFormat;
 import io.github.kafkak3s.lint.report.SuppressionHint;
-import io.github.kafkak3s.lint.report.Tool;
+import io.github.kafkak3s.lint.report.ReportContext;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -66,53 +66,53 @@ import tools.jackson.databind.ObjectMapper;
  */
 final class LintFuzzTarget {
   private static final LocalDate TODAY = LocalDate.of(2026, 11, 24);
-  private static final Tool TOOL = new Tool("1.2.3", "", "", "");
+  private static final ReportContext TOOL = new ReportContext("1.2.3", "", "", "");
   private static final List<ReportFormat> FORMATS = List.of(ReportFormat.values());
-  private static final int CONSOLE = FORMATS.size();
-  private static final int OUTPUTS = CONSOLE + 2;
-  private static final String UNREAD = "(not UTF-8)";
+  private static final int CONSOLE_OUTPUT_INDEX = FORMATS.size();
+  private static final int OUTPUT_COUNT = CONSOLE_OUTPUT_INDEX + 2;
+  private static final String UNREADABLE_FILE_TEXT = "(not UTF-8)";
   private final OptionCatalogues catalogues = new OptionCatalogues();
   private final ObjectMapper json = new ObjectMapper();
   private final DocumentBuilderFactory xml = DocumentBuilderFactory.newInstance();
   private final List<String> kafkaFiles = new ArrayList<>();
-  private final ManifestInputs inputs = new ManifestInputs();
+  private final ManifestInputGenerator inputs = new ManifestInputGenerator();
   private final TextMutator kafkaYaml;
   private final TextMutator baselines = new TextMutator(
-      List.of("0123456789abcdef0123456789abcdef KK1001 a\n", "# a\n"), OddValues.VALUES);
+      List.of("0123456789abcdef0123456789abcdef KK1001 a\n", "# a\n"), EdgeCaseValues.VALUES);
 
   LintFuzzTarget() throws IOException {
     for (Path directory : CaseFiles.cases("bundles")) {
       kafkaFiles.add(Files.readString(directory.resolve("kafka.yaml")));
     }
-    kafkaYaml = new TextMutator(kafkaFiles, OddValues.VALUES);
+    kafkaYaml = new TextMutator(kafkaFiles, EdgeCaseValues.VALUES);
   }
 
   /** Lints the manifests generated from a fuzz input. The input also selects the report format. */
   void lintFuzzedManifests(byte[] bytes) throws IOException {
-    ManifestInput input = inputs.of(bytes);
+    ManifestInput input = inputs.generate(bytes);
     try (FileSystem memory = Jimfs.newFileSystem(Configuration.unix())) {
       Path directory = memory.getPath("/manifests");
-      write(input, directory);
-      LintRun run = run(Baseline.none());
+      writeManifests(input, directory);
+      LintRun run = createLintRun(Baseline.empty());
       SortedMap<String, String> texts = lintBundles(run, directory, input);
-      finishAndVerify(run, texts, input.settings(), Set.of(input.output() % OUTPUTS));
+      finishAndVerify(run, texts, input.settings(), Set.of(input.output() % OUTPUT_COUNT));
       if (input.baseline().isPresent()) {
         String text =
             baselines.mutate(run.baselineText("", "./"), input.baseline().get());
-        LintRun next = run(Baseline.parse("baseline", text, "./"));
+        LintRun next = createLintRun(Baseline.parse("baseline", text, "./"));
         texts = lintBundles(next, directory, input);
         texts.put("baseline", text);
-        finishAndVerify(next, texts, input.settings(), Set.of(CONSOLE));
+        finishAndVerify(next, texts, input.settings(), Set.of(CONSOLE_OUTPUT_INDEX));
       }
     }
   }
 
   /** Writes the files generated from a fuzz input. */
-  void write(byte[] bytes, Path directory) throws IOException {
-    write(inputs.of(bytes), directory);
+  void writeManifests(byte[] bytes, Path directory) throws IOException {
+    writeManifests(inputs.generate(bytes), directory);
   }
 
-  static void write(ManifestInput input, Path directory) throws IOException {
+  static void writeManifests(ManifestInput input, Path directory) throws IOException {
     for (Map.Entry<String, byte[]> text : input.files().entrySet()) {
       Path file = directory.resolve(text.getKey());
       Files.createDirectories(file.getParent());
@@ -129,14 +129,14 @@ final class LintFuzzTarget {
       LintRun run, Path directory, LintContext lintContext, LintSettings settings) {
     Findings unreadable = new Findings();
     SortedMap<String, String> texts = new TreeMap<>();
-    for (ManifestSource source : ManifestSource.find(directory, "", unreadable)) {
+    for (ManifestSource source : ManifestSource.findBundles(directory, "", unreadable)) {
       Findings faults = new Findings();
-      ManifestSet set = source.read(faults);
-      source.files().keySet().forEach(file -> texts.put(file, UNREAD));
+      ManifestSet set = source.readManifests(faults);
+      source.files().keySet().forEach(file -> texts.put(file, UNREADABLE_FILE_TEXT));
       texts.putAll(set.texts());
       LintInput subject =
           new LintInput(ManifestModel.of(set, lintContext, catalogues), faults.sorted());
-      BundleFindings found = run.check(subject, Origin.HAND_WRITTEN);
+      BundleFindings found = run.checkBundle(subject, Origin.HAND_WRITTEN);
       run.add(found, settings);
       run.addProofs(found);
     }
@@ -146,33 +146,33 @@ final class LintFuzzTarget {
 
   /** Lints a directory of manifests, and writes every report. */
   LintReport lintManifests(Path directory, LintContext lintContext) {
-    LintRun run = run(Baseline.none());
+    LintRun run = createLintRun(Baseline.empty());
     SortedMap<String, String> texts =
         lintBundles(run, directory, lintContext, LintSettings.DEFAULT);
-    Set<Integer> all = IntStream.range(0, OUTPUTS).boxed().collect(Collectors.toSet());
+    Set<Integer> all = IntStream.range(0, OUTPUT_COUNT).boxed().collect(Collectors.toSet());
     return finishAndVerify(run, texts, LintSettings.DEFAULT, all);
   }
 
   /** A mutated kafka.yaml and the selected report format. */
   private record KafkaInput(String text, byte[] bytes, int output) {}
 
-  private KafkaInput kafkaInput(byte[] bytes) {
+  private KafkaInput generateKafkaInput(byte[] bytes) {
     Choices choices = new Choices(bytes);
-    String file = choices.of(kafkaFiles);
+    String file = choices.pick(kafkaFiles);
     int output = choices.nextIntBelow(256);
     String text = kafkaYaml.mutate(file, choices);
-    return new KafkaInput(text, ManifestInputs.bytes(text, choices), output);
+    return new KafkaInput(text, ManifestInputGenerator.encodeWithOccasionalCorruption(text, choices), output);
   }
 
   /** Writes the kafka.yaml generated from a fuzz input. */
   void writeKafkaFile(byte[] bytes, Path directory) throws IOException {
     Files.createDirectories(directory);
-    Files.write(directory.resolve("kafka.yaml"), kafkaInput(bytes).bytes());
+    Files.write(directory.resolve("kafka.yaml"), generateKafkaInput(bytes).bytes());
   }
 
   /** Compiles a mutated kafka.yaml and, if it compiles, lints the resulting manifests. */
   void lintFuzzedKafkaFile(byte[] bytes) throws IOException {
-    KafkaInput input = kafkaInput(bytes);
+    KafkaInput input = generateKafkaInput(bytes);
     try (FileSystem memory = Jimfs.newFileSystem(Configuration.unix())) {
       Path base = Files.createDirectories(memory.getPath("/project"));
       Path file = Files.write(base.resolve("kafka.yaml"), input.bytes());
@@ -187,9 +187,9 @@ final class LintFuzzTarget {
   }
 
   private void lint(Compilation compilation, String text, int output) {
-    LintRun run = run(Baseline.none());
+    LintRun run = createLintRun(Baseline.empty());
     SortedMap<String, String> texts = new TreeMap<>(Map.of("kafka.yaml", text));
-    run.addComments(texts);
+    run.addSuppressionComments(texts);
     for (Bundle bundle : compilation.bundles()) {
       KafkaFile file = compilation.files().get(bundle.directory());
       Findings faults = new Findings();
@@ -200,14 +200,14 @@ final class LintFuzzTarget {
       Bundles.lint(
           run,
           new LintInput(observation, faults.sorted()),
-          LintContexts.settings(file.spec()),
+          LintContexts.toLintSettings(file.spec()),
           LintContexts.createOriginMapping(compilation, bundle, "deploy"));
     }
-    finishAndVerify(run, texts, LintSettings.DEFAULT, Set.of(output % OUTPUTS));
+    finishAndVerify(run, texts, LintSettings.DEFAULT, Set.of(output % OUTPUT_COUNT));
   }
 
-  private static LintRun run(Baseline baseline) {
-    return new LintRun(ListedRule.all(), TODAY, baseline, true);
+  private static LintRun createLintRun(Baseline baseline) {
+    return new LintRun(RegisteredRule.all(), TODAY, baseline, true);
   }
 
   private LintReport finishAndVerify(
@@ -215,7 +215,7 @@ final class LintFuzzTarget {
     LintReport report = run.finish(settings);
     Map<String, Integer> lines = new HashMap<>();
     texts.forEach((file, text) ->
-        lines.put(file, text.equals(UNREAD) ? Integer.MAX_VALUE : text.split("\\R", -1).length));
+        lines.put(file, text.equals(UNREADABLE_FILE_TEXT) ? Integer.MAX_VALUE : text.split("\\R", -1).length));
     // Findings about rule overrides and guarantees point to kafka.yaml, so accept that file as a
     // location although it is not part of the input.
     lines.putIfAbsent("kafka.yaml", 1);
@@ -224,15 +224,15 @@ final class LintFuzzTarget {
       Place place = finding.place();
       assertTrue(place.line() <= lines.getOrDefault(place.file(), -1), finding::toString);
     }
-    outputs.forEach(output -> write(output, report, texts));
+    outputs.forEach(output -> renderOutput(output, report, texts));
     return report;
   }
 
   /** Writes the selected output: a report, the console lines or the GitHub annotations. */
-  private void write(int output, LintReport report, SortedMap<String, String> texts) {
+  private void renderOutput(int output, LintReport report, SortedMap<String, String> texts) {
     if (output < FORMATS.size()) {
       assertWellFormed(FORMATS.get(output), FORMATS.get(output).write(report, TOOL));
-    } else if (output == CONSOLE) {
+    } else if (output == CONSOLE_OUTPUT_INDEX) {
       for (boolean showsAll : new boolean[] {true, false}) {
         new LintConsole(report, "", file -> Optional.ofNullable(texts.get(file)), showsAll, "")
             .lines()
@@ -241,9 +241,9 @@ final class LintFuzzTarget {
       report
           .proofs()
           .forEach(proof -> ProofText.lines(proof).forEach(LintFuzzTarget::assertSingleLine));
-      SuppressionHint.lines(report, "");
+      SuppressionHint.formatSuggestions(report, "");
     } else {
-      GitHubCommands.lines(report, TOOL).forEach(LintFuzzTarget::assertSingleLine);
+      GitHubCommands.formatCommands(report, TOOL).forEach(LintFuzzTarget::assertSingleLine);
     }
   }
 

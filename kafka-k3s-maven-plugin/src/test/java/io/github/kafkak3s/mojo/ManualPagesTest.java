@@ -49,7 +49,7 @@ class ManualPagesTest {
         "KK3501-no-write-slack"
       })
   void publishedPageNameStillResolves(String name) throws MojoFailureException {
-    assertTrue(ManualPages.text(ManualPages.canonicalName(name)).startsWith("# "), name);
+    assertTrue(ManualPages.readPage(ManualPages.canonicalName(name)).startsWith("# "), name);
   }
 
   @ParameterizedTest
@@ -67,7 +67,7 @@ class ManualPagesTest {
 
   @Test
   void suggestsSimilarNameForUnknownPage() {
-    String message = assertThrows(MojoFailureException.class, () -> ManualPages.text("scalling"))
+    String message = assertThrows(MojoFailureException.class, () -> ManualPages.readPage("scalling"))
         .getMessage();
     assertEquals(
         List.of(
@@ -78,7 +78,7 @@ class ManualPagesTest {
 
   @Test
   void indexLinksToEveryPage() throws IOException {
-    try (Stream<Path> files = Files.list(CaseFiles.repository().resolve("docs"))) {
+    try (Stream<Path> files = Files.list(CaseFiles.repositoryRoot().resolve("docs"))) {
       List<String> pages = files
           .map(file -> file.getFileName().toString())
           .filter(file -> file.endsWith(".md") && !file.equals("README.md"))

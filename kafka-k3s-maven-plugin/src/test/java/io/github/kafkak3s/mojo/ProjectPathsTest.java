@@ -15,7 +15,7 @@ class ProjectPathsTest {
   @Test
   void singleProjectPathsHaveNoPrefix() {
     ProjectPaths paths = new ProjectPaths(root, root);
-    assertEquals("", paths.prefix());
+    assertEquals("", paths.modulePrefix());
     assertEquals("kafka.yaml", paths.relativeToProject(root.resolve("kafka.yaml")));
     assertEquals("deploy/kafka", paths.displayPath(root.resolve("deploy/x/../kafka")));
     assertEquals(".", paths.displayPath(root));
@@ -24,7 +24,7 @@ class ProjectPathsTest {
   @Test
   void displaysModulePathsRelativeToBuildRoot() {
     ProjectPaths paths = new ProjectPaths(root, root.resolve("services/orders"));
-    assertEquals("services/orders/", paths.prefix());
+    assertEquals("services/orders/", paths.modulePrefix());
     assertEquals("kafka.yaml", paths.relativeToProject(paths.base().resolve("kafka.yaml")));
     assertEquals(
         "services/orders/kafka.yaml", paths.displayPath(paths.base().resolve("kafka.yaml")));
@@ -39,14 +39,14 @@ class ProjectPathsTest {
     // Create .git as a file, as in a worktree or submodule.
     Files.writeString(root.resolve(".git"), "gitdir: elsewhere");
     assertEquals("platform/orders/", paths.checkoutPrefix());
-    assertEquals("orders/", paths.prefix());
+    assertEquals("orders/", paths.modulePrefix());
     assertEquals("", new ProjectPaths(root, root).checkoutPrefix());
   }
 
   @Test
   void handlesPathsOutsideProject() {
     ProjectPaths paths = new ProjectPaths(root.resolve("build"), root.resolve("orders"));
-    assertEquals("../orders/", paths.prefix());
+    assertEquals("../orders/", paths.modulePrefix());
     assertEquals("../kafka.yaml", paths.relativeToProject(root.resolve("kafka.yaml")));
     assertEquals("../kafka.yaml", paths.displayPath(root.resolve("kafka.yaml")));
   }

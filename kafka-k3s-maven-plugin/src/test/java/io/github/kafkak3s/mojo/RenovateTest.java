@@ -22,10 +22,10 @@ class RenovateTest {
   void regexMatchesKafkaVersionAndDigest() throws IOException {
     String page = Files.readString(Path.of("../docs/kafka-upgrades.md"));
     String json = page.substring(page.indexOf("```json\n") + 8);
-    YamlNode manager = YamlReader.readOne(
+    YamlNode manager = YamlReader.readSingleDocument(
             "renovate.json",
             json.substring(0, json.indexOf("```")),
-            YamlLimits.LANGUAGE,
+            YamlLimits.KAFKA_YAML,
             new Findings())
         .orElseThrow()
         .itemsAt("customManagers")

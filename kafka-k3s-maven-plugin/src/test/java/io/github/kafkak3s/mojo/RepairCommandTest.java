@@ -33,7 +33,7 @@ class RepairCommandTest {
 
   @Test
   void usesPrefixWhenPluginIsDeclared() throws IOException {
-    assertEquals("mvn kafka-k3s:generate", generate(projectDeclaringPlugin("pom.xml")));
+    assertEquals("mvn kafka-k3s:generate", buildGenerateCommand(projectDeclaringPlugin("pom.xml")));
   }
 
   @Test
@@ -41,20 +41,20 @@ class RepairCommandTest {
     MavenProject project = project("pom.xml");
     project.getBuild().setPluginManagement(new PluginManagement());
     project.getBuild().getPluginManagement().addPlugin(plugin());
-    assertEquals("mvn kafka-k3s:generate", generate(project));
+    assertEquals("mvn kafka-k3s:generate", buildGenerateCommand(project));
   }
 
   @Test
   void usesFullCoordinatesWhenPluginIsNotDeclared() throws IOException {
     assertEquals(
         "mvn io.github.kafkak3s:kafka-k3s-maven-plugin:1.2.3:generate",
-        generate(project("pom.xml")));
+        buildGenerateCommand(project("pom.xml")));
   }
 
   @Test
   void modulePathIsRelativeToWorkingDirectory() throws IOException {
     MavenProject project = projectDeclaringPlugin("services/orders/pom.xml");
-    assertEquals("mvn -f services/orders kafka-k3s:generate", generate(project));
+    assertEquals("mvn -f services/orders kafka-k3s:generate", buildGenerateCommand(project));
     assertEquals(
         "mvn -f ../services/orders kafka-k3s:generate",
         RepairCommand.buildMavenCommand(
@@ -65,13 +65,13 @@ class RepairCommandTest {
   void passesNonStandardPomFileName() throws IOException {
     assertEquals(
         "mvn -f kafka-pom.xml kafka-k3s:generate",
-        generate(projectDeclaringPlugin("kafka-pom.xml")));
+        buildGenerateCommand(projectDeclaringPlugin("kafka-pom.xml")));
   }
 
   @Test
   void ignoresFlattenedPom() throws IOException {
     Files.createFile(root.resolve("pom.xml"));
-    assertEquals("mvn kafka-k3s:generate", generate(projectDeclaringPlugin(".flattened-pom.xml")));
+    assertEquals("mvn kafka-k3s:generate", buildGenerateCommand(projectDeclaringPlugin(".flattened-pom.xml")));
   }
 
   @Test
@@ -86,7 +86,7 @@ class RepairCommandTest {
         RepairCommand.buildMavenCommand(root, project, descriptor, "generate", options));
   }
 
-  private String generate(MavenProject project) {
+  private String buildGenerateCommand(MavenProject project) {
     return RepairCommand.buildMavenCommand(root, project, descriptor, "generate", Map.of());
   }
 

@@ -30,19 +30,19 @@ class ReusedVolumesPageTest {
   private static final Pattern EXAMPLE =
       Pattern.compile("```yaml\n(metadata:.*?)```", Pattern.DOTALL);
 
-  private static YamlNode read(String text) {
-    return YamlReader.readOne("kafka.yaml", text, YamlLimits.LANGUAGE, new Findings())
+  private static YamlNode parseYaml(String text) {
+    return YamlReader.readSingleDocument("kafka.yaml", text, YamlLimits.KAFKA_YAML, new Findings())
         .orElseThrow();
   }
 
   @ParameterizedTest
   @CsvSource({"bitnami-chart,data-kafka-controller-0", "strimzi-jbod,data-kafka-dual-role-0"})
   void pageCommandsMatchImportedNames(String source, String claim) throws IOException {
-    Path repository = CaseFiles.repository();
+    Path repository = CaseFiles.repositoryRoot();
     String page = Files.readString(repository.resolve("docs/taking-over-disks.md"));
     String imported =
         Files.readString(CaseFiles.groupDirectory("import").resolve(source + ".yaml"));
-    String name = read(imported).textAt("metadata", "name");
+    String name = parseYaml(imported).textAt("metadata", "name");
     assertTrue(page.contains("kubectl apply -k deploy/" + name + "\n"), page);
     assertTrue(page.contains("-l kafka-k3s/cluster=" + name + "\n"), page);
     assertTrue(page.contains(claim), page);
@@ -69,12 +69,12 @@ class ReusedVolumesPageTest {
   @Test
   void examplePoolMatchesImportedChart() throws IOException {
     Matcher example = EXAMPLE.matcher(
-        Files.readString(CaseFiles.repository().resolve("docs/taking-over-disks.md")));
+        Files.readString(CaseFiles.repositoryRoot().resolve("docs/taking-over-disks.md")));
     assertTrue(example.find());
     String imported =
         Files.readString(CaseFiles.groupDirectory("import").resolve("bitnami-chart.yaml"));
     for (String text : List.of(imported, example.group(1))) {
-      assertEquals("3", read(text).textAt("spec", "nodePools", "controller", "replicas"), text);
+      assertEquals("3", parseYaml(text).textAt("spec", "nodePools", "controller", "replicas"), text);
     }
   }
 }

@@ -76,10 +76,10 @@ class RevertedCommitTest {
 
     // Restore the deployed manifests, as the error message of the check goal suggests.
     git("restore", "--source=main", "deploy");
-    assertThrows(MojoFailureException.class, () -> run(generate));
+    assertThrows(MojoFailureException.class, () -> runGoal(generate));
     MojoExtension.setVariableValueToObject(
         generate, "accept", Set.of("KK9504", "KK9505", "KK9510"));
-    run(generate);
+    runGoal(generate);
     git("add", "-A");
     git("commit", "-qm", "Remove two nodes");
     assertEquals(List.of(), rejectedRuleIds(check));
@@ -131,7 +131,7 @@ class RevertedCommitTest {
     Set<String> rules = Set.of("KK9504", "KK9505", "KK9510");
     MojoExtension.setVariableValueToObject(generate, "accept", rules);
     clearInvocations(log);
-    run(generate);
+    runGoal(generate);
     String advice = loggedLines("warn").stream()
         .filter(line -> line.startsWith("kafka-k3s.accept=KK9504,KK9505 accepts nothing: "))
         .findFirst()
@@ -140,14 +140,14 @@ class RevertedCommitTest {
         Pattern.compile("run: git restore --source=(\\w+\\^) deploy && mvn ").matcher(advice);
     assertTrue(command.find(), advice);
     git("restore", "--source=" + command.group(1), "deploy");
-    run(generate);
+    runGoal(generate);
     assertTrue(Files.readString(directory.resolve("deploy/kafka/kafka-statefulset.yaml"))
         .contains("kafka-k3s/accepted: KK9504 KK9505"));
   }
 
   private void commit(GenerateMojo generate, String text) throws Exception {
     Files.writeString(directory.resolve("kafka.yaml"), text);
-    run(generate);
+    runGoal(generate);
     git("add", "-A");
     git("commit", "-qm", "Change");
   }
@@ -163,7 +163,7 @@ class RevertedCommitTest {
     MojoExtension.setVariableValueToObject(check, "base", "main");
     clearInvocations(log);
     try {
-      run(check);
+      runGoal(check);
     } catch (MojoFailureException e) {
       assertTrue(
           e.getMessage().contains("run: git restore --source=main deploy && mvn "), e.getMessage());
@@ -175,7 +175,7 @@ class RevertedCommitTest {
         .toList();
   }
 
-  private void run(AbstractMojo goal) throws Exception {
+  private void runGoal(AbstractMojo goal) throws Exception {
     MojoExtension.setVariableValueToObject(
         goal, "file", directory.resolve("kafka.yaml").toFile());
     MojoExtension.setVariableValueToObject(

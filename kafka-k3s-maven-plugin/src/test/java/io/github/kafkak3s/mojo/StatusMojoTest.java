@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @MojoTest
 @Basedir("src/test/resources/goals")
 class StatusMojoTest {
-  private static final String KAFKA = """
+  private static final String KAFKA_MANIFEST = """
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: kafka}
@@ -41,7 +41,7 @@ class StatusMojoTest {
     when(session.getExecutionRootDirectory()).thenReturn(temporary.toString());
     for (String environment : environments) {
       Path directory = Files.createDirectory(temporary.resolve(environment));
-      Files.writeString(directory.resolve("kafka.yaml"), KAFKA);
+      Files.writeString(directory.resolve("kafka.yaml"), KAFKA_MANIFEST);
     }
     MojoExtension.setVariableValueToObject(status, "manifests", temporary.toFile());
     return assertThrows(MojoFailureException.class, status::execute).getMessage();

@@ -21,7 +21,7 @@ class TestPropertiesTest {
 
   @Test
   void firstListenerSetsUnqualifiedProperty() {
-    new TestProperties(properties, "").set(servers, Optional.empty());
+    new TestProperties(properties, "").publishConnectionProperties(servers, Optional.empty());
     assertEquals(
         "127.0.0.1:4001,127.0.0.1:4002", properties.getProperty("kafka-k3s.bootstrapServers"));
     assertEquals(
@@ -33,7 +33,7 @@ class TestPropertiesTest {
   @Test
   void appendsToExistingArgLine() {
     properties.setProperty("argLine", "-javaagent:jacoco.jar ");
-    new TestProperties(properties, "").set(servers, Optional.empty());
+    new TestProperties(properties, "").publishConnectionProperties(servers, Optional.empty());
     assertEquals(
         "-javaagent:jacoco.jar -Dkafka-k3s.bootstrapServers=127.0.0.1:4001,127.0.0.1:4002"
             + " -Dkafka-k3s.bootstrapServers.PLAINTEXT=127.0.0.1:4001,127.0.0.1:4002"
@@ -43,7 +43,7 @@ class TestPropertiesTest {
 
   @Test
   void setsArgLineWhenAbsent() {
-    new TestProperties(properties, "").set(Map.of("PLAINTEXT", "127.0.0.1:4001"), Optional.empty());
+    new TestProperties(properties, "").publishConnectionProperties(Map.of("PLAINTEXT", "127.0.0.1:4001"), Optional.empty());
     assertEquals(
         "-Dkafka-k3s.bootstrapServers=127.0.0.1:4001"
             + " -Dkafka-k3s.bootstrapServers.PLAINTEXT=127.0.0.1:4001",
@@ -53,7 +53,7 @@ class TestPropertiesTest {
   @Test
   void quotesUsersDirectoryWithSpecialCharacters() {
     Path users = Path.of("/my \"best\" shop/users");
-    new TestProperties(properties, "").set(Map.of(), Optional.of(users));
+    new TestProperties(properties, "").publishConnectionProperties(Map.of(), Optional.of(users));
     assertEquals(users.toString(), properties.getProperty("kafka-k3s.users"));
     assertEquals(
         "\"-Dkafka-k3s.users=/my \"'\"'\"best\"'\"'\" shop/users\"",
@@ -62,10 +62,10 @@ class TestPropertiesTest {
 
   @Test
   void defaultsArgLineToEmptyWithoutOverwriting() {
-    new TestProperties(properties, "").setDefaults();
+    new TestProperties(properties, "").setArgLineIfAbsent();
     assertEquals("", properties.getProperty("argLine"));
     properties.setProperty("argLine", "-Xmx1g");
-    new TestProperties(properties, "").setDefaults();
+    new TestProperties(properties, "").setArgLineIfAbsent();
     assertEquals("-Xmx1g", properties.getProperty("argLine"));
   }
 }

@@ -12,17 +12,17 @@ class CommittedFuzz {
   private static FuzzRun run;
 
   @BeforeAll
-  static void begin() throws IOException {
+  static void startFuzzRun() throws IOException {
     CommittedFuzzTarget committed = new CommittedFuzzTarget();
-    run = new FuzzRun("committed", committed::compare, committed::write);
+    run = new FuzzRun("committed", committed::compareMutatedBundle, committed::writeInputFiles);
   }
 
   @AfterAll
-  static void end() {
+  static void printRunSummary() {
     run.printSummary();
   }
 
-  @MethodSource("io.github.kafkak3s.Seeds#bytes")
+  @MethodSource("io.github.kafkak3s.FuzzSeeds#bytes")
   @FuzzTest
   void committed(byte[] bytes) throws IOException {
     run.runInput(bytes);

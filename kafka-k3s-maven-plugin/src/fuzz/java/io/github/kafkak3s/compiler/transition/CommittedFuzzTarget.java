@@ -11,7 +11,7 @@ import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
-import io.github.kafkak3s.manifests.bundle.Ownership;
+import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
@@ -49,13 +49,13 @@ final class CommittedFuzzTarget {
   }
 
   /** Mutates a committed bundle and compares it with a new bundle. */
-  void compare(byte[] bytes) throws IOException {
+  void compareMutatedBundle(byte[] bytes) throws IOException {
     Input input = decodeInput(bytes);
     try (FileSystem memory = Jimfs.newFileSystem(Configuration.unix())) {
       Path output = memory.getPath("/deploy");
-      write(input, output);
+      writeInputFiles(input, output);
       Findings findings = new Findings();
-      Transitions.compare(
+      Transitions.compareBundles(
           CommittedBundles.of(output, "deploy"), List.of(input.next()), Set.of(), findings);
       for (Finding finding : findings.sorted()) {
         assertFalse(finding.message().isBlank());
@@ -64,11 +64,11 @@ final class CommittedFuzzTarget {
   }
 
   /** Writes the files generated from a fuzz input. */
-  void write(byte[] bytes, Path output) throws IOException {
-    write(decodeInput(bytes), output);
+  void writeInputFiles(byte[] bytes, Path output) throws IOException {
+    writeInputFiles(decodeInput(bytes), output);
   }
 
-  private static void write(Input input, Path output) throws IOException {
+  private static void writeInputFiles(Input input, Path output) throws IOException {
     Path directory = Files.createDirectories(output.resolve(input.next().directory()));
     for (Map.Entry<String, String> file : input.committed().entrySet()) {
       // Write bytes, because Files.writeString would reject an unpaired surrogate.
@@ -79,13 +79,13 @@ final class CommittedFuzzTarget {
 
   private Input decodeInput(byte[] bytes) {
     Choices choices = new Choices(bytes);
-    Bundle next = choices.of(bundles);
+    Bundle next = choices.pick(bundles);
     Map<String, String> committed =
-        new TreeMap<>((choices.nextIntBelow(2) == 0 ? next : choices.of(bundles)).files());
+        new TreeMap<>((choices.nextIntBelow(2) == 0 ? next : choices.pick(bundles)).files());
     List<String> names = List.copyOf(committed.keySet());
     int changed = 1 + choices.nextIntBelow(3);
     for (int i = 0; i < changed; i++) {
-      committed.compute(choices.of(names), (file, text) -> mutateFile(text, choices));
+      committed.compute(choices.pick(names), (file, text) -> mutateFile(text, choices));
     }
     return new Input(committed, next);
   }
@@ -95,8 +95,8 @@ final class CommittedFuzzTarget {
    */
   private String mutateFile(String text, Choices choices) {
     String changed = mutator.mutate(text, choices);
-    return changed.startsWith(Ownership.HEADER) || choices.nextIntBelow(8) == 7
+    return changed.startsWith(GeneratedFileMarkers.HEADER) || choices.nextIntBelow(8) == 7
         ? changed
-        : Ownership.HEADER + changed;
+        : GeneratedFileMarkers.HEADER + changed;
   }
 }

@@ -12,19 +12,19 @@ class ScriptFuzz {
   private static FuzzRun run;
 
   @BeforeAll
-  static void begin() throws IOException {
+  static void startFuzzRun() throws IOException {
     ScriptFuzzTarget scripts = new ScriptFuzzTarget();
-    run = new FuzzRun("scripts", scripts::evaluate, scripts::write);
+    run = new FuzzRun("scripts", scripts::evaluateScript, scripts::writeScript);
   }
 
   @AfterAll
-  static void end() {
+  static void printFuzzSummary() {
     run.printSummary();
   }
 
-  @MethodSource("io.github.kafkak3s.Seeds#bytes")
+  @MethodSource("io.github.kafkak3s.FuzzSeeds#bytes")
   @FuzzTest
-  void script(byte[] bytes) throws IOException {
+  void fuzzStartScripts(byte[] bytes) throws IOException {
     run.runInput(bytes);
   }
 }

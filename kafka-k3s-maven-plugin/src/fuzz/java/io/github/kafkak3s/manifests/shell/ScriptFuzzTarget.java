@@ -138,18 +138,18 @@ final class ScriptFuzzTarget {
   }
 
   /** Evaluates the mutated script generated from a fuzz input. */
-  void evaluate(byte[] bytes) {
-    HostileScriptsTest.runAndCheckBounds(generateScript(bytes));
+  void evaluateScript(byte[] bytes) {
+    HostileScriptsTest.assertSimulationStaysWithinLimits(generateScript(bytes));
   }
 
   /** Writes the script generated from a fuzz input. */
-  void write(byte[] bytes, Path directory) throws IOException {
+  void writeScript(byte[] bytes, Path directory) throws IOException {
     Files.createDirectories(directory);
     Files.writeString(directory.resolve("script.sh"), generateScript(bytes));
   }
 
   private String generateScript(byte[] bytes) {
     Choices choices = new Choices(bytes);
-    return mutator.mutate(choices.of(scripts), choices);
+    return mutator.mutate(choices.pick(scripts), choices);
   }
 }

@@ -35,7 +35,7 @@ final class ClassArchive {
   private static final String TEMP_SUFFIX = ".tmp";
   private static final int KEY_LENGTH = 20;
   private static final int MAX_ARCHIVES = 4;
-  private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
+  private static final Duration MAX_TEMP_FILE_AGE = Duration.ofHours(1);
 
   /**
    * Suppresses JVM warnings about classes that cannot be archived and about mismatched archives.
@@ -60,7 +60,7 @@ final class ClassArchive {
     // classes from jars and would exit.
     this.directory =
         jars.archives().filter(each -> jars.classPath().stream().allMatch(Files::isRegularFile));
-    this.key = key(jars.classPath());
+    this.key = computeCacheKey(jars.classPath());
     this.archive = directory.flatMap(this::findValidArchive);
     this.recorded = scratch.resolve("classes" + SUFFIX);
     this.isRecording =
@@ -71,7 +71,7 @@ final class ClassArchive {
    * Returns a hash of the JDK version and of each jar's path, size and modification time. The hash
    * is part of the archive's file name, so an archive that the JVM would reject is never selected.
    */
-  private static String key(List<Path> classPath) {
+  private static String computeCacheKey(List<Path> classPath) {
     Checksum sum = new Checksum();
     for (String property :
         List.of("java.vm.vendor", "java.vm.version", "java.runtime.version", "java.home")) {
@@ -87,7 +87,7 @@ final class ClassArchive {
       // Do not fail here, because a missing jar is reported later, when it is used.
       sum.add("missing");
     }
-    return sum.hex().substring(0, KEY_LENGTH);
+    return sum.toHexAndReset().substring(0, KEY_LENGTH);
   }
 
   /**
@@ -107,7 +107,7 @@ final class ClassArchive {
           // Treat an unreadable archive as missing.
           continue;
         }
-        delete(each);
+        deleteQuietly(each);
       }
     }
     return Optional.empty();
@@ -145,7 +145,7 @@ final class ClassArchive {
     }
   }
 
-  private static void delete(Path file) {
+  private static void deleteQuietly(Path file) {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
@@ -195,7 +195,7 @@ final class ClassArchive {
       Files.delete(recorded);
       deleteOldArchives(place);
     } catch (IOException e) {
-      delete(unfinished);
+      deleteQuietly(unfinished);
     }
   }
 
@@ -203,10 +203,10 @@ final class ClassArchive {
   private static void deleteOldArchives(Path archiveDirectory) {
     listFilesByLastUse(archiveDirectory, SUFFIX).stream()
         .skip(MAX_ARCHIVES)
-        .forEach(ClassArchive::delete);
-    Instant since = Instant.now().minus(ABANDONED_AFTER);
+        .forEach(ClassArchive::deleteQuietly);
+    Instant since = Instant.now().minus(MAX_TEMP_FILE_AGE);
     listFilesByLastUse(archiveDirectory, TEMP_SUFFIX).stream()
         .filter(each -> lastUsed(each).isBefore(since))
-        .forEach(ClassArchive::delete);
+        .forEach(ClassArchive::deleteQuietly);
   }
 }

@@ -54,9 +54,9 @@ record ClusterBuilder(
   private static final String LOCALHOST = "127.0.0.1";
 
   /** Returns the Kafka nodes to run locally, after validating their pod names. */
-  static List<KafkaNode> nodes(KafkaCluster cluster, LocalSettings settings) throws LocalException {
+  static List<KafkaNode> selectLocalNodes(KafkaCluster cluster, LocalSettings settings) throws LocalException {
     List<KafkaNode> nodes =
-        settings.singleNode() ? List.of(SingleNode.firstBroker(cluster)) : cluster.nodes();
+        settings.singleNode() ? List.of(SingleNodeConversion.firstBroker(cluster)) : cluster.nodes();
     Set<String> names = new HashSet<>();
     for (KafkaNode node : nodes) {
       K8sObject object = node.workload().object();
@@ -112,7 +112,7 @@ record ClusterBuilder(
   }
 
   /** Reserves loopback addresses or ports for the Kafka nodes. */
-  static Network network(
+  static Network reserveNetwork(
       ManifestModel bundle, KafkaCluster cluster, List<KafkaNode> nodes, LocalSettings settings)
       throws LocalException {
     return switch (settings.addressing()) {
@@ -130,14 +130,14 @@ record ClusterBuilder(
       builders.add(
           new PodBuilder(node, network.address(node), place, settings, changes, credentials));
     }
-    List<ServerFile> servers = builders.stream().map(PodBuilder::server).toList();
+    List<ServerPropertiesBuilder> servers = builders.stream().map(PodBuilder::serverProperties).toList();
     if (settings.singleNode()) {
-      SingleNode.apply(servers.get(0), network.address(nodes.get(0)));
+      SingleNodeConversion.apply(servers.get(0), network.address(nodes.get(0)));
     } else {
-      NewQuorum.apply(servers);
+      StaticQuorumConversion.apply(servers);
     }
     network.rewriteAddresses(servers);
-    if (settings.hasOwnAddresses()) {
+    if (settings.usesPerPodAddresses()) {
       shrinkInternalTopics(servers);
       for (KafkaNode node : nodes) {
         changes.add(
@@ -148,24 +148,24 @@ record ClusterBuilder(
             "there is no Kubernetes here");
       }
     }
-    DefaultLogging logging = DefaultLogging.of(jars.release(), directory);
+    DefaultLogging logging = DefaultLogging.writeConfig(jars.release(), directory);
     List<PodPlan> plans = new ArrayList<>();
     for (PodBuilder builder : builders) {
-      KafkaNode node = builder.server().node();
+      KafkaNode node = builder.serverProperties().node();
       Path hosts = Files.write(builder.directory().resolve("hosts"), hostsFileLines(node));
       builder.writeTestCredentials(
           hostNamesOf(node), new LinkedHashSet<>(List.of(network.address(node), LOCALHOST)));
       try {
         plans.add(builder.build(java, hosts, logging, network));
       } catch (InvalidPathException e) {
-        throw new LocalException(node.start().place() + ": pod " + node.podName() + " names \""
+        throw new LocalException(node.startMethod().place() + ": pod " + node.podName() + " names \""
             + Texts.escapeInvisible(e.getInput())
             + "\", which is not a valid path on this machine ("
             + e.getReason() + "). Use a different path.");
       }
     }
-    checkDisk(plans.size());
-    checkMemory(plans, java.archive());
+    requireDiskSpace(plans.size());
+    requireEnoughMemory(plans, java.archive());
     return plans;
   }
 
@@ -173,19 +173,19 @@ record ClusterBuilder(
    * Reduces the internal topics from 50 partitions to one per broker, unless the count is set
    * explicitly. Creating or loading each partition log costs several fsync calls.
    */
-  private static void shrinkInternalTopics(List<ServerFile> servers) throws LocalException {
-    List<ServerFile> brokers = new ArrayList<>();
-    for (ServerFile server : servers) {
+  private static void shrinkInternalTopics(List<ServerPropertiesBuilder> servers) throws LocalException {
+    List<ServerPropertiesBuilder> brokers = new ArrayList<>();
+    for (ServerPropertiesBuilder server : servers) {
       if (server.isBroker()) {
         brokers.add(server);
       }
     }
-    for (ServerFile broker : brokers) {
+    for (ServerPropertiesBuilder broker : brokers) {
       for (String option : INTERNAL_PARTITION_SETTINGS) {
-        long count = broker.node().effective().number(option).orElse(0L);
-        boolean isIgnored = broker.node().effective().findExplicit(option).isPresent();
+        long count = broker.node().effectiveConfig().longValue(option).orElse(0L);
+        boolean isIgnored = broker.node().effectiveConfig().findExplicit(option).isPresent();
         if (!isIgnored && count > brokers.size()) {
-          broker.replace(
+          broker.override(
               option,
               Integer.toString(brokers.size()),
               "one partition per broker behaves the same and starts faster");
@@ -218,7 +218,7 @@ record ClusterBuilder(
    * Fails early if the disk is nearly full. Otherwise the brokers would fail later, and the bundle
    * would appear to be at fault.
    */
-  private void checkDisk(int pods) throws LocalException, IOException {
+  private void requireDiskSpace(int pods) throws LocalException, IOException {
     long left = Files.getFileStore(directory).getUsableSpace() >> 20;
     if (left < (long) pods * DISK_PER_POD_MIB) {
       throw new LocalException("The disk of " + directory + " has " + left
@@ -227,7 +227,7 @@ record ClusterBuilder(
     }
   }
 
-  private void checkMemory(List<PodPlan> plans, ClassArchive archive) throws LocalException {
+  private void requireEnoughMemory(List<PodPlan> plans, ClassArchive archive) throws LocalException {
     long brokers = plans.stream().filter(PodPlan::isBroker).count();
     long controllers = plans.size() - brokers;
     long heaps = plans.stream().mapToLong(PodPlan::heapMib).sum();
@@ -245,7 +245,7 @@ record ClusterBuilder(
     }
   }
 
-  List<LocalChange> replacements() {
+  List<LocalChange> localChanges() {
     List<LocalChange> all = new ArrayList<>(changes.list());
     all.addAll(credentials.localChanges());
     return List.copyOf(all);

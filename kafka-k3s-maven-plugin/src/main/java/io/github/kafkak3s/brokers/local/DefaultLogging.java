@@ -15,11 +15,11 @@ import java.nio.file.Path;
  */
 record DefaultLogging(Path file, boolean log4j2) {
   /** Writes the default logging configuration for a Kafka release into a directory. */
-  static DefaultLogging of(KafkaRelease release, Path directory) throws IOException {
-    String name = release.has(Threshold.LOG4J2) ? "log4j2.properties" : "log4j.properties";
+  static DefaultLogging writeConfig(KafkaRelease release, Path directory) throws IOException {
+    String name = release.isAtLeast(Threshold.LOG4J2) ? "log4j2.properties" : "log4j.properties";
     Path file =
         Files.write(directory.resolve(name), Resources.readBytes(DefaultLogging.class, name));
-    return new DefaultLogging(file, release.has(Threshold.LOG4J2));
+    return new DefaultLogging(file, release.isAtLeast(Threshold.LOG4J2));
   }
 
   String jvmOption() {

@@ -1,13 +1,13 @@
 package io.github.kafkak3s.brokers.local;
 
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.Readiness;
+import io.github.kafkak3s.manifests.nodes.ReadinessAnalyzer;
 import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.Service;
-import io.github.kafkak3s.manifests.start.UnsetNamespace;
+import io.github.kafkak3s.manifests.start.NamespaceInference;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,7 +29,7 @@ final class HostsFile {
     this.bundle = bundle;
     this.cluster = cluster;
     this.namespace = cluster.namespace().isEmpty()
-        ? new UnsetNamespace(bundle.set().texts().values()).assumedNamespace()
+        ? new NamespaceInference(bundle.set().texts().values()).assumedNamespace()
         : cluster.namespace();
     this.domain = bundle.dns().domain();
   }
@@ -44,7 +44,7 @@ final class HostsFile {
     for (Service service : bundle.services()) {
       for (KafkaNode node : nodes) {
         if (!node.isSelectedBy(service)
-            || Readiness.deadlockedService(node, bundle.dns()).equals(Optional.of(service))) {
+            || ReadinessAnalyzer.findServiceCausingDeadlock(node, bundle.dns()).equals(Optional.of(service))) {
           continue;
         }
         lines.add(address.apply(node) + " " + dnsNamesOf(service.name()));
@@ -67,7 +67,7 @@ final class HostsFile {
 
   /** Returns whether a host name can only be resolved by cluster DNS. */
   boolean isClusterInternal(String host) {
-    return !HostForm.isLoopback(host)
+    return !HostSyntax.isLoopback(host)
         && (host.indexOf('.') < 0
             || bundle.dns().resolve(host, cluster.namespace()).isClusterInternal());
   }
@@ -80,15 +80,15 @@ final class HostsFile {
     List<String> sentences = new ArrayList<>();
     for (Service service : bundle.services()) {
       for (Service.Port port : service.ports()) {
-        boolean isSame = port.target().equals(Integer.toString(port.port()))
+        boolean isSame = port.targetPort().equals(Integer.toString(port.port()))
             || cluster.workloads().stream()
                 .filter(service::selects)
-                .map(workload -> Ports.resolve(workload, port.target()))
+                .map(workload -> Ports.resolve(workload, port.targetPort()))
                 .allMatch(Optional.of(port.port())::equals);
         if (!isSame) {
           sentences.add("port " + port.port() + " of Service " + service.name() + " ("
               + port.node().place() + "): Services are not simulated, connect to port "
-              + port.target()
+              + port.targetPort()
               + " of the pods");
         }
       }

@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
  *
  * @param executable the path of the {@code java} executable
  * @param classPath the argument file that contains the class path
- * @param scratch the temporary directory, whose deletion also removes files left by killed
+ * @param tempDirectory the temporary directory, whose deletion also removes files left by killed
  *     processes
  * @param archive the CDS archive for the class path
  */
-record JavaCommand(String executable, Path classPath, Path scratch, ClassArchive archive) {
+record JavaCommand(String executable, Path classPath, Path tempDirectory, ClassArchive archive) {
   /** JVM options for fast startup and low memory use. They do not affect Kafka's behaviour. */
   static final List<String> LOW_FOOTPRINT_OPTIONS =
       List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-XX:-UsePerfData");
@@ -58,7 +58,7 @@ record JavaCommand(String executable, Path classPath, Path scratch, ClassArchive
     // Resolve names from this file only, with no DNS fallback. This option comes first because
     // systems truncate long command lines, and the run directory must stay visible.
     line.add("-Djdk.net.hosts.file=" + hosts);
-    line.add("-Djava.io.tmpdir=" + scratch);
+    line.add("-Djava.io.tmpdir=" + tempDirectory);
     // Use English, like the container images, because SCRAM authentication fails in locales with
     // non-ASCII digits.
     line.add("-Duser.language=en");

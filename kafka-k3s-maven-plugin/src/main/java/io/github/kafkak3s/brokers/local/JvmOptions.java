@@ -27,7 +27,7 @@ record JvmOptions(
    * @param logging the logging configuration to use if the bundle has none
    * @throws LocalException if the requested heap is too small for a broker to start
    */
-  List<String> of(LocalSettings settings, Path logs, DefaultLogging logging) throws LocalException {
+  List<String> build(LocalSettings settings, Path logs, DefaultLogging logging) throws LocalException {
     rejectTooSmallHeap(settings);
     List<String> options = new ArrayList<>();
     options.add(heapOption(settings.heap()));
@@ -36,11 +36,11 @@ record JvmOptions(
     List<String> agents = new ArrayList<>();
     List<String> others = new ArrayList<>();
     for (String variable : List.of("KAFKA_JVM_PERFORMANCE_OPTS", "KAFKA_OPTS")) {
-      for (String word : splitVariable(variable)) {
+      for (String word : optionsFromVariable(variable)) {
         if (isSafeSystemProperty(word)) {
           options.add(paths.replaceMountedPaths(word));
         } else if (word.startsWith("-javaagent:") || word.startsWith("-agent")) {
-          if (!InSyncProbe.isAgent(word)) {
+          if (!InSyncProbe.isAgentJvmOption(word)) {
             agents.add(word);
           }
         } else if (!word.startsWith("-Xm")) {
@@ -50,14 +50,14 @@ record JvmOptions(
     }
     recordDroppedOptions("JVM agents", agents, "their files are in the image");
     recordDroppedOptions(
-        "garbage collection log", splitVariable("KAFKA_GC_LOG_OPTS"), "it is not needed");
+        "garbage collection log", optionsFromVariable("KAFKA_GC_LOG_OPTS"), "it is not needed");
     String small = String.join(" ", JavaCommand.LOW_FOOTPRINT_OPTIONS);
     recordChange("JVM options", others, small, "for a fast start and little memory");
     return options;
   }
 
   /** Returns the {@code -Xmx} value of the given options, in MiB. */
-  static int heapOf(List<String> options) {
+  static int maxHeapMibOf(List<String> options) {
     return options.stream()
         .map(JvmOptions::parseMaxHeapMib)
         .flatMap(Optional::stream)
@@ -75,7 +75,7 @@ record JvmOptions(
     }
   }
 
-  private List<String> splitVariable(String variable) {
+  private List<String> optionsFromVariable(String variable) {
     String text = variables.get(variable).orElse("").strip();
     return text.isEmpty() ? List.of() : List.of(text.split("\\s+"));
   }
@@ -94,10 +94,10 @@ record JvmOptions(
    * so the run shows whether Kafka can start with it.
    */
   private String heapOption(Optional<String> requestedHeap) {
-    List<String> written = splitVariable("KAFKA_HEAP_OPTS");
+    List<String> written = optionsFromVariable("KAFKA_HEAP_OPTS");
     Optional<String> own =
         written.stream().filter(word -> parseMaxHeapMib(word).isPresent()).findFirst();
-    if (requestedHeap.isEmpty() && own.isPresent() && heapOf(written) <= defaultHeapMib()) {
+    if (requestedHeap.isEmpty() && own.isPresent() && maxHeapMibOf(written) <= defaultHeapMib()) {
       return own.get();
     }
     String heap = "-Xmx" + requestedHeap.orElseGet(() -> defaultHeapMib() + "m");
@@ -126,7 +126,7 @@ record JvmOptions(
   /** Returns the memory that a broker's log cleaner allocates at startup, in MiB. */
   private int logCleanerMib() {
     long buffer =
-        node.effective().toBrokerConfigWithDefaults().longValue("log.cleaner.dedupe.buffer.size");
+        node.effectiveConfig().toBrokerConfigWithDefaults().longValue("log.cleaner.dedupe.buffer.size");
     return (int) Math.min(buffer / MIB, 1 << 20);
   }
 
@@ -146,7 +146,7 @@ record JvmOptions(
    * Returns the JVM option that selects the bundle's logging configuration, or else the default.
    */
   private String loggingOption(DefaultLogging defaultLogging) {
-    List<String> written = splitVariable("KAFKA_LOG4J_OPTS");
+    List<String> written = optionsFromVariable("KAFKA_LOG4J_OPTS");
     for (String word : written) {
       int equals = word.indexOf('=');
       boolean isConfiguration = word.startsWith("-Dlog4j") && equals > 0;

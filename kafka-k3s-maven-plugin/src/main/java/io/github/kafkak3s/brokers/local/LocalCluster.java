@@ -60,7 +60,7 @@ public final class LocalCluster implements AutoCloseable {
         .map(plan -> new LocalPod(plan, children, java.archive()))
         .toList();
     this.hosts = Files.write(directory.path().resolve("hosts"), network.hostsFileLines());
-    this.replacements = builder.replacements();
+    this.replacements = builder.localChanges();
     this.leftOut = Stream.of(
             skippedParts,
             network.unsimulatedPorts(),
@@ -80,22 +80,22 @@ public final class LocalCluster implements AutoCloseable {
   public static LocalCluster prepare(
       ManifestModel bundle, KafkaCluster cluster, KafkaJars jars, LocalSettings settings)
       throws LocalException, InterruptedException {
-    List<KafkaNode> nodes = ClusterBuilder.nodes(cluster, settings);
-    JavaSupport.check(jars.release(), nodes, Runtime.version().feature());
-    RunDirectory directory = RunDirectory.claim(settings.directory());
+    List<KafkaNode> nodes = ClusterBuilder.selectLocalNodes(cluster, settings);
+    JavaVersionCheck.requireSupportedVersion(jars.release(), nodes, Runtime.version().feature());
+    RunDirectory directory = RunDirectory.acquire(settings.directory());
     Deque<Runnable> undo = new ArrayDeque<>(List.of(directory::close));
     try {
       TestCredentials credentials =
           TestCredentials.of(bundle, nodes, directory.path().resolve("clients"));
       undo.push(credentials::close);
-      Network network = ClusterBuilder.network(bundle, cluster, nodes, settings);
+      Network network = ClusterBuilder.reserveNetwork(bundle, cluster, nodes, settings);
       undo.push(network::close);
       LocalChanges changes = new LocalChanges(directory.path());
       ClusterBuilder builder = new ClusterBuilder(
           jars, settings, directory.path(), nodes, network, credentials, changes);
       // Create the class data sharing archive only in a rehearsal (the mode with separate
       // addresses). Writing it requires a graceful shutdown, which only rehearsals perform.
-      JavaCommand java = JavaCommand.of(jars, directory.path(), settings.hasOwnAddresses());
+      JavaCommand java = JavaCommand.of(jars, directory.path(), settings.usesPerPodAddresses());
       List<String> notRun = ClusterBuilder.describeSkippedParts(bundle, cluster, nodes);
       LocalCluster local = new LocalCluster(directory, java, builder, notRun);
       undo.clear();
@@ -117,7 +117,7 @@ public final class LocalCluster implements AutoCloseable {
    * Returns whether the run directory was fully or partly deleted during the run, for example by
    * {@code mvn clean}. The pods have then lost their disks or configuration and cannot restart.
    */
-  public boolean isRemoved() {
+  public boolean isRunDirectoryDeleted() {
     return !directory.isOwned()
         || pods.stream()
             .flatMap(pod -> pod.plan().format().inputFiles().stream())
@@ -165,16 +165,16 @@ public final class LocalCluster implements AutoCloseable {
    *
    * @throws LocalException if no pod has such a client listener, or the file cannot be written
    */
-  public Path clientProperties(String listener) throws LocalException {
+  public Path writeClientProperties(String listener) throws LocalException {
     String servers = bootstrapServers().get(listener);
     if (servers == null) {
       throw new LocalException("No pod has a listener " + listener + " for clients here.");
     }
-    Path file = clientFile(listener);
+    Path file = clientPropertiesPath(listener);
     try {
       if (credentials.isSecured(listener)) {
         return Files.copy(
-            credentials.clientProperties(listener, servers),
+            credentials.writeClientProperties(listener, servers),
             file,
             StandardCopyOption.REPLACE_EXISTING,
             StandardCopyOption.COPY_ATTRIBUTES);
@@ -182,13 +182,13 @@ public final class LocalCluster implements AutoCloseable {
       Map<String, String> options = new LinkedHashMap<>();
       options.put("bootstrap.servers", servers);
       options.put("security.protocol", protocol(listener));
-      return Files.writeString(file, PropertiesText.write(options));
+      return Files.writeString(file, PropertiesText.serialize(options));
     } catch (IOException e) {
       throw new LocalException("The file " + file + " cannot be written: " + e, e);
     }
   }
 
-  private Path clientFile(String listener) {
+  private Path clientPropertiesPath(String listener) {
     return directory.path().resolve("client-" + listener.toLowerCase(Locale.ROOT) + ".properties");
   }
 
@@ -197,10 +197,10 @@ public final class LocalCluster implements AutoCloseable {
    *
    * @throws LocalException if no client listener is reachable locally
    */
-  public String clientListener() throws LocalException {
+  public String preferredClientListener() throws LocalException {
     Set<String> reached = bootstrapServers().keySet();
     return reached.stream()
-        .filter(credentials::isAuthenticated)
+        .filter(credentials::authenticatesClients)
         .findFirst()
         .or(() -> reached.stream().findFirst())
         .orElseThrow(() -> new LocalException("No client on this machine can connect to a broker"
@@ -250,7 +250,7 @@ public final class LocalCluster implements AutoCloseable {
   public List<RefusedClient> refusedClients() throws LocalException {
     List<RefusedClient> refused = new ArrayList<>();
     for (Map.Entry<String, String> each : bootstrapServers().entrySet()) {
-      refused.addAll(credentials.refusedClients(each.getKey(), each.getValue()));
+      refused.addAll(credentials.writeRefusedClientConfigs(each.getKey(), each.getValue()));
     }
     return List.copyOf(refused);
   }
@@ -312,17 +312,17 @@ public final class LocalCluster implements AutoCloseable {
   private void deleteDisksAndCredentials() {
     for (LocalPod pod : pods) {
       try {
-        pod.loseDisks();
+        pod.wipeDisks();
       } catch (LocalException | IllegalStateException e) {
         // Ignore the failure, because the next run deletes the disks and kills any remaining
         // process.
       }
     }
     try {
-      RunDirectory.delete(java.scratch());
+      RunDirectory.deleteRecursively(java.tempDirectory());
       for (String listener : bootstrapServers().keySet()) {
         if (credentials.isSecured(listener)) {
-          Files.deleteIfExists(clientFile(listener));
+          Files.deleteIfExists(clientPropertiesPath(listener));
         }
       }
     } catch (IOException e) {

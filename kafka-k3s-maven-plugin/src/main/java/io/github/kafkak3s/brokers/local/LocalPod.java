@@ -28,8 +28,8 @@ public final class LocalPod implements PodHandle {
   /** Exit codes of this value or higher indicate a signal rather than an application error. */
   private static final int MIN_SIGNAL_EXIT_CODE = 128;
 
-  private static final int PROBE_MILLIS = 1_000;
-  private static final int PROBE_BYTES = 4_096;
+  private static final int PROBE_TIMEOUT_MILLIS = 1_000;
+  private static final int MAX_PROBE_MESSAGE_BYTES = 4_096;
   private static final long KILL_SECONDS = 30;
   private static final int LOG_TAIL_BYTES = 256 * 1024;
   private static final int MAX_ERRORS = 5;
@@ -76,7 +76,7 @@ public final class LocalPod implements PodHandle {
       throw new LocalException("Pod " + name() + " is already running.");
     }
     saveClassArchive();
-    Optional<String> refusal = format();
+    Optional<String> refusal = formatDisksIfNeeded();
     if (refusal.isEmpty()) {
       outputOffset = log().toFile().length();
       process = children.launch(command(), plan.directory(), plan.environment(), log());
@@ -107,7 +107,7 @@ public final class LocalPod implements PodHandle {
     isRecording = false;
   }
 
-  private Optional<String> format() throws LocalException, InterruptedException {
+  private Optional<String> formatDisksIfNeeded() throws LocalException, InterruptedException {
     if (wasFormatted
         && !lastFormatInputs.isEmpty()
         && lastFormatInputs.equals(readFormatInputs())) {
@@ -152,7 +152,7 @@ public final class LocalPod implements PodHandle {
       return State.DOWN;
     }
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(plan.address(), plan.probedPort()), PROBE_MILLIS);
+      socket.connect(new InetSocketAddress(plan.address(), plan.probedPort()), PROBE_TIMEOUT_MILLIS);
     } catch (IOException e) {
       return State.STARTING;
     }
@@ -164,8 +164,8 @@ public final class LocalPod implements PodHandle {
   /** Returns the readiness probe's failure message, or empty if the probe passes. */
   private Optional<String> readinessFailure() {
     return plan.readinessFile()
-        .map(file -> LogText.readTail(file, PROBE_BYTES).strip())
-        .filter(text -> !text.equals(InSyncProbe.READY));
+        .map(file -> LogText.readTail(file, MAX_PROBE_MESSAGE_BYTES).strip())
+        .filter(text -> !text.equals(InSyncProbe.IN_SYNC_STATUS));
   }
 
   /** Returns the process ID, so that a test can kill the pod. Empty if the pod is down. */
@@ -206,10 +206,10 @@ public final class LocalPod implements PodHandle {
   }
 
   @Override
-  public synchronized void loseDisks() throws LocalException {
+  public synchronized void wipeDisks() throws LocalException {
     changeDisks("emptied", disk -> {
-      RunDirectory.delete(disk);
-      RunDirectory.delete(detachedPath(disk));
+      RunDirectory.deleteRecursively(disk);
+      RunDirectory.deleteRecursively(detachedPath(disk));
     });
   }
 
@@ -220,12 +220,12 @@ public final class LocalPod implements PodHandle {
 
   @Override
   public synchronized void detachDisks() throws LocalException {
-    changeDisks("detached", disk -> replace(detachedPath(disk), disk));
+    changeDisks("detached", disk -> replaceDisk(detachedPath(disk), disk));
   }
 
   @Override
   public synchronized void attachDisks() throws LocalException {
-    changeDisks("attached", disk -> replace(disk, detachedPath(disk)));
+    changeDisks("attached", disk -> replaceDisk(disk, detachedPath(disk)));
   }
 
   /** An operation on a disk's directory. */
@@ -251,9 +251,9 @@ public final class LocalPod implements PodHandle {
     }
   }
 
-  private static void replace(Path disk, Path replacement) throws IOException {
+  private static void replaceDisk(Path disk, Path replacement) throws IOException {
     if (Files.exists(replacement)) {
-      RunDirectory.delete(disk);
+      RunDirectory.deleteRecursively(disk);
       Files.move(replacement, disk);
     }
   }

@@ -47,13 +47,13 @@ public record LocalSettings(
 
   /** Returns the name of the Maven parameter that sets the heap size, for use in messages. */
   String heapParameter() {
-    return hasOwnAddresses() ? "kafka-k3s.rehearse.heap" : "kafka-k3s.local.heap";
+    return usesPerPodAddresses() ? "kafka-k3s.rehearse.heap" : "kafka-k3s.local.heap";
   }
 
   /** Returns the advice to show when the pods need more memory than is available. */
   String memoryHelp() {
     return "Close other programs, "
-        + (!hasOwnAddresses() && !singleNode ? "run a single node (kafka-k3s.local.nodes=1), " : "")
+        + (!usesPerPodAddresses() && !singleNode ? "run a single node (kafka-k3s.local.nodes=1), " : "")
         + "or give each pod a smaller heap (" + heapParameter()
         + "; a broker needs 128 MiB for its log cleaner and about as much again).";
   }
@@ -62,7 +62,7 @@ public record LocalSettings(
    * Returns whether each pod has its own loopback address. Rehearsals use this mode. Users' own
    * tests cannot, because their JVM cannot resolve the pods' host names.
    */
-  boolean hasOwnAddresses() {
+  boolean usesPerPodAddresses() {
     return addressing == Addressing.OWN_ADDRESSES;
   }
 }

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 /** Reads parts of log files that processes may still be writing to. */
 public final class LogText {
   private static final int MAX_BYTES = 1 << 20;
-  private static final Pattern ERROR =
+  private static final Pattern ERROR_LINE =
       Pattern.compile("(^|[\\s\\[])(ERROR|FATAL)[\\s\\]].*|Exception in thread .*|Error: .*");
 
   /** Matches the exception line of a stack trace, such as {@code java.io.IOException: full}. */
   private static final Pattern EXCEPTION_LINE =
       Pattern.compile("(Caused by: )?([\\w$]+\\.)+[\\w$]+(: .*)?");
 
-  private static final Pattern FRAME =
+  private static final Pattern STACK_FRAME =
       Pattern.compile("\\s+(at [\\w.$/<>]+\\(.*\\)|\\.{3} \\d+ more)");
 
   private LogText() {}
@@ -43,7 +43,7 @@ public final class LogText {
   /** Removes stack trace frames, such as {@code at a.B.c(B.java:3)}, from a text. */
   static String withoutFrames(String text) {
     return text.lines()
-        .filter(line -> !FRAME.matcher(line).matches())
+        .filter(line -> !STACK_FRAME.matcher(line).matches())
         .collect(Collectors.joining("\n"))
         .strip();
   }
@@ -57,7 +57,7 @@ public final class LogText {
       if (isOfError && EXCEPTION_LINE.matcher(line).matches()) {
         errors.set(last, errors.get(last) + ": " + line);
       } else {
-        isOfError = ERROR.matcher(line).find();
+        isOfError = ERROR_LINE.matcher(line).find();
         if (isOfError) {
           errors.add(line);
         }

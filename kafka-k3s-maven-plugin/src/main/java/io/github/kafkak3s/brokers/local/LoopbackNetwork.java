@@ -1,7 +1,7 @@
 package io.github.kafkak3s.brokers.local;
 
 import io.github.kafkak3s.core.kafka.ListenerAddress;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,20 +20,20 @@ import java.util.function.UnaryOperator;
 final class LoopbackNetwork implements Network {
   private static final String LOCALHOST = "localhost";
 
-  private static final String REASON = "each pod has its own address";
+  private static final String OVERRIDE_REASON = "each pod has its own address";
 
-  private final Loopback loopback;
+  private final LoopbackAddresses loopback;
   private final HostsFile names;
   private final Map<KafkaNode, Integer> numbers = new LinkedHashMap<>();
   private final Map<String, Set<KafkaNode>> externalHosts = new LinkedHashMap<>();
 
   /** The Kafka nodes with a listener that is reachable only from within the same pod. */
-  private final Set<KafkaNode> withPrivateListener = new HashSet<>();
+  private final Set<KafkaNode> nodesWithLocalhostListener = new HashSet<>();
 
   private final Set<String> unreachableListeners = new LinkedHashSet<>();
 
   LoopbackNetwork(List<KafkaNode> nodes, HostsFile names) throws LocalException {
-    this.loopback = Loopback.claim(nodes.size());
+    this.loopback = LoopbackAddresses.reserve(nodes.size());
     this.names = names;
     nodes.forEach(node -> numbers.put(node, numbers.size()));
   }
@@ -66,7 +66,7 @@ final class LoopbackNetwork implements Network {
   @Override
   public List<String> hostsFileLines(KafkaNode node) {
     List<String> lines = new ArrayList<>();
-    if (withPrivateListener.contains(node)) {
+    if (nodesWithLocalhostListener.contains(node)) {
       lines.add(loopback.localhostAddress(numbers.get(node)) + " " + LOCALHOST);
     }
     lines.add(names.podHostNameLine(node, address(node)) + " " + LOCALHOST);
@@ -74,15 +74,15 @@ final class LoopbackNetwork implements Network {
   }
 
   @Override
-  public void rewriteAddresses(List<ServerFile> pods) throws LocalException {
-    for (ServerFile pod : pods) {
+  public void rewriteAddresses(List<ServerPropertiesBuilder> pods) throws LocalException {
+    for (ServerPropertiesBuilder pod : pods) {
       String address = address(pod.node());
       UnaryOperator<String> localhost =
-          host -> HostForm.isLoopback(host) && !host.equals(address) ? LOCALHOST : host;
-      UnaryOperator<String> bound = host -> host.isEmpty() || HostForm.of(host) == HostForm.WILDCARD
+          host -> HostSyntax.isLoopback(host) && !host.equals(address) ? LOCALHOST : host;
+      UnaryOperator<String> bound = host -> host.isEmpty() || HostSyntax.classify(host) == HostSyntax.WILDCARD
           ? address
           : localhost.apply(host);
-      pod.replace("listeners", withHosts(pod.listenersText(), "://", bound), REASON);
+      pod.override("listeners", withReplacedHosts(pod.listenersText(), "://", bound), OVERRIDE_REASON);
       // Rewrite loopback hosts to "localhost", which resolves differently in each pod. Otherwise
       // all pods would share 127.0.0.1.
       replaceHosts(pod, "advertised.listeners", "://", localhost);
@@ -90,7 +90,7 @@ final class LoopbackNetwork implements Network {
       replaceHosts(pod, "controller.quorum.bootstrap.servers", "", localhost);
       for (ListenerAddress listener : pod.listeners()) {
         if (listener.host().equals(LOCALHOST)) {
-          withPrivateListener.add(pod.node());
+          nodesWithLocalhostListener.add(pod.node());
         }
         if (listener.host().equals(address)) {
           requireFreePort(listener);
@@ -113,11 +113,11 @@ final class LoopbackNetwork implements Network {
   }
 
   private static void replaceHosts(
-      ServerFile pod, String option, String separator, UnaryOperator<String> hostMapper)
+      ServerPropertiesBuilder pod, String option, String separator, UnaryOperator<String> hostMapper)
       throws LocalException {
     Optional<String> list = pod.currentValue(option);
     if (list.isPresent()) {
-      pod.replace(option, withHosts(list.get(), separator, hostMapper), REASON);
+      pod.override(option, withReplacedHosts(list.get(), separator, hostMapper), OVERRIDE_REASON);
     }
   }
 
@@ -127,7 +127,7 @@ final class LoopbackNetwork implements Network {
    * @param separator the separator that precedes the host in each entry, such as {@code ://}
    * @param hostMapper maps each host to its replacement, or to itself to keep it
    */
-  private static String withHosts(String list, String separator, UnaryOperator<String> hostMapper) {
+  private static String withReplacedHosts(String list, String separator, UnaryOperator<String> hostMapper) {
     List<String> entries = new ArrayList<>();
     for (String entry : list.split(",", -1)) {
       int start = entry.indexOf(separator) + separator.length();
@@ -136,7 +136,7 @@ final class LoopbackNetwork implements Network {
         entries.add(entry);
         continue;
       }
-      String host = HostForm.withoutPort(entry.substring(start)).strip();
+      String host = HostSyntax.withoutPort(entry.substring(start)).strip();
       String other = hostMapper.apply(host);
       entries.add(
           other.equals(host) ? entry : entry.substring(0, start) + other + entry.substring(port));
@@ -145,7 +145,7 @@ final class LoopbackNetwork implements Network {
   }
 
   private static void requireFreePort(ListenerAddress listener) throws LocalException {
-    if (!Loopback.isFree(listener.host(), listener.port())) {
+    if (!LoopbackAddresses.canBind(listener.host(), listener.port())) {
       throw new LocalException("Port " + listener.port() + " (listener " + listener.name()
           + ") is taken on " + listener.host() + ": another process listens on that port of every"
           + " address, perhaps another Kafka or a container. Stop it, or change the port in the"
@@ -162,7 +162,7 @@ final class LoopbackNetwork implements Network {
    * that clients can bootstrap and then run into the same error as in the real cluster.
    */
   @Override
-  public Optional<String> endpoint(ServerFile pod, ListenerAddress listener) throws LocalException {
+  public Optional<String> endpoint(ServerPropertiesBuilder pod, ListenerAddress listener) throws LocalException {
     ListenerAddress known = pod.advertisedAddress(listener.name()).orElse(listener);
     String address = address(pod.node());
     String host = known.host().isEmpty() ? address : known.host();
@@ -170,7 +170,7 @@ final class LoopbackNetwork implements Network {
     if (isSamePort && (host.equals(address) || resolvesTo(host, pod.node()))) {
       return Optional.of(host + ":" + known.port());
     }
-    boolean isBetweenBrokers = pod.node().effective().isInterBrokerListener(listener.name());
+    boolean isBetweenBrokers = pod.node().effectiveConfig().isInterBrokerListener(listener.name());
     if (names.isClusterInternal(host) || isBetweenBrokers && host.equals(LOCALHOST)) {
       return Optional.of(address + ":" + listener.port());
     }

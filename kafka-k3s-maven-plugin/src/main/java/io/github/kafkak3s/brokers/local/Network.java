@@ -16,10 +16,10 @@ interface Network extends AutoCloseable {
   List<String> hostsFileLines(KafkaNode node);
 
   /** Rewrites the address settings of all pods so that they can reach each other locally. */
-  void rewriteAddresses(List<ServerFile> pods) throws LocalException;
+  void rewriteAddresses(List<ServerPropertiesBuilder> pods) throws LocalException;
 
   /** Returns the advertised address of a pod's listener, or empty if it is unreachable locally. */
-  Optional<String> endpoint(ServerFile pod, ListenerAddress listener) throws LocalException;
+  Optional<String> endpoint(ServerPropertiesBuilder pod, ListenerAddress listener) throws LocalException;
 
   /** Describes each Service port that is not simulated locally. */
   List<String> unsimulatedPorts();

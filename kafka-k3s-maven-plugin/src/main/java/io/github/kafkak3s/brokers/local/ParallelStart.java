@@ -21,7 +21,7 @@ final class ParallelStart {
    *
    * @param <P> the pod type
    */
-  interface Start<P> {
+  interface PodStarter<P> {
     /** Starts the pod and returns the format step's error, if any, like {@link LocalPod#start}. */
     Optional<String> start(P pod) throws LocalException, InterruptedException;
   }
@@ -36,7 +36,7 @@ final class ParallelStart {
    *
    * @return the format step's error for each pod, in pod order
    */
-  static <P> Map<P, Optional<String>> start(List<P> pods, Start<P> start)
+  static <P> Map<P, Optional<String>> start(List<P> pods, PodStarter<P> start)
       throws LocalException, InterruptedException {
     List<Callable<Optional<String>>> starts = new ArrayList<>();
     pods.forEach(pod -> starts.add(() -> start.start(pod)));

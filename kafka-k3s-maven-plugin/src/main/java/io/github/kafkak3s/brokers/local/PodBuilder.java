@@ -6,10 +6,10 @@ import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Probe;
 import io.github.kafkak3s.manifests.start.ConfigFile;
-import io.github.kafkak3s.manifests.start.KafkaStart;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ final class PodBuilder {
   private final LocalChanges replacements;
   private final PodVariables variables;
   private final PodPaths paths;
-  private final ServerFile server;
+  private final ServerPropertiesBuilder server;
   private final TestCredentials credentials;
 
   PodBuilder(
@@ -53,26 +53,26 @@ final class PodBuilder {
     this.replacements = replacements;
     this.variables = new PodVariables(node, address);
     this.paths = new PodPaths(node.workload(), node.container(), directory);
-    this.server = new ServerFile(node, variables, replacements);
+    this.server = new ServerPropertiesBuilder(node, variables, replacements);
     this.credentials = credentials;
     requireRunnablePod();
     removeUnsupportedListeners();
   }
 
   private void requireRunnablePod() throws LocalException {
-    if (node.start().by() == KafkaStart.By.UNKNOWN) {
-      throw new LocalException(node.start().place() + ": the start command of pod "
+    if (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.UNKNOWN) {
+      throw new LocalException(node.startMethod().place() + ": the start command of pod "
           + node.podName() + " is not supported, so the pod cannot run here. Start Kafka by"
           + " kafka-server-start with a properties file of the bundle, or by the entrypoint of"
           + " apache/kafka, confluentinc/cp-kafka or bitnami/kafka.");
     }
     if (node.roles().isEmpty()) {
-      throw new LocalException(node.declared().placeOfAbsent() + ": the roles of pod "
+      throw new LocalException(node.declaredConfig().placeForMissingProperty() + ": the roles of pod "
           + node.podName() + " are not known, so it cannot run here. Set process.roles.");
     }
     if (node.nodeId().isEmpty()) {
       throw new LocalException(
-          node.idOption().map(NodeOption::valuePlace).orElse(node.declared().placeOfAbsent())
+          node.nodeIdProperty().map(NodeProperty::valuePlace).orElse(node.declaredConfig().placeForMissingProperty())
               + ": the id of pod " + node.podName()
               + " is not known, so it cannot run here. Set node.id.");
     }
@@ -82,7 +82,7 @@ final class PodBuilder {
    * Returns the pod's server properties. Callers may modify them until {@link #build} writes them
    * to a file.
    */
-  ServerFile server() {
+  ServerPropertiesBuilder serverProperties() {
     return server;
   }
 
@@ -95,7 +95,7 @@ final class PodBuilder {
     for (String option : List.of("listeners", "advertised.listeners")) {
       Optional<String> given = server.bundleValue(option);
       if (given.isPresent()) {
-        server.replace(
+        server.override(
             option,
             withoutUnsupportedListeners(given.get()),
             "there are no test credentials for the others");
@@ -116,14 +116,14 @@ final class PodBuilder {
    * @param addresses the pod's IP addresses
    */
   void writeTestCredentials(Set<String> names, Set<String> addresses) throws LocalException {
-    credentials.write(node, names, addresses, directory.resolve("secrets")).forEach(server::put);
+    credentials.writePodCredentials(node, names, addresses, directory.resolve("secrets")).forEach(server::overrideWithoutReporting);
   }
 
   /** Writes the pod's files and returns its launch plan. */
   PodPlan build(JavaCommand java, Path hosts, DefaultLogging logging, Network network)
       throws LocalException, IOException {
     List<Path> disks = relocateLogDirectories();
-    relocateOptions();
+    rewriteMountedPathsInConfig();
     for (ConfigFile file : node.files()) {
       Optional<String> text = file.text().text().valueIfKnown();
       if (text.isPresent()) {
@@ -131,16 +131,16 @@ final class PodBuilder {
       }
     }
     server.reportOverrides();
-    String text = server.text();
+    String text = server.render();
     Path file = node.propertiesFileInUse()
         .map(read -> paths.toLocalPath(read.path()))
         .orElse(directory.resolve("server.properties"));
     write(file, text);
-    Map<String, String> environment = variables.referencedBy(text);
+    Map<String, String> environment = variables.variablesReferencedBy(text);
     List<String> options = new JvmOptions(node, variables, paths, replacements)
-        .of(settings, Files.createDirectories(directory.resolve("logs")), logging);
+        .build(settings, Files.createDirectories(directory.resolve("logs")), logging);
     FormatStep format =
-        new FormatSteps(java, hosts, credentials, settings).of(node, file, environment);
+        new FormatStepFactory(java, hosts, credentials, settings).create(node, file, environment);
     recordFormatChanges(format);
     Optional<Path> readiness = readinessFile();
     return new PodPlan(
@@ -155,7 +155,7 @@ final class PodBuilder {
         endpoints(network),
         probedPort(),
         readiness,
-        JvmOptions.heapOf(options));
+        JvmOptions.maxHeapMibOf(options));
   }
 
   private void recordFormatChanges(FormatStep format) {
@@ -180,7 +180,7 @@ final class PodBuilder {
   private List<Path> relocateLogDirectories() throws LocalException {
     String given = server
         .bundleValue("log.dirs")
-        .or(() -> node.effective().withImageDefaults("log.dir").flatMap(NodeOption::value))
+        .or(() -> node.effectiveConfig().findExplicitOrImageDefault("log.dir").flatMap(NodeProperty::value))
         .orElse("/tmp/kafka-logs");
     List<Path> logs = Arrays.stream(given.split(","))
         .filter(path -> !path.isBlank())
@@ -192,13 +192,13 @@ final class PodBuilder {
           "The directory " + settings.directory()
               + " has a comma in its path, so Kafka would treat it as two directories. Use a different one.");
     }
-    server.replace("log.dirs", String.join(",", here), LOG_DIRS_REASON);
+    server.override("log.dirs", String.join(",", here), LOG_DIRS_REASON);
     Set<Path> disks = new LinkedHashSet<>(logs);
     Optional<String> metadata = server.bundleValue("metadata.log.dir");
     if (metadata.isPresent() && !metadata.get().isBlank()) {
       Path local = paths.toLocalPath(metadata.get().strip());
       disks.add(local);
-      server.replace("metadata.log.dir", local.toString(), LOG_DIRS_REASON);
+      server.override("metadata.log.dir", local.toString(), LOG_DIRS_REASON);
     }
     return List.copyOf(disks);
   }
@@ -207,11 +207,11 @@ final class PodBuilder {
    * Replaces the paths of mounted files with local paths, in every config property that has not
    * already been overridden.
    */
-  private void relocateOptions() throws LocalException {
-    for (NodeOption fact : node.effective().all()) {
-      if (!fact.name().equals("log.dir") && !server.isReplaced(fact.name())) {
+  private void rewriteMountedPathsInConfig() throws LocalException {
+    for (NodeProperty fact : node.effectiveConfig().allProperties()) {
+      if (!fact.name().equals("log.dir") && !server.isOverridden(fact.name())) {
         String given = server.bundleValue(fact.name()).orElse("");
-        server.replace(
+        server.override(
             fact.name(), paths.replaceMountedPaths(given), "files are in a directory of the pod");
       }
     }

@@ -55,7 +55,7 @@ public interface PodHandle {
   void kill();
 
   /** Empties the disks to simulate new volumes. The pod must be down. */
-  void loseDisks() throws LocalException;
+  void wipeDisks() throws LocalException;
 
   /**
    * Allows the next start to format empty disks even if the bundle's format script would refuse.

@@ -45,7 +45,7 @@ final class PodPaths {
     if (mount.isEmpty()) {
       return resolveWithin(directory.resolve("container"), path);
     }
-    if (FILE_VOLUME_TYPES.contains(workload.volumeSource(mount.get().volume()))) {
+    if (FILE_VOLUME_TYPES.contains(workload.volumeSourceType(mount.get().volume()))) {
       return resolveWithin(directory.resolve("files"), path);
     }
     Path volume = resolveWithin(directory.resolve("volumes"), mount.get().volume());

@@ -3,7 +3,7 @@ package io.github.kafkak3s.brokers.local;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container.EnvEntry;
 import io.github.kafkak3s.manifests.shell.ShellText;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * bundle, plus the pod's IP address, which the kubelet would inject.
  */
 final class PodVariables {
-  private static final Pattern REFERENCE = Pattern.compile("\\$\\(([A-Za-z_][A-Za-z0-9_]*)\\)");
+  private static final Pattern VARIABLE_REFERENCE = Pattern.compile("\\$\\(([A-Za-z_][A-Za-z0-9_]*)\\)");
   private static final Pattern CONFIG_PROVIDER_REFERENCE =
       Pattern.compile("\\$\\{[^:}]+:(?:[^:}]*:)?([A-Za-z_][A-Za-z0-9_]*)\\}");
   private static final Set<String> IP_FIELD_PATHS =
@@ -27,7 +27,7 @@ final class PodVariables {
    * Matches the names of variables that are not passed to local processes, because they would
    * change how those processes run on the host.
    */
-  private static final Pattern HOST_VARIABLES =
+  private static final Pattern EXCLUDED_VARIABLES =
       Pattern.compile("PATH|CLASSPATH|(LD|DYLD|JAVA|JDK|_JAVA)_.*");
 
   private final String address;
@@ -47,7 +47,7 @@ final class PodVariables {
     }
     // Values found by analyzing the container's start command take precedence, because scripts and
     // the command line also set variables.
-    for (Variable variable : node.environment().all()) {
+    for (EnvVariable variable : node.environment().all()) {
       variable.value().ifPresent(value -> values.put(variable.name(), value));
     }
   }
@@ -58,7 +58,7 @@ final class PodVariables {
 
   /** Expands each {@code $(NAME)} reference in a text. Returns empty if a variable is unknown. */
   Optional<String> expandReferences(String text) {
-    Matcher matcher = REFERENCE.matcher(text);
+    Matcher matcher = VARIABLE_REFERENCE.matcher(text);
     boolean isKnown = matcher.results().allMatch(found -> values.containsKey(found.group(1)));
     return isKnown
         ? Optional.of(
@@ -70,17 +70,17 @@ final class PodVariables {
    * Replaces each listener host that is only known at runtime with the pod's address. An example is
    * a Kubernetes node name that a script computes.
    */
-  String withAddress(String listeners) {
+  String replaceUnknownHostsWithPodAddress(String listeners) {
     return listeners.replace("://" + ShellText.PLACEHOLDER + ":", "://" + address + ":");
   }
 
   /** Returns the variables that a properties file references through Kafka's config providers. */
-  Map<String, String> referencedBy(String properties) {
+  Map<String, String> variablesReferencedBy(String properties) {
     Map<String, String> asked = new TreeMap<>();
     Matcher matcher = CONFIG_PROVIDER_REFERENCE.matcher(properties);
     while (matcher.find()) {
       String name = matcher.group(1);
-      if (values.containsKey(name) && !HOST_VARIABLES.matcher(name).matches()) {
+      if (values.containsKey(name) && !EXCLUDED_VARIABLES.matcher(name).matches()) {
         asked.put(name, values.get(name));
       }
     }

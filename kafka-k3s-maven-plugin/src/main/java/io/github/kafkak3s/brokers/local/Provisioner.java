@@ -27,23 +27,23 @@ public final class Provisioner {
    * Matches the replication settings in the provisioner's state file, which are capped at the
    * number of local brokers.
    */
-  private static final Pattern REPLICAS =
+  private static final Pattern REPLICATION_SETTING =
       Pattern.compile("(?<= )(replicas|min\\.insync\\.replicas)=([0-9]{1,4})(?=\\s)");
 
-  private static final Pattern NODE_CHANGE =
+  private static final Pattern NODE_CHANGE_LINE =
       Pattern.compile("(?m)^(controller|added|drain|removed) .*\n");
 
   /** Matches the line that declares a user in the provisioner's state file. */
-  private static final Pattern USER = Pattern.compile("(?m)^user (\\S+)(?! absent)(?=\\s|$)");
+  private static final Pattern USER_LINE = Pattern.compile("(?m)^user (\\S+)(?! absent)(?=\\s|$)");
 
-  private static final Pattern LOGIN = Pattern.compile("(?m)^login (\\S+)");
+  private static final Pattern AUTHENTICATION_METHOD_LINE = Pattern.compile("(?m)^login (\\S+)");
 
   private final Process process;
   private final CompletableFuture<List<String>> lines;
 
   private Provisioner(Process process) {
     this.process = process;
-    this.lines = CompletableFuture.supplyAsync(() -> read(process));
+    this.lines = CompletableFuture.supplyAsync(() -> readOutputLines(process));
   }
 
   /**
@@ -69,18 +69,18 @@ public final class Provisioner {
     } catch (IOException e) {
       throw new LocalException("The declared state cannot be written to " + file + ": " + e, e);
     }
-    Path client = cluster.clientProperties(cluster.clientListener());
+    Path client = cluster.writeClientProperties(cluster.preferredClientListener());
     List<String> arguments = new ArrayList<>(List.of(file.toString(), client.toString()));
-    List<String> users = firstGroups(USER, state);
+    List<String> users = findCapturedValues(USER_LINE, state);
     if (!users.isEmpty()) {
       arguments.addAll(
-          cluster.createUserCredentials(users, firstGroups(LOGIN, state).get(0)));
+          cluster.createUserCredentials(users, findCapturedValues(AUTHENTICATION_METHOD_LINE, state).get(0)));
     }
     return new Provisioner(cluster.startChild(
         MAIN_CLASS, HEAP, arguments, first.log().resolveSibling("provision.log")));
   }
 
-  private static List<String> firstGroups(Pattern line, String state) {
+  private static List<String> findCapturedValues(Pattern line, String state) {
     return line.matcher(state).results().map(found -> found.group(1)).toList();
   }
 
@@ -90,8 +90,8 @@ public final class Provisioner {
    * cluster starts with its final set of nodes.
    */
   static String adaptStateToLocalCluster(String state, int brokers) {
-    return REPLICAS
-        .matcher(NODE_CHANGE.matcher(state).replaceAll(""))
+    return REPLICATION_SETTING
+        .matcher(NODE_CHANGE_LINE.matcher(state).replaceAll(""))
         .replaceAll(
             found -> found.group(1) + "=" + Math.min(brokers, Integer.parseInt(found.group(2))));
   }
@@ -124,7 +124,7 @@ public final class Provisioner {
     return said.subList(0, said.size() - 1);
   }
 
-  private static List<String> read(Process process) {
+  private static List<String> readOutputLines(Process process) {
     try (BufferedReader reader = process.inputReader()) {
       return reader.lines().toList();
     } catch (IOException e) {

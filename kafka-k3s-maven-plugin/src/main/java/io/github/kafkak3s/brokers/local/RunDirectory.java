@@ -1,7 +1,7 @@
 package io.github.kafkak3s.brokers.local;
 
 import io.github.kafkak3s.core.yaml.YamlSource;
-import io.github.kafkak3s.manifests.files.PluginFiles;
+import io.github.kafkak3s.manifests.files.PluginOutputDetector;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -28,13 +28,13 @@ import java.util.stream.Stream;
  * directory without a marker is never emptied.
  */
 public final class RunDirectory implements AutoCloseable {
-  static final String MARKER_FILE = PluginFiles.LOCAL_CLUSTER_MARKER_FILE;
+  static final String MARKER_FILE = PluginOutputDetector.LOCAL_CLUSTER_MARKER_FILE;
 
   private static final String HEADER = "A cluster of kafka-k3s runs, or ran, in this directory.";
-  private static final String CLOSED = "closed";
+  private static final String CLOSED_LINE = "closed";
   private static final String USE_EMPTY_DIRECTORY_HELP =
       "Name an empty directory; mvn clean removes what a build has left.";
-  private static final int MAX_BYTES = 1 << 20;
+  private static final int MAX_MARKER_BYTES = 1 << 20;
   // The position of the byte to lock. It is far beyond the end of the marker file, so that other
   // processes can still read the file on systems with mandatory locks.
   private static final long LOCK_POSITION = Long.MAX_VALUE - 1;
@@ -44,7 +44,7 @@ public final class RunDirectory implements AutoCloseable {
    * The marker file. It is not written through a channel, because a thread interrupt would close
    * the channel and release the lock.
    */
-  private final RandomAccessFile mark;
+  private final RandomAccessFile markerFile;
 
   private final Object key;
   private boolean isClosed;
@@ -52,11 +52,11 @@ public final class RunDirectory implements AutoCloseable {
    * Whether this run has lost ownership of the directory. The flag is never reset, because a new
    * file can get the same file key (inode) as the marker once the marker is closed.
    */
-  private volatile boolean isLost;
+  private volatile boolean hasLostOwnership;
 
   private RunDirectory(Path path, RandomAccessFile mark, Object key) {
     this.path = path;
-    this.mark = mark;
+    this.markerFile = mark;
     this.key = key;
   }
 
@@ -66,7 +66,7 @@ public final class RunDirectory implements AutoCloseable {
    *
    * @throws LocalException if the directory contains unrelated files or is used by another run
    */
-  public static RunDirectory claim(Path directory) throws LocalException {
+  public static RunDirectory acquire(Path directory) throws LocalException {
     Path path = directory.toAbsolutePath().normalize();
     try {
       Files.createDirectories(path);
@@ -80,7 +80,7 @@ public final class RunDirectory implements AutoCloseable {
       }
       RandomAccessFile mark = new RandomAccessFile(file.toFile(), "rw");
       try {
-        return claim(path, mark);
+        return acquire(path, mark);
       } catch (IOException | LocalException | RuntimeException e) {
         mark.close();
         throw e;
@@ -92,10 +92,10 @@ public final class RunDirectory implements AutoCloseable {
     }
   }
 
-  private static RunDirectory claim(Path path, RandomAccessFile mark)
+  private static RunDirectory acquire(Path path, RandomAccessFile mark)
       throws IOException, LocalException {
     boolean isLocked = tryLockMarker(mark.getChannel());
-    List<String> lines = read(mark.getChannel());
+    List<String> lines = readMarkerLines(mark.getChannel());
     if (!isLocked) {
       throw directoryInUseException(path, lines);
     }
@@ -104,14 +104,14 @@ public final class RunDirectory implements AutoCloseable {
           + " was not written by this plugin, so the directory is left alone. "
           + USE_EMPTY_DIRECTORY_HELP);
     }
-    if (!lines.contains(CLOSED) && Owner.of(lines).filter(Owner::isAlive).isPresent()) {
+    if (!lines.contains(CLOSED_LINE) && Owner.parse(lines).filter(Owner::isAlive).isPresent()) {
       throw directoryInUseException(path, lines);
     }
     deleteContents(path);
-    RunDirectory directory = new RunDirectory(path, mark, keyOf(path));
+    RunDirectory directory = new RunDirectory(path, mark, markerFileKey(path));
     mark.setLength(0);
-    directory.append(HEADER);
-    directory.append(Owner.markerLine());
+    directory.appendMarkerLine(HEADER);
+    directory.appendMarkerLine(Owner.markerLine());
     return directory;
   }
 
@@ -123,7 +123,7 @@ public final class RunDirectory implements AutoCloseable {
   }
 
   private static LocalException directoryInUseException(Path path, List<String> lines) {
-    String owner = Owner.of(lines).map(each -> " (process " + each.pid() + ")").orElse("");
+    String owner = Owner.parse(lines).map(each -> " (process " + each.pid() + ")").orElse("");
     return new LocalException("Another run" + owner + " uses the directory " + path
         + "; wait until it has ended, or end it.");
   }
@@ -136,9 +136,9 @@ public final class RunDirectory implements AutoCloseable {
     }
   }
 
-  private static List<String> read(FileChannel mark) throws IOException {
+  private static List<String> readMarkerLines(FileChannel mark) throws IOException {
     // Leave the stream open: closing it would close the channel and release the lock.
-    byte[] bytes = Channels.newInputStream(mark).readNBytes(MAX_BYTES);
+    byte[] bytes = Channels.newInputStream(mark).readNBytes(MAX_MARKER_BYTES);
     return new String(bytes, StandardCharsets.UTF_8).lines().toList();
   }
 
@@ -158,14 +158,14 @@ public final class RunDirectory implements AutoCloseable {
           && !Files.isSymbolicLink(entry)) {
         // This entry is a subdirectory of a multi-cluster run. Lock it before deleting it; locking
         // fails if that cluster is still running.
-        claim(entry).close();
+        acquire(entry).close();
       }
-      delete(entry);
+      deleteRecursively(entry);
     }
   }
 
   /** Deletes a file or directory recursively, without following symbolic links. */
-  public static void delete(Path root) throws IOException {
+  public static void deleteRecursively(Path root) throws IOException {
     if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
@@ -188,11 +188,11 @@ public final class RunDirectory implements AutoCloseable {
    */
   boolean isOwned() {
     try {
-      isLost |= !Objects.equals(key, keyOf(path));
+      hasLostOwnership |= !Objects.equals(key, markerFileKey(path));
     } catch (IOException e) {
-      isLost = true;
+      hasLostOwnership = true;
     }
-    return !isLost;
+    return !hasLostOwnership;
   }
 
   /**
@@ -203,7 +203,7 @@ public final class RunDirectory implements AutoCloseable {
   void deleteLeftovers() {
     try {
       if (!Files.exists(path.resolve(MARKER_FILE), LinkOption.NOFOLLOW_LINKS)) {
-        delete(path);
+        deleteRecursively(path);
       }
     } catch (IOException e) {
       // Ignore the failure, because the next run reports the leftover files.
@@ -213,15 +213,15 @@ public final class RunDirectory implements AutoCloseable {
   /**
    * Returns the marker's file key (such as its inode), or null if the platform has no file keys.
    */
-  private static Object keyOf(Path path) throws IOException {
+  private static Object markerFileKey(Path path) throws IOException {
     return Files.readAttributes(
             path.resolve(MARKER_FILE), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
         .fileKey();
   }
 
-  private void append(String line) throws IOException {
-    mark.seek(mark.length());
-    mark.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+  private void appendMarkerLine(String line) throws IOException {
+    markerFile.seek(markerFile.length());
+    markerFile.write((line + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
   /** Releases the directory, so that the next run may empty it. */
@@ -232,8 +232,8 @@ public final class RunDirectory implements AutoCloseable {
     }
     isClosed = true;
     try {
-      append(CLOSED);
-      mark.close();
+      appendMarkerLine(CLOSED_LINE);
+      markerFile.close();
     } catch (IOException e) {
       // Ignore the failure: the lock is released when this process exits, and the marker file
       // identifies the process.
@@ -247,25 +247,25 @@ public final class RunDirectory implements AutoCloseable {
    * @param start the start time in epoch milliseconds, or 0 if the platform does not report it
    */
   private record Owner(long pid, long start) {
-    private static final Pattern LINE = Pattern.compile("owner ([0-9]{1,18}) ([0-9]{1,18})");
+    private static final Pattern OWNER_LINE = Pattern.compile("owner ([0-9]{1,18}) ([0-9]{1,18})");
 
     /** Allowed difference in start times, in ms, since the system clock may be adjusted. */
     private static final long START_TIME_TOLERANCE_MILLIS = 2_000;
 
     static String markerLine() {
       ProcessHandle current = ProcessHandle.current();
-      return "owner " + current.pid() + " " + startOf(current);
+      return "owner " + current.pid() + " " + startTimeOf(current);
     }
 
-    static Optional<Owner> of(List<String> lines) {
+    static Optional<Owner> parse(List<String> lines) {
       return lines.stream()
-          .map(LINE::matcher)
+          .map(OWNER_LINE::matcher)
           .filter(Matcher::matches)
           .map(line -> new Owner(Long.parseLong(line.group(1)), Long.parseLong(line.group(2))))
           .findFirst();
     }
 
-    private static long startOf(ProcessHandle process) {
+    private static long startTimeOf(ProcessHandle process) {
       return process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
     }
 
@@ -273,7 +273,7 @@ public final class RunDirectory implements AutoCloseable {
       return ProcessHandle.of(pid)
           .filter(ProcessHandle::isAlive)
           .filter(process ->
-              start > 0 && Math.abs(startOf(process) - start) <= START_TIME_TOLERANCE_MILLIS)
+              start > 0 && Math.abs(startTimeOf(process) - start) <= START_TIME_TOLERANCE_MILLIS)
           .isPresent();
     }
   }

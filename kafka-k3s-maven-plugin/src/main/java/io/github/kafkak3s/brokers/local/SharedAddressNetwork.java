@@ -31,10 +31,10 @@ import java.util.stream.IntStream;
 final class SharedAddressNetwork implements Network {
   private static final String LOCALHOST = "127.0.0.1";
   private static final int LAST_PORT = 65_535;
-  private static final String REASON = "all pods share one address of this machine";
+  private static final String OVERRIDE_REASON = "all pods share one address of this machine";
   private static final int FIRST_PORT = 20_480;
   private static final int PORTS_PER_BLOCK = 128;
-  private static final int BLOCKS = 90;
+  private static final int PORT_BLOCK_COUNT = 90;
 
   private final Optional<FixedPorts> fixed;
   private final String host;
@@ -51,20 +51,20 @@ final class SharedAddressNetwork implements Network {
   SharedAddressNetwork(Optional<FixedPorts> fixed) throws LocalException {
     this.fixed = fixed;
     this.host = fixed.map(FixedPorts::host).orElse(LOCALHOST);
-    this.address = addressOf(host);
-    int start = (int) (ProcessHandle.current().pid() % BLOCKS);
-    this.claim = IntStream.range(start, start + BLOCKS)
-        .mapToObj(block -> Loopback.tryBind(address, FIRST_PORT + block % BLOCKS * PORTS_PER_BLOCK))
+    this.address = resolveLocalAddress(host);
+    int start = (int) (ProcessHandle.current().pid() % PORT_BLOCK_COUNT);
+    this.claim = IntStream.range(start, start + PORT_BLOCK_COUNT)
+        .mapToObj(block -> LoopbackAddresses.tryBind(address, FIRST_PORT + block % PORT_BLOCK_COUNT * PORTS_PER_BLOCK))
         .flatMap(Optional::stream)
         .findFirst()
         .orElseThrow(() -> new LocalException("No block of ports from " + FIRST_PORT + " to "
-            + (FIRST_PORT + BLOCKS * PORTS_PER_BLOCK) + " of " + address
+            + (FIRST_PORT + PORT_BLOCK_COUNT * PORTS_PER_BLOCK) + " of " + address
             + " is free; stop what listens there."));
     this.last = claim.getLocalPort();
   }
 
   /** Resolves a host name and checks that the address belongs to this machine. */
-  private static String addressOf(String host) throws LocalException {
+  private static String resolveLocalAddress(String host) throws LocalException {
     String help = " Brokers listen on the address that clients use: write 127.0.0.1, or one that"
         + " containers reach too, as 172.17.0.1 of Docker on Linux.";
     try {
@@ -72,7 +72,7 @@ final class SharedAddressNetwork implements Network {
       if (address.isAnyLocalAddress()) {
         throw new LocalException(host + " is not an address that clients can connect to." + help);
       }
-      if (!Loopback.isFree(address.getHostAddress(), 0)) {
+      if (!LoopbackAddresses.canBind(address.getHostAddress(), 0)) {
         throw new LocalException("This machine does not have the address "
             + address.getHostAddress()
             + (address.getHostAddress().equals(host) ? "" : " of " + host)
@@ -93,7 +93,7 @@ final class SharedAddressNetwork implements Network {
       last++;
       Optional<DatagramSocket> unclaimed = tryReserveUdpPort(last);
       unclaimed.ifPresent(DatagramSocket::close);
-      if (unclaimed.isPresent() && Loopback.isFree(address, last)) {
+      if (unclaimed.isPresent() && LoopbackAddresses.canBind(address, last)) {
         return last;
       }
     }
@@ -125,9 +125,9 @@ final class SharedAddressNetwork implements Network {
   }
 
   /** Assigns the fixed ports to the client listeners. */
-  private void assignFixedPorts(List<ServerFile> pods, int first) throws LocalException {
+  private void assignFixedPorts(List<ServerPropertiesBuilder> pods, int first) throws LocalException {
     Map<String, List<KafkaNode>> listeners = new LinkedHashMap<>();
-    for (ServerFile pod : pods) {
+    for (ServerPropertiesBuilder pod : pods) {
       for (ListenerAddress each :
           pod.isBroker() ? pod.clientListeners() : List.<ListenerAddress>of()) {
         listeners.computeIfAbsent(each.name(), name -> new ArrayList<>()).add(pod.node());
@@ -151,7 +151,7 @@ final class SharedAddressNetwork implements Network {
     }
     Optional<DatagramSocket> own = tryReserveUdpPort(port);
     own.ifPresent(fixedClaims::add);
-    if (own.isEmpty() || !Loopback.isFree(address, port)) {
+    if (own.isEmpty() || !LoopbackAddresses.canBind(address, port)) {
       throw new LocalException(
           "Port " + port + " of " + address + ", for " + listenerDescription + ", is taken"
               + (own.isEmpty()
@@ -163,24 +163,24 @@ final class SharedAddressNetwork implements Network {
   }
 
   @Override
-  public void rewriteAddresses(List<ServerFile> pods) throws LocalException {
+  public void rewriteAddresses(List<ServerPropertiesBuilder> pods) throws LocalException {
     if (fixed.isPresent()) {
       assignFixedPorts(pods, fixed.get().first());
     }
     Map<Integer, Integer> quorum = new LinkedHashMap<>();
-    for (ServerFile pod : pods) {
+    for (ServerPropertiesBuilder pod : pods) {
       assignListenerPorts(pod, quorum);
     }
-    for (ServerFile pod : pods) {
+    for (ServerPropertiesBuilder pod : pods) {
       rewriteQuorumAddresses(pod, quorum);
     }
   }
 
-  private void assignListenerPorts(ServerFile pod, Map<Integer, Integer> quorum)
+  private void assignListenerPorts(ServerPropertiesBuilder pod, Map<Integer, Integer> quorum)
       throws LocalException {
     List<ListenerAddress> listeners = pod.listeners();
     if (listeners.isEmpty()) {
-      throw new LocalException(pod.node().declared().placeOfAbsent() + ": the listeners of pod "
+      throw new LocalException(pod.node().declaredConfig().placeForMissingProperty() + ": the listeners of pod "
           + pod.node().podName() + " cannot be read: " + pod.listenersText()
           + ". Write them as NAME://host:port, with commas between.");
     }
@@ -200,13 +200,13 @@ final class SharedAddressNetwork implements Network {
         quorum.putIfAbsent(pod.id(), port);
       }
     }
-    pod.replace("listeners", String.join(",", bound), REASON);
+    pod.override("listeners", String.join(",", bound), OVERRIDE_REASON);
     if (!advertised.isEmpty()) {
-      pod.replace("advertised.listeners", String.join(",", advertised), REASON);
+      pod.override("advertised.listeners", String.join(",", advertised), OVERRIDE_REASON);
     }
   }
 
-  private void rewriteQuorumAddresses(ServerFile pod, Map<Integer, Integer> quorum)
+  private void rewriteQuorumAddresses(ServerPropertiesBuilder pod, Map<Integer, Integer> quorum)
       throws LocalException {
     List<String> voters = new ArrayList<>();
     for (Voter voter : pod.voters()) {
@@ -214,19 +214,19 @@ final class SharedAddressNetwork implements Network {
       voters.add((port == null ? voter : new Voter(voter.id(), address, port)).toString());
     }
     if (!voters.isEmpty()) {
-      pod.replace("controller.quorum.voters", String.join(",", voters), REASON);
+      pod.override("controller.quorum.voters", String.join(",", voters), OVERRIDE_REASON);
     }
     if (pod.currentValue("controller.quorum.bootstrap.servers")
         .filter(text -> !text.isBlank())
         .isPresent()) {
       List<String> servers =
           quorum.values().stream().map(port -> address + ":" + port).toList();
-      pod.replace("controller.quorum.bootstrap.servers", String.join(",", servers), REASON);
+      pod.override("controller.quorum.bootstrap.servers", String.join(",", servers), OVERRIDE_REASON);
     }
   }
 
   @Override
-  public Optional<String> endpoint(ServerFile pod, ListenerAddress listener) {
+  public Optional<String> endpoint(ServerPropertiesBuilder pod, ListenerAddress listener) {
     return Optional.of(host + ":" + ports.get(pod.node()).get(listener.name()));
   }
 
@@ -242,7 +242,7 @@ final class SharedAddressNetwork implements Network {
 
   @Override
   public void close() {
-    Loopback.close(claim);
+    LoopbackAddresses.close(claim);
     fixedClaims.forEach(DatagramSocket::close);
   }
 }

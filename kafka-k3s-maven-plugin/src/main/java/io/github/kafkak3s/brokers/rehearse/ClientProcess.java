@@ -20,14 +20,14 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
   private final Process process;
   private final Writer requests;
   private final Path log;
-  private final ClientEvents events;
+  private final ClientEventParser events;
   private final AtomicInteger numbers = new AtomicInteger();
   private final Map<String, PendingRequest> pendingRequests = new ConcurrentHashMap<>();
 
   private record PendingRequest(
       List<List<String>> rows, CompletableFuture<List<List<String>>> answer) {}
 
-  ClientProcess(Process process, Path log, ClientEvents events) {
+  ClientProcess(Process process, Path log, ClientEventParser events) {
     this.process = process;
     this.requests = process.outputWriter(StandardCharsets.UTF_8);
     this.log = log;
@@ -74,14 +74,14 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
   private void handleLine(String[] line) {
     PendingRequest asking = line.length > 1 ? pendingRequests.get(line[1]) : null;
     if (asking == null) {
-      events.handle(line);
+      events.handleEventLine(line);
       return;
     }
     switch (line[0]) {
       case "=" -> asking.rows().add(Arrays.asList(line).subList(2, line.length));
       case "." -> asking.answer().complete(asking.rows());
       case "!" -> asking.answer().completeExceptionally(new RequestFailedException(line[2]));
-      default -> events.handle(line);
+      default -> events.handleEventLine(line);
     }
   }
 

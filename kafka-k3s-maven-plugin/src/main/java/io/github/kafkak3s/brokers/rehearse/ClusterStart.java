@@ -18,12 +18,12 @@ import java.util.concurrent.CompletableFuture;
  * formed when every voter follows a quorum leader and every broker is registered, ready and
  * reachable.
  */
-final class ClusterStart implements StepActions {
+final class ClusterStart implements StepRunner {
   /** The time after which startup fails if it has made no progress, in ms. */
   private static final long STALL_TIMEOUT = 60_000;
 
   /** How long registered brokers may refuse connections, in ms. */
-  private static final long REACHABLE_TIMEOUT = 5_000;
+  private static final long CONNECT_TIMEOUT_MILLIS = 5_000;
 
   private static final long REQUEST_TIMEOUT = 3_000;
 
@@ -69,15 +69,15 @@ final class ClusterStart implements StepActions {
   @Override
   public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     long begin = context.now();
-    start();
-    boolean hasFormed = awaitFormed(begin + RehearsalContext.START_TIMEOUT);
+    startWorkloads();
+    boolean hasFormed = awaitClusterFormed(begin + RehearsalContext.START_TIMEOUT);
     List<String> details = new StartDiagnosis(context, snapshot).findProblems();
     String pods = NumberFormat.countWithNoun(context.pods().size(), "pod");
     String time = formatSeconds(context.now() - begin);
     if (!hasFormed || !details.isEmpty()) {
       return new Result(false, pods + " did not form the cluster in " + time, details);
     }
-    String leader = context.recorder().name(snapshot.leader());
+    String leader = context.recorder().podNameOf(snapshot.leader());
     return new Result(true, pods + " formed a cluster in " + time + ", led by " + leader, details);
   }
 
@@ -85,11 +85,11 @@ final class ClusterStart implements StepActions {
    * Starts all workloads in parallel. In a StatefulSet with the {@code OrderedReady} policy, each
    * pod starts only after its predecessor is ready.
    */
-  private void start() throws RehearsalTimeoutException, LocalException, InterruptedException {
+  private void startWorkloads() throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<PodHandle> atOnce = new ArrayList<>();
     List<List<PodHandle>> inOrder = new ArrayList<>();
-    context.workloads().forEach((workload, pods) -> {
-      if (isOrdered(workload)) {
+    context.podsByWorkload().forEach((workload, pods) -> {
+      if (usesOrderedReadyPolicy(workload)) {
         atOnce.add(pods.get(0));
         inOrder.add(new ArrayList<>(pods));
       } else {
@@ -103,7 +103,7 @@ final class ClusterStart implements StepActions {
     context.supervisor().start(atOnce);
     long end = context.now() + RehearsalContext.START_TIMEOUT;
     while (inOrder.stream().anyMatch(each -> each.size() > 1) && context.now() < end) {
-      context.sleepAndSupervise();
+      context.sleepAndRestartFailedPods();
       for (List<PodHandle> pods : inOrder) {
         if (pods.size() > 1 && context.supervisor().areReady(pods.subList(0, 1))) {
           pods.remove(0);
@@ -114,12 +114,12 @@ final class ClusterStart implements StepActions {
     }
   }
 
-  private static boolean isOrdered(Workload workload) {
-    return workload.object().is("StatefulSet")
+  private static boolean usesOrderedReadyPolicy(Workload workload) {
+    return workload.object().hasKind("StatefulSet")
         && !workload.object().node().textAt("spec", "podManagementPolicy").equals("Parallel");
   }
 
-  private boolean awaitFormed(long deadline)
+  private boolean awaitClusterFormed(long deadline)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     CompletableFuture<List<List<String>>> quorum = context.send(REQUEST_TIMEOUT, "quorum");
     CompletableFuture<List<List<String>>> cluster = context.send(REQUEST_TIMEOUT, "cluster");
@@ -127,7 +127,7 @@ final class ClusterStart implements StepActions {
     long quietSince = context.now();
     long formedSince = Long.MAX_VALUE;
     while (context.now() < deadline) {
-      context.sleepAndSupervise();
+      context.sleepAndRestartFailedPods();
       if (!quorum.isDone() || !cluster.isDone()) {
         continue;
       }
@@ -136,7 +136,7 @@ final class ClusterStart implements StepActions {
       quietSince = news.equals(last) ? quietSince : context.now();
       last = news;
       formedSince = isFormed() ? Math.min(formedSince, context.now()) : Long.MAX_VALUE;
-      if (isFormed() && (isReachable() || context.now() - formedSince > REACHABLE_TIMEOUT)) {
+      if (isFormed() && (areBrokersReachable() || context.now() - formedSince > CONNECT_TIMEOUT_MILLIS)) {
         return true;
       }
       PodSupervisor supervisor = context.supervisor();
@@ -190,7 +190,7 @@ final class ClusterStart implements StepActions {
   }
 
   /** Returns whether all brokers accept connections, which happens shortly after they register. */
-  private boolean isReachable() {
+  private boolean areBrokersReachable() {
     return snapshot.brokers().values().stream().allMatch(String::isEmpty);
   }
 }

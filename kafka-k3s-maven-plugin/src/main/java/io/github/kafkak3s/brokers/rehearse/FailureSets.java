@@ -1,11 +1,11 @@
 package io.github.kafkak3s.brokers.rehearse;
 
 import io.github.kafkak3s.brokers.rehearse.TimelineRecorder.Replicas;
-import io.github.kafkak3s.lint.proof.Cause;
-import io.github.kafkak3s.lint.proof.Failure;
+import io.github.kafkak3s.lint.proof.AffectedComponent;
+import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -35,18 +35,18 @@ final class FailureSets {
    * @param diskLossSets sets of pods that must be down together to lose their disks
    * @param omitSinglePods whether to omit single-pod sets because they were already tested
    */
-  static List<List<String>> of(
+  static List<List<String>> choose(
       RehearsalContext context,
-      Expectation model,
+      AvailabilityPredictor model,
       List<Guarantee> guarantees,
       List<List<String>> diskLossSets,
       boolean omitSinglePods) {
     FailureSets found = new FailureSets(context);
-    for (Promise promise : List.of(Promise.CONTROL, Promise.WRITES, Promise.READS)) {
-      model.smallestFailure(promise, Failure.POD).ifPresent(each -> found.add(promise, each));
+    for (Capability promise : List.of(Capability.CONTROL, Capability.WRITES, Capability.READS)) {
+      model.smallestFailure(promise, FailureType.POD).ifPresent(each -> found.addToleratedAndBreakingSets(promise, each));
     }
     guarantees.stream()
-        .filter(each -> each.promise() != Promise.DURABILITY)
+        .filter(each -> each.capability() != Capability.DURABILITY)
         .forEach(each -> found.addIfNotEmpty(model.podsToKill(each)));
     // Add each set of pods that must lose their disks, unless an existing set already contains all
     // of those pods.
@@ -64,7 +64,7 @@ final class FailureSets {
    * it is a broker. The pods in {@code last} come last, so that they can stay down.
    */
   static List<List<String>> singlePodSets(RehearsalContext context, List<String> last) {
-    String leader = context.recorder().leader();
+    String leader = context.recorder().quorumLeader();
     return context.pods().stream()
         .filter(pod -> pod.node().isBroker() || pod.name().equals(leader))
         .sorted(Comparator.comparing(pod -> pod.name().equals(leader)
@@ -74,7 +74,7 @@ final class FailureSets {
         .toList();
   }
 
-  private void add(Promise promise, MinimalFailure smallest) {
+  private void addToleratedAndBreakingSets(Capability promise, MinimalFailure smallest) {
     if (smallest.size() == 0) {
       return;
     }
@@ -95,10 +95,10 @@ final class FailureSets {
    * Returns pods whose failure breaks the quorum. To break writes, the result also includes a
    * broker, because existing producers keep working without a quorum until a broker fails.
    */
-  private List<String> podsThatBreakQuorum(Promise promise, MinimalFailure smallest) {
+  private List<String> podsThatBreakQuorum(Capability promise, MinimalFailure smallest) {
     List<String> pods = new ArrayList<>(smallest.pods());
     boolean hasBroker = pods.stream().anyMatch(pod -> context.pod(pod).node().isBroker());
-    if (promise == Promise.WRITES && !hasBroker) {
+    if (promise == Capability.WRITES && !hasBroker) {
       pods.add(context.brokers().get(0).name());
     }
     return pods;
@@ -108,17 +108,17 @@ final class FailureSets {
    * Returns the pods that hold enough replicas of one partition to break the promise. It uses the
    * first partition whose replication settings match the given cause.
    */
-  private Optional<List<String>> replicasThatBreakPromise(Promise promise, Cause cause) {
-    int lost = promise == Promise.READS ? cause.replicas() : cause.replicas() - cause.minIsr() + 1;
-    return context.recorder().replicas().entrySet().stream()
+  private Optional<List<String>> replicasThatBreakPromise(Capability promise, AffectedComponent cause) {
+    int lost = promise == Capability.READS ? cause.replicas() : cause.replicas() - cause.minIsr() + 1;
+    return context.recorder().replicasByPartition().entrySet().stream()
         .filter(each -> matchesCause(each, cause))
         .map(each -> each.getValue().all().subList(0, lost))
         .findFirst();
   }
 
-  private boolean matchesCause(Map.Entry<String, Replicas> partition, Cause cause) {
+  private boolean matchesCause(Map.Entry<String, Replicas> partition, AffectedComponent cause) {
     RehearsalContext.Topic topic =
-        context.topics().get(Expectation.topicOfPartition(partition.getKey()));
+        context.topics().get(AvailabilityPredictor.topicOfPartition(partition.getKey()));
     return topic != null
         && topic.replicas() == cause.replicas()
         && topic.minIsr() == cause.minIsr()

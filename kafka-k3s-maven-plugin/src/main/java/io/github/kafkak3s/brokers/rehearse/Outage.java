@@ -3,7 +3,7 @@ package io.github.kafkak3s.brokers.rehearse;
 import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalException;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +22,16 @@ final class Outage {
    * The promises that clients can observe (writes, reads and topic creation), in the order in which
    * they are reported.
    */
-  static final List<Promise> PROMISES = List.of(Promise.WRITES, Promise.READS, Promise.CONTROL);
+  static final List<Capability> OBSERVABLE_PROMISES = List.of(Capability.WRITES, Capability.READS, Capability.CONTROL);
 
   private static final long PROBE_TIMEOUT_MILLIS = 60_000;
 
   private final RehearsalContext context;
   private final List<String> away;
-  private final Function<Promise, Optional<Boolean>> expected;
+  private final Function<Capability, Optional<Boolean>> expected;
   private final long begin;
   private final CompletableFuture<List<List<String>>> probe;
-  private final Map<Promise, Long> held = new EnumMap<>(Promise.class);
+  private final Map<Capability, Long> held = new EnumMap<>(Capability.class);
   private List<String> unwritten = List.of();
   private List<String> unread = List.of();
   private boolean wereAllBrokersDown;
@@ -45,7 +45,7 @@ final class Outage {
   Outage(
       RehearsalContext context,
       List<String> downPods,
-      Function<Promise, Optional<Boolean>> expected) {
+      Function<Capability, Optional<Boolean>> expected) {
     this.context = context;
     this.away = List.copyOf(downPods);
     this.expected = expected;
@@ -65,13 +65,13 @@ final class Outage {
     unwritten = context.ledger().partitionsNotWrittenSince(begin);
     unread = context.ledger().partitionsNotReadSince(begin);
     if (unwritten.isEmpty()) {
-      held.putIfAbsent(Promise.WRITES, end);
+      held.putIfAbsent(Capability.WRITES, end);
     }
     if (unread.isEmpty()) {
-      held.putIfAbsent(Promise.READS, end);
+      held.putIfAbsent(Capability.READS, end);
     }
     if (probe.isDone() && !probe.isCompletedExceptionally()) {
-      held.putIfAbsent(Promise.CONTROL, end);
+      held.putIfAbsent(Capability.CONTROL, end);
     }
   }
 
@@ -95,10 +95,10 @@ final class Outage {
    * Observes the outage until {@link #isConclusive} returns true or the maximum time has passed.
    * Both times are in ms.
    */
-  void watch(long minMillis, long maxMillis)
+  void observeUntilConclusive(long minMillis, long maxMillis)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     do {
-      context.sleepAndSupervise();
+      context.sleepAndRestartFailedPods();
       poll();
     } while (!isConclusive(minMillis) && durationMillis() < maxMillis);
   }
@@ -107,30 +107,30 @@ final class Outage {
    * Returns the promises that could be tested in this outage. Topic creation ({@code CONTROL})
    * cannot be tested while all brokers are down.
    */
-  List<Promise> observablePromises() {
-    return wereAllBrokersDown && !holds(Promise.CONTROL)
-        ? List.of(Promise.WRITES, Promise.READS)
-        : PROMISES;
+  List<Capability> observablePromises() {
+    return wereAllBrokersDown && !holds(Capability.CONTROL)
+        ? List.of(Capability.WRITES, Capability.READS)
+        : OBSERVABLE_PROMISES;
   }
 
   /**
    * Returns whether the operation behind a promise, such as writing, succeeded during the outage.
    */
-  boolean holds(Promise promise) {
+  boolean holds(Capability promise) {
     return held.containsKey(promise);
   }
 
   /**
    * Describes how long the operation behind a promise took to succeed, or for how long it failed.
    */
-  String describeMeasurement(Promise promise) {
+  String describeMeasurement(Capability promise) {
     Long at = held.get(promise);
-    if (promise == Promise.CONTROL) {
+    if (promise == Capability.CONTROL) {
       return at == null
           ? "no topic could be created in " + formatSeconds(durationMillis())
           : "a topic was created after " + formatSeconds(at - begin);
     }
-    boolean isWrites = promise == Promise.WRITES;
+    boolean isWrites = promise == Capability.WRITES;
     if (at != null) {
       return "every partition %s after %s"
           .formatted(isWrites ? "acknowledged" : "was read", formatSeconds(at - begin));

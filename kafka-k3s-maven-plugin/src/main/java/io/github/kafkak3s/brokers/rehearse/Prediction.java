@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,24 +17,24 @@ import java.util.Optional;
  * @param measurement the measurement, such as {@code first acknowledgement after 9.4 s}
  */
 public record Prediction(
-    Promise promise,
+    Capability promise,
     String event,
     List<String> downPods,
     Optional<String> guarantee,
     Optional<Boolean> model,
     Optional<Boolean> observed,
     String measurement) {
-  public boolean isCompared() {
+  public boolean hasPredictionAndObservation() {
     return model.isPresent() && observed.isPresent();
   }
 
   /** Returns whether the observation contradicts the prediction, which is a bug in this plugin. */
   public boolean isDisagreement() {
-    return isCompared() && !model.equals(observed);
+    return hasPredictionAndObservation() && !model.equals(observed);
   }
 
   /** Returns whether the brokers violated a guarantee. */
-  public boolean isBroken() {
+  public boolean violatesGuarantee() {
     return guarantee.isPresent() && observed.isPresent() && !observed.get();
   }
 }

@@ -14,20 +14,20 @@ final class RecordLedger {
   static final int BUCKET_MILLIS = 250;
 
   private final Map<String, PartitionState> ledger = new TreeMap<>();
-  private final TreeMap<Long, Timeline.Latency> buckets = new TreeMap<>();
+  private final TreeMap<Long, Timeline.LatencyBucket> buckets = new TreeMap<>();
   private String lastFailure = "";
-  private Gap longest = Gap.NONE;
-  private Gap total = Gap.NONE;
+  private AcknowledgementGap longest = AcknowledgementGap.NONE;
+  private AcknowledgementGap total = AcknowledgementGap.NONE;
 
   /** An interval in which a partition had pending records but did not acknowledge any of them. */
-  record Gap(String partition, long from, long to) {
-    static final Gap NONE = new Gap("", 0, 0);
+  record AcknowledgementGap(String partition, long from, long to) {
+    static final AcknowledgementGap NONE = new AcknowledgementGap("", 0, 0);
 
     long length() {
       return to - from;
     }
 
-    Gap longerOf(Gap other) {
+    AcknowledgementGap longerOf(AcknowledgementGap other) {
       return other.length() > length() ? other : this;
     }
   }
@@ -44,26 +44,26 @@ final class RecordLedger {
     private long found = Long.MIN_VALUE;
     private boolean isVerified;
 
-    Gap gap(String partition, long now) {
+    AcknowledgementGap currentGap(String partition, long now) {
       return waiting.isEmpty()
-          ? Gap.NONE
-          : new Gap(partition, Math.max(waiting.firstEntry().getValue(), lastAnswer), now);
+          ? AcknowledgementGap.NONE
+          : new AcknowledgementGap(partition, Math.max(waiting.firstEntry().getValue(), lastAnswer), now);
     }
   }
 
-  private PartitionState of(String partition) {
+  private PartitionState stateOf(String partition) {
     return ledger.computeIfAbsent(partition, each -> new PartitionState());
   }
 
   synchronized void recordSend(String partition, long number, long at) {
-    PartitionState account = of(partition);
+    PartitionState account = stateOf(partition);
     account.sent++;
     account.waiting.put(number, at);
   }
 
   synchronized void recordAcknowledgement(String partition, int number, long sentAt, long at) {
-    PartitionState account = of(partition);
-    longest = longest.longerOf(account.gap(partition, at));
+    PartitionState account = stateOf(partition);
+    longest = longest.longerOf(account.currentGap(partition, at));
     account.waiting.remove((long) number);
     account.lastAnswer = at;
     account.acknowledged.set(number);
@@ -73,8 +73,8 @@ final class RecordLedger {
 
   synchronized void recordFailure(String partition, int number, long at, String error) {
     lastFailure = error;
-    PartitionState account = of(partition);
-    longest = longest.longerOf(account.gap(partition, at));
+    PartitionState account = stateOf(partition);
+    longest = longest.longerOf(account.currentGap(partition, at));
     account.waiting.remove((long) number);
     account.failed++;
     addToLatencyBucket(at, 0, 0, 1);
@@ -84,8 +84,8 @@ final class RecordLedger {
     long start = at / BUCKET_MILLIS * BUCKET_MILLIS;
     buckets.merge(
         start,
-        new Timeline.Latency(start, count, latency, failed),
-        (one, other) -> new Timeline.Latency(
+        new Timeline.LatencyBucket(start, count, latency, failed),
+        (one, other) -> new Timeline.LatencyBucket(
             start,
             one.count() + other.count(),
             Math.max(one.maxLatency(), other.maxLatency()),
@@ -94,12 +94,12 @@ final class RecordLedger {
 
   /** Marks a record as received by the consumer that follows the end of the partition. */
   synchronized void recordConsumption(String partition, int number) {
-    of(partition).read.set(number);
+    stateOf(partition).read.set(number);
   }
 
   /** Records a successful read of a partition's oldest record, requested at the given time. */
   synchronized void recordProbeRead(String partition, long requestTime) {
-    PartitionState account = of(partition);
+    PartitionState account = stateOf(partition);
     account.found = Math.max(account.found, requestTime);
   }
 
@@ -108,7 +108,7 @@ final class RecordLedger {
    * {@code 0-17,19-20}.
    */
   synchronized void recordFullRead(String partition, String ranges) {
-    PartitionState account = of(partition);
+    PartitionState account = stateOf(partition);
     account.isVerified = true;
     account.verified.clear();
     for (String range : ranges.isEmpty() ? new String[0] : ranges.split(",")) {
@@ -134,7 +134,7 @@ final class RecordLedger {
   }
 
   /** Returns the producer's most recent send error, or an empty string if no send has failed. */
-  synchronized String lastFailure() {
+  synchronized String lastSendError() {
     return lastFailure;
   }
 
@@ -143,20 +143,20 @@ final class RecordLedger {
   }
 
   /**
-   * Returns the longest {@link Gap} since the previous call. A gap that is still ongoing is
+   * Returns the longest {@link AcknowledgementGap} since the previous call. A gap that is still ongoing is
    * measured from its start.
    */
-  synchronized Gap takeLongestGap(long now) {
-    Gap gap = longestGap(now);
+  synchronized AcknowledgementGap takeLongestGap(long now) {
+    AcknowledgementGap gap = longestGap(now);
     total = total.longerOf(gap);
-    longest = Gap.NONE;
+    longest = AcknowledgementGap.NONE;
     return gap;
   }
 
-  private Gap longestGap(long now) {
-    Gap gap = longest;
+  private AcknowledgementGap longestGap(long now) {
+    AcknowledgementGap gap = longest;
     for (Map.Entry<String, PartitionState> each : ledger.entrySet()) {
-      gap = gap.longerOf(each.getValue().gap(each.getKey(), now));
+      gap = gap.longerOf(each.getValue().currentGap(each.getKey(), now));
     }
     return gap;
   }
@@ -174,8 +174,8 @@ final class RecordLedger {
     return lost;
   }
 
-  synchronized Rehearsal.Traffic traffic(long now) {
-    Gap gap = total.longerOf(longestGap(now));
+  synchronized Rehearsal.Traffic trafficStatistics(long now) {
+    AcknowledgementGap gap = total.longerOf(longestGap(now));
     long sent = 0;
     long acknowledged = 0;
     long failed = 0;
@@ -194,7 +194,7 @@ final class RecordLedger {
   }
 
   /** Returns the latency buckets, oldest first. */
-  synchronized List<Timeline.Latency> latencies() {
+  synchronized List<Timeline.LatencyBucket> latencies() {
     return List.copyOf(buckets.values());
   }
 }

@@ -77,7 +77,7 @@ public record Rehearsal(
    */
   public Verdict verdict() {
     boolean isBroken = steps.stream().anyMatch(step -> step.outcome() == StepResult.Outcome.FAILED)
-        || predictions.stream().anyMatch(Prediction::isBroken);
+        || predictions.stream().anyMatch(Prediction::violatesGuarantee);
     if (isBroken) {
       return Verdict.BROKEN;
     }
@@ -89,7 +89,7 @@ public record Rehearsal(
         : Verdict.HOLDS;
   }
 
-  public long duration() {
+  public long durationMillis() {
     return steps.stream().mapToLong(StepResult::to).max().orElse(0);
   }
 }

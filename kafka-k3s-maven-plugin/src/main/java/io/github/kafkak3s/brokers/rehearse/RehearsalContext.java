@@ -87,7 +87,7 @@ record RehearsalContext(
   }
 
   /** Returns the pods of each workload, in order. */
-  Map<Workload, List<PodHandle>> workloads() {
+  Map<Workload, List<PodHandle>> podsByWorkload() {
     return pods.stream()
         .collect(Collectors.groupingBy(
             pod -> pod.node().workload(), LinkedHashMap::new, Collectors.toList()));
@@ -115,7 +115,7 @@ record RehearsalContext(
   }
 
   /** Records a difference from the manifests; see {@link LocalChange}. */
-  void recordDifference(List<String> pods, String subject, String from, String to, String reason) {
+  void recordLocalChange(List<String> pods, String subject, String from, String to, String reason) {
     localChanges.add(new LocalChange(pods, subject, from, to, reason));
   }
 
@@ -163,7 +163,7 @@ record RehearsalContext(
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     long end = now() + timeoutMillis;
     do {
-      sleepAndSupervise();
+      sleepAndRestartFailedPods();
       if (condition.getAsBoolean()) {
         return true;
       }
@@ -172,7 +172,7 @@ record RehearsalContext(
   }
 
   /** Sleeps briefly, restarts failed pods and checks the rehearsal's deadline. */
-  void sleepAndSupervise() throws RehearsalTimeoutException, LocalException, InterruptedException {
+  void sleepAndRestartFailedPods() throws RehearsalTimeoutException, LocalException, InterruptedException {
     clock.sleep(POLL_INTERVAL_MILLIS);
     client.requireRunning();
     supervisor.restartAndPoll();
@@ -183,23 +183,23 @@ record RehearsalContext(
 
   /** Waits until every pod is ready and every partition has all of its replicas in sync. */
   boolean awaitHealthy() throws RehearsalTimeoutException, LocalException, InterruptedException {
-    return await(START_TIMEOUT, () -> supervisor.areReady(pods) && isInSync());
+    return await(START_TIMEOUT, () -> supervisor.areReady(pods) && areAllReplicasInSync());
   }
 
-  boolean isInSync() {
-    return recorder.replicas().values().stream()
+  boolean areAllReplicasInSync() {
+    return recorder.replicasByPartition().values().stream()
         .allMatch(TimelineRecorder.Replicas::isFullyReplicated);
   }
 
   /**
    * Describes the pods that are not ready or, if all are ready, the under-replicated partitions.
    */
-  String describeUnhealthy() {
+  String describeHealthProblems() {
     List<String> names = pods.stream()
         .filter(pod -> !supervisor.isReady(pod))
         .map(PodHandle::name)
         .toList();
-    List<String> partitions = recorder.replicas().entrySet().stream()
+    List<String> partitions = recorder.replicasByPartition().entrySet().stream()
         .filter(each -> !each.getValue().isFullyReplicated())
         .map(Map.Entry::getKey)
         .toList();

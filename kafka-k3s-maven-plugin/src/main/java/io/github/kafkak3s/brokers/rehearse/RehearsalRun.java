@@ -26,23 +26,23 @@ public final class RehearsalRun {
   private static final String CLIENT_HEAP = "96m";
 
   private final RehearsalContext context;
-  private final Expectation model;
+  private final AvailabilityPredictor model;
   private final Guarantees guarantees;
-  private final LostDisks disks;
+  private final DiskLossSimulator disks;
   private final RehearsalSettings settings;
-  private final DeclaredTopics.Program provisioner;
+  private final ProvisioningStep.ProvisionerLauncher provisioner;
   private final List<StepResult> results = new ArrayList<>();
 
   RehearsalRun(
       RehearsalContext context,
-      Expectation model,
+      AvailabilityPredictor model,
       Guarantees guarantees,
       RehearsalSettings settings,
-      DeclaredTopics.Program provisioner) {
+      ProvisioningStep.ProvisionerLauncher provisioner) {
     this.context = context;
     this.model = model;
     this.guarantees = guarantees;
-    this.disks = new LostDisks(context, model, guarantees, settings.steps().contains(Step.VERIFY));
+    this.disks = new DiskLossSimulator(context, model, guarantees, settings.steps().contains(Step.VERIFY));
     this.settings = settings;
     this.provisioner = provisioner;
   }
@@ -72,12 +72,12 @@ public final class RehearsalRun {
             .findFirst()
             .orElse("node " + id));
     List<String> arguments =
-        List.of(local.clientProperties(local.clientListener()).toString(), Long.toString(zero));
+        List.of(local.writeClientProperties(local.preferredClientListener()).toString(), Long.toString(zero));
     Path log = local.pods().get(0).log().resolveSibling("drill-clients.log");
     try (ClientProcess client = new ClientProcess(
         local.startChild(CLIENT_MAIN_CLASS, CLIENT_HEAP, arguments, log),
         log,
-        new ClientEvents(ledger, recorder))) {
+        new ClientEventParser(ledger, recorder))) {
       RehearsalContext context = new RehearsalContext(
           cluster, pods, client, ledger, recorder, clock, settings.limit().toMillis(), progress);
       context.refusedClients().addAll(local.refusedClients());
@@ -86,7 +86,7 @@ public final class RehearsalRun {
           .findFirst();
       RehearsalRun run = new RehearsalRun(
           context,
-          new Expectation(proof, cluster),
+          new AvailabilityPredictor(proof, cluster),
           new Guarantees(bundle.context().guarantees()),
           settings,
           () -> Provisioner.start(bundle, local));
@@ -125,7 +125,7 @@ public final class RehearsalRun {
   private StepResult runStep(Step step, long from) throws LocalException, InterruptedException {
     context.recorder().recordAction(step.label(), from);
     try {
-      StepActions.Result result = actionsFor(step).run();
+      StepRunner.Result result = actionsFor(step).run();
       List<String> problems = context.recorder().takeClientErrors();
       List<String> details = new ArrayList<>(result.details());
       details.addAll(problems);
@@ -141,14 +141,14 @@ public final class RehearsalRun {
               + formatSeconds(settings.limit().toMillis()),
           context.supervisor().areReady(context.pods())
               ? List.of()
-              : List.of(context.describeUnhealthy()));
+              : List.of(context.describeHealthProblems()));
     }
   }
 
-  private StepActions actionsFor(Step step) {
+  private StepRunner actionsFor(Step step) {
     return switch (step) {
       case FORM -> new ClusterStart(context);
-      case TOPICS -> new DeclaredTopics(context, provisioner, new TopicSetup(context));
+      case TOPICS -> new ProvisioningStep(context, provisioner, new TopicSetup(context));
       case ROLL -> new RollingRestart(context, model, disks);
       case KILL -> {
         List<String> next = settings.steps().contains(Step.LIMITS)
@@ -158,18 +158,18 @@ public final class RehearsalRun {
       }
       case LIMITS ->
         createFailureStep(step, failureSets(settings.steps().contains(Step.KILL)), List.of());
-      case DISKS -> new DiskLoss(context, model, guarantees);
-      case VERIFY -> new Verification(context, disks, settings.steps().contains(Step.DISKS));
+      case DISKS -> new DiskLossStep(context, model, guarantees);
+      case VERIFY -> new RecordVerificationStep(context, disks, settings.steps().contains(Step.DISKS));
     };
   }
 
   private List<List<String>> failureSets(boolean omitSinglePods) {
-    return FailureSets.of(
+    return FailureSets.choose(
         context, model, guarantees.declaredGuarantees(), disks.plannedPodSets(), omitSinglePods);
   }
 
-  private StepActions createFailureStep(Step step, List<List<String>> sets, List<String> next) {
-    return new Failures(context, step, model, guarantees, disks, sets, next);
+  private StepRunner createFailureStep(Step step, List<List<String>> sets, List<String> next) {
+    return new PodKillStep(context, step, model, guarantees, disks, sets, next);
   }
 
   private Optional<String> skipReason(Step step) {
@@ -192,7 +192,7 @@ public final class RehearsalRun {
     };
     return context.supervisor().areReady(needed)
         ? Optional.empty()
-        : Optional.of("not tried, because " + context.describeUnhealthy());
+        : Optional.of("not tried, because " + context.describeHealthProblems());
   }
 
   Rehearsal buildResult(List<LocalChange> replacements, List<String> untestedParts) {
@@ -203,17 +203,17 @@ public final class RehearsalRun {
     allLeftOut.addAll(context.untestedParts());
     allLeftOut.addAll(guarantees.untestedGuarantees(model));
     allLeftOut.addAll(disks.untestedGuarantees());
-    if (cluster.release().has(Threshold.SHARE_GROUPS)) {
+    if (cluster.oldestRelease().isAtLeast(Threshold.SHARE_GROUPS)) {
       allLeftOut.add("share groups: only the replicas of their topic are tested");
     }
     return new Rehearsal(
         cluster.workloads().get(0).object().file(),
         cluster.name(),
-        cluster.release().version(),
+        cluster.oldestRelease().version(),
         context.pods().stream().map(RehearsalRun::toPodInfo).toList(),
         results,
         context.predictions(),
-        context.ledger().traffic(context.now()),
+        context.ledger().trafficStatistics(context.now()),
         context.recorder().timeline(context.ledger().latencies()),
         allReplacements,
         allLeftOut);

@@ -6,7 +6,7 @@ import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.PodHandle;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
 import io.github.kafkak3s.lint.proof.RollingUpdate;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import io.github.kafkak3s.manifests.objects.Probe;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
@@ -19,14 +19,14 @@ import java.util.stream.Stream;
  * Replaces every pod like a StatefulSet rolling update: one at a time from the highest ordinal
  * down, with all workloads in parallel. PodDisruptionBudgets do not apply to updates.
  */
-final class RollingRestart implements StepActions {
+final class RollingRestart implements StepRunner {
   private static final long OBSERVATION_MILLIS = 2_500;
   private static final long MAX_DOWNTIME_MILLIS = 15_000;
-  private static final int GRACE_SECONDS = 30;
+  private static final int DEFAULT_GRACE_PERIOD_SECONDS = 30;
 
   private final RehearsalContext context;
-  private final Expectation model;
-  private final LostDisks disks;
+  private final AvailabilityPredictor model;
+  private final DiskLossSimulator disks;
   private final boolean isTogether;
   private final boolean isPromised;
   private final List<WorkloadRollout> lanes = new ArrayList<>();
@@ -51,7 +51,7 @@ final class RollingRestart implements StepActions {
     private WorkloadRollout(Workload workload, List<PodHandle> pods) {
       left = new ArrayList<>(pods);
       Collections.reverse(left);
-      atOnce = RollingUpdate.podsAtOnce(workload);
+      atOnce = RollingUpdate.maxPodsDownAtOnce(workload);
       minReady =
           parseSecondsAsMillis(workload.object().node().textAt("spec", "minReadySeconds"), 0);
     }
@@ -75,44 +75,44 @@ final class RollingRestart implements StepActions {
 
     private long gracePeriodMillis() {
       return parseSecondsAsMillis(
-          pod.node().workload().podSpec().textAt("terminationGracePeriodSeconds"), GRACE_SECONDS);
+          pod.node().workload().podSpec().textAt("terminationGracePeriodSeconds"), DEFAULT_GRACE_PERIOD_SECONDS);
     }
 
-    private void enter(Phase next, long now) {
+    private void enterPhase(Phase next, long now) {
       phase = next;
       since = now;
     }
   }
 
-  RollingRestart(RehearsalContext context, Expectation model, LostDisks disks) {
+  RollingRestart(RehearsalContext context, AvailabilityPredictor model, DiskLossSimulator disks) {
     this.context = context;
     this.model = model;
     this.disks = disks;
     // kubectl apply updates all workloads at the same time. If that alone stops writes, the cluster
     // is not required to keep accepting writes during the update.
-    this.isTogether = model.isBrokenByConcurrentUpdates(Promise.WRITES);
+    this.isTogether = model.isBrokenByConcurrentUpdates(Capability.WRITES);
     this.isPromised = context.brokers().size() > 1 && !isTogether;
   }
 
-  private Optional<Boolean> predictHolds(Promise promise) {
+  private Optional<Boolean> predictHolds(Capability promise) {
     return model.holdsDuringRollingUpdate(promise, context.brokers().size());
   }
 
   @Override
   public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
-    context.workloads().forEach(this::addRollout);
+    context.podsByWorkload().forEach(this::addRollout);
     context.ledger().takeLongestGap(context.now());
     long begin = context.now();
     while (lanes.stream().anyMatch(lane -> !lane.isDone()) && details.isEmpty()) {
-      context.sleepAndSupervise();
+      context.sleepAndRestartFailedPods();
       for (WorkloadRollout lane : lanes) {
-        advance(lane);
+        advanceRollout(lane);
       }
     }
     if (!context.awaitHealthy()) {
-      details.add(context.describeUnhealthy());
+      details.add(context.describeHealthProblems());
     }
-    RecordLedger.Gap gap = context.ledger().takeLongestGap(context.now());
+    RecordLedger.AcknowledgementGap gap = context.ledger().takeLongestGap(context.now());
     recordPredictions(gap);
     String figure = "%s of %s pods replaced in %s, longest wait for an acknowledgement %s"
         .formatted(
@@ -121,7 +121,7 @@ final class RollingRestart implements StepActions {
             formatSeconds(context.now() - begin),
             formatSeconds(gap.length()));
     boolean hasPassed = details.isEmpty();
-    if (isTogether && outages().anyMatch(each -> !each.holds(Promise.WRITES))) {
+    if (isTogether && outages().anyMatch(each -> !each.holds(Capability.WRITES))) {
       details.add(
           "writes stop when all workloads are updated at once, since too many replicas are down"
               + " together: apply changes to one workload after the other");
@@ -146,7 +146,7 @@ final class RollingRestart implements StepActions {
     }
     lanes.add(lane);
     if (lane.minReady > 0) {
-      context.recordDifference(
+      context.recordLocalChange(
           names,
           "minReadySeconds",
           Long.toString(lane.minReady / 1_000),
@@ -154,7 +154,7 @@ final class RollingRestart implements StepActions {
           "waiting longer would show nothing more");
     }
     Probe.of(pods.get(0).node().container(), "readinessProbe")
-        .ifPresent(probe -> context.recordDifference(
+        .ifPresent(probe -> context.recordLocalChange(
             names,
             "readinessProbe.periodSeconds",
             Integer.toString(probe.numericField("periodSeconds")),
@@ -166,9 +166,9 @@ final class RollingRestart implements StepActions {
     return 1_000L * (seconds.matches("[0-9]{1,6}") ? Integer.parseInt(seconds) : defaultSeconds);
   }
 
-  private void advance(WorkloadRollout rollout) throws LocalException, InterruptedException {
+  private void advanceRollout(WorkloadRollout rollout) throws LocalException, InterruptedException {
     for (PodReplacement turn : rollout.turns) {
-      advance(rollout, turn);
+      advanceReplacement(rollout, turn);
     }
     rollout.turns.removeIf(turn -> turn.phase == Phase.DONE);
     while (rollout.turns.size() < rollout.atOnce && !rollout.left.isEmpty() && details.isEmpty()) {
@@ -180,7 +180,7 @@ final class RollingRestart implements StepActions {
     }
   }
 
-  private void advance(WorkloadRollout rollout, PodReplacement replacement)
+  private void advanceReplacement(WorkloadRollout rollout, PodReplacement replacement)
       throws LocalException, InterruptedException {
     long now = context.now();
     long length = now - replacement.since;
@@ -194,7 +194,7 @@ final class RollingRestart implements StepActions {
           }
           replacement.outage =
               new Outage(context, List.of(replacement.pod.name()), this::predictHolds);
-          replacement.enter(Phase.AWAY, now);
+          replacement.enterPhase(Phase.AWAY, now);
         }
       }
       case AWAY -> {
@@ -203,12 +203,12 @@ final class RollingRestart implements StepActions {
           disks.emptyEphemeralDisks(replacement.pod);
           context.reportAction(Step.ROLL, replacement.pod.name() + " starts again");
           context.supervisor().start(List.of(replacement.pod));
-          replacement.enter(Phase.STARTING, now);
+          replacement.enterPhase(Phase.STARTING, now);
         }
       }
       case STARTING -> {
         if (context.supervisor().isReady(replacement.pod)) {
-          replacement.enter(Phase.SETTLING, now);
+          replacement.enterPhase(Phase.SETTLING, now);
         } else if (length > RehearsalContext.START_TIMEOUT) {
           details.add("%s is not ready %s after its start%s"
               .formatted(
@@ -217,9 +217,9 @@ final class RollingRestart implements StepActions {
       }
       case SETTLING -> {
         boolean isBack =
-            context.isInSync() && context.recorder().haveVotersCaughtUpSince(replacement.since);
+            context.areAllReplicasInSync() && context.recorder().haveVotersCaughtUpSince(replacement.since);
         if (isBack || length >= rollout.minReady) {
-          replacement.enter(Phase.DONE, now);
+          replacement.enterPhase(Phase.DONE, now);
         }
       }
       case DONE -> throw new IllegalStateException(replacement.pod.name());
@@ -231,8 +231,8 @@ final class RollingRestart implements StepActions {
     return errors.isEmpty() ? "" : ": " + String.join("; ", errors);
   }
 
-  private void recordPredictions(RecordLedger.Gap gap) {
-    for (Promise promise : Outage.PROMISES) {
+  private void recordPredictions(RecordLedger.AcknowledgementGap gap) {
+    for (Capability promise : Outage.OBSERVABLE_PROMISES) {
       List<Outage> seen =
           outages().filter(each -> each.observablePromises().contains(promise)).toList();
       Optional<Outage> worst =
@@ -241,14 +241,14 @@ final class RollingRestart implements StepActions {
           promise,
           lanes.size() > 1 ? "an update of all workloads at once" : "an update",
           List.of(),
-          isPromised && promise == Promise.WRITES
-              ? Optional.of(Guarantees.ROLLING_UPDATE)
+          isPromised && promise == Capability.WRITES
+              ? Optional.of(Guarantees.WRITES_DURING_ROLLING_UPDATE)
               : Optional.empty(),
           predictHolds(promise),
           seen.isEmpty() ? Optional.empty() : Optional.of(worst.isEmpty()),
           seen.isEmpty() ? "no broker was left to ask" : describeMeasurement(promise, worst, gap));
       context.predictions().add(claim);
-      if (claim.isBroken()) {
+      if (claim.violatesGuarantee()) {
         details.add(promise.displayName() + " stopped while "
             + worst.orElseThrow().downPods().get(0) + " was replaced: " + claim.measurement());
       }
@@ -256,14 +256,14 @@ final class RollingRestart implements StepActions {
   }
 
   private static String describeMeasurement(
-      Promise promise, Optional<Outage> worst, RecordLedger.Gap gap) {
+      Capability promise, Optional<Outage> worst, RecordLedger.AcknowledgementGap gap) {
     String stall = "longest wait for an acknowledgement " + formatSeconds(gap.length());
     return worst
         .map(each -> "while %s was down, %s%s"
             .formatted(
                 each.downPods().get(0),
                 each.describeMeasurement(promise),
-                promise == Promise.WRITES ? ", " + stall : ""))
-        .orElse(promise == Promise.WRITES ? stall : "continued while each pod was down");
+                promise == Capability.WRITES ? ", " + stall : ""))
+        .orElse(promise == Capability.WRITES ? stall : "continued while each pod was down");
   }
 }

@@ -30,7 +30,7 @@ final class StartDiagnosis {
    * if the cluster formed.
    */
   List<String> findProblems() {
-    checkIds();
+    checkDuplicateNodeIds();
     checkVoters();
     checkQuorum();
     checkBrokers();
@@ -38,7 +38,7 @@ final class StartDiagnosis {
     return List.copyOf(sentences);
   }
 
-  private void checkIds() {
+  private void checkDuplicateNodeIds() {
     Map<Integer, List<String>> byId = new TreeMap<>();
     for (PodHandle pod : context.pods()) {
       byId.computeIfAbsent(pod.id(), each -> new ArrayList<>()).add(pod.name());
@@ -109,7 +109,7 @@ final class StartDiagnosis {
     PodSupervisor supervisor = context.supervisor();
     Optional<String> refusal = supervisor.formatError(pod);
     boolean isReady = supervisor.isReady(pod);
-    List<String> meanings = PodLog.explanations(pod.log());
+    List<String> meanings = PodLogDiagnosis.findExplanations(pod.log());
     if (isReady && (sentences.isEmpty() || meanings.isEmpty())) {
       return;
     }
@@ -120,7 +120,7 @@ final class StartDiagnosis {
       state = "was not started, because it waits for the pod before it";
     } else if (supervisor.failedPods().contains(pod)) {
       List<Integer> exits = supervisor.exitCodes(pod);
-      state = "exited by itself " + formatTimes(exits.size()) + ", with exit code "
+      state = "exited by itself " + formatRepeatCount(exits.size()) + ", with exit code "
           + exits.stream().distinct().map(String::valueOf).collect(Collectors.joining(" and "));
     } else {
       state = isReady ? "runs" : "runs, but is not ready";
@@ -133,7 +133,7 @@ final class StartDiagnosis {
         pod.name() + " " + state + (words.isEmpty() ? "" : "; " + String.join("; ", words)));
   }
 
-  private static String formatTimes(int count) {
+  private static String formatRepeatCount(int count) {
     return count == 1 ? "once" : count + " times";
   }
 }

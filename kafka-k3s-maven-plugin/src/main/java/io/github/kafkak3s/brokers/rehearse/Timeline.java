@@ -15,10 +15,10 @@ import java.util.List;
  */
 public record Timeline(
     List<Span> spans,
-    List<Leader> leaders,
-    List<Partition> partitions,
-    List<Latency> latencies,
-    List<Mark> marks) {
+    List<LeaderChange> leaders,
+    List<PartitionChange> partitions,
+    List<LatencyBucket> latencies,
+    List<ActionMarker> marks) {
   /**
    * An interval in which a pod was {@code ready}, {@code starting}, {@code stopping} or
    * {@code down}.
@@ -26,10 +26,10 @@ public record Timeline(
   public record Span(String pod, long from, long to, String state) {}
 
   /** A change of quorum leader. The pod name is empty if the quorum has no leader. */
-  public record Leader(long at, String pod) {}
+  public record LeaderChange(long at, String pod) {}
 
   /** A change of a partition's leader or in-sync replicas, given as pod names. */
-  public record Partition(long at, String partition, String leader, List<String> inSync) {}
+  public record PartitionChange(long at, String partition, String leader, List<String> inSync) {}
 
   /**
    * Acknowledgement statistics for one time bucket.
@@ -39,8 +39,8 @@ public record Timeline(
    * @param maxLatency the highest latency from send to acknowledgement, in ms
    * @param failed the number of records that the producer failed to send
    */
-  public record Latency(long at, int count, long maxLatency, int failed) {}
+  public record LatencyBucket(long at, int count, long maxLatency, int failed) {}
 
   /** An action performed by the rehearsal, such as killing a pod. */
-  public record Mark(long at, String text) {}
+  public record ActionMarker(long at, String text) {}
 }

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-import io.github.kafkak3s.brokers.rehearse.Timeline.Leader;
-import io.github.kafkak3s.brokers.rehearse.Timeline.Mark;
-import io.github.kafkak3s.brokers.rehearse.Timeline.Partition;
+import io.github.kafkak3s.brokers.rehearse.Timeline.LeaderChange;
+import io.github.kafkak3s.brokers.rehearse.Timeline.ActionMarker;
+import io.github.kafkak3s.brokers.rehearse.Timeline.PartitionChange;
 import io.github.kafkak3s.brokers.rehearse.Timeline.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,9 +16,9 @@ import java.util.function.IntFunction;
 final class TimelineRecorder {
   private final IntFunction<String> names;
   private final Map<String, List<Span>> spans = new LinkedHashMap<>();
-  private final List<Leader> leaders = new ArrayList<>();
-  private final List<Partition> partitions = new ArrayList<>();
-  private final List<Mark> marks = new ArrayList<>();
+  private final List<LeaderChange> leaders = new ArrayList<>();
+  private final List<PartitionChange> partitions = new ArrayList<>();
+  private final List<ActionMarker> marks = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
   private final Map<String, Replicas> replicas = new TreeMap<>();
   private long followedAt = Long.MIN_VALUE;
@@ -45,7 +45,7 @@ final class TimelineRecorder {
    * Returns the pod name for a Kafka node ID, or a label that contains the ID if no pod has that
    * ID.
    */
-  String name(int id) {
+  String podNameOf(int id) {
     return names.apply(id);
   }
 
@@ -66,11 +66,11 @@ final class TimelineRecorder {
 
   /** Records the quorum leader's ID, or -1 if the quorum has no leader. */
   synchronized void recordQuorumLeader(int id, long at) {
-    leaders.add(new Leader(at, id < 0 ? "" : names.apply(id)));
+    leaders.add(new LeaderChange(at, id < 0 ? "" : names.apply(id)));
   }
 
   /** Returns the pod name of the last known quorum leader, or an empty string. */
-  synchronized String leader() {
+  synchronized String quorumLeader() {
     return leaders.isEmpty() ? "" : leaders.get(leaders.size() - 1).pod();
   }
 
@@ -92,7 +92,7 @@ final class TimelineRecorder {
     Replicas seen =
         new Replicas(leader < 0 ? "" : names.apply(leader), podNamesOf(all), podNamesOf(inSync));
     replicas.put(partition, seen);
-    partitions.add(new Partition(at, partition, seen.leader(), seen.inSync()));
+    partitions.add(new PartitionChange(at, partition, seen.leader(), seen.inSync()));
   }
 
   private List<String> podNamesOf(String ids) {
@@ -104,7 +104,7 @@ final class TimelineRecorder {
   }
 
   /** Returns the last known replica state of each partition. */
-  synchronized Map<String, Replicas> replicas() {
+  synchronized Map<String, Replicas> replicasByPartition() {
     return new TreeMap<>(replicas);
   }
 
@@ -120,10 +120,10 @@ final class TimelineRecorder {
   }
 
   synchronized void recordAction(String text, long at) {
-    marks.add(new Mark(at, text));
+    marks.add(new ActionMarker(at, text));
   }
 
-  synchronized Timeline timeline(List<Timeline.Latency> latencies) {
+  synchronized Timeline timeline(List<Timeline.LatencyBucket> latencies) {
     return new Timeline(
         spans.values().stream()
             .flatMap(List::stream)

@@ -5,8 +5,8 @@ import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.rehearse.RehearsalContext.Topic;
-import io.github.kafkak3s.lint.proof.Topics;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.lint.proof.TopicGroup;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,19 +18,19 @@ import java.util.stream.Stream;
  * other combination of replication settings. It compares the created topics with the broker config
  * and the availability model, starts the test traffic, and exercises Kafka's internal topics.
  */
-final class TopicSetup implements StepActions {
-  private static final String TOPIC = "drill";
+final class TopicSetup implements StepRunner {
+  private static final String TEST_TOPIC = "drill";
   private static final String MIN_ISR = "min.insync.replicas";
-  private static final String FACTOR = "default.replication.factor";
+  private static final String DEFAULT_REPLICATION_FACTOR = "default.replication.factor";
 
   /**
    * The timeout, in ms, for requests that are expected to fail because the cluster's configuration
    * makes them impossible.
    */
-  private static final long TIMEOUT = 15_000;
+  private static final long EXPECTED_FAILURE_TIMEOUT_MILLIS = 15_000;
 
   /** The timeout for operations that should succeed, in ms. It allows for a busy machine. */
-  private static final long LONG_TIMEOUT = 45_000;
+  private static final long REQUEST_TIMEOUT_MILLIS = 45_000;
 
   private final RehearsalContext context;
   private final List<String> details = new ArrayList<>();
@@ -63,13 +63,13 @@ final class TopicSetup implements StepActions {
 
   @Override
   public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
-    Optional<List<Topics>> settings = Topics.of(context.cluster(), Optional.empty());
+    Optional<List<TopicGroup>> settings = TopicGroup.of(context.cluster(), Optional.empty());
     createDefaultTopic(settings);
-    for (Topics each : settings.orElse(List.of())) {
+    for (TopicGroup each : settings.orElse(List.of())) {
       // Skip the default replication settings if creating a topic with them has already failed.
-      boolean isTried = context.topics().isEmpty() && each.name().equals(Topics.DEFAULT);
+      boolean isTried = context.topics().isEmpty() && each.name().equals(TopicGroup.DEFAULT_TOPICS_NAME);
       if (!isTried && !hasTopicWithSettings(each)) {
-        createTopicLike(each);
+        createTopicWithSettings(each);
       }
     }
     if (context.topics().isEmpty()) {
@@ -78,10 +78,10 @@ final class TopicSetup implements StepActions {
     List<InternalTopicCheck> uses = startInternalTopicChecks();
     startTraffic();
     awaitInternalTopicChecks(uses);
-    DeniedClients refusals = new DeniedClients(context);
+    ClientRejectionCheck refusals = new ClientRejectionCheck(context);
     details.addAll(
         refusals.findUnexpectedResults(context.topics().keySet().iterator().next()));
-    String what = countWithNoun(made, "topic") + " with " + countWithNoun(partitions(), "partition")
+    String what = countWithNoun(made, "topic") + " with " + countWithNoun(totalPartitionCount(), "partition")
         + " written to and read, ";
     return new Result(
         details.isEmpty(),
@@ -92,27 +92,27 @@ final class TopicSetup implements StepActions {
         details);
   }
 
-  private int partitions() {
+  private int totalPartitionCount() {
     return context.topics().values().stream().mapToInt(Topic::partitions).sum();
   }
 
   /**
    * Returns the partition count for a test topic, chosen so that each broker leads one partition.
    */
-  private String partitionCount() {
+  private String partitionsPerTestTopic() {
     return Integer.toString(context.brokers().size());
   }
 
-  private void createDefaultTopic(Optional<List<Topics>> settings)
+  private void createDefaultTopic(Optional<List<TopicGroup>> settings)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    Optional<Topics> model = settings.flatMap(
-        all -> all.stream().filter(each -> each.name().equals(Topics.DEFAULT)).findFirst());
+    Optional<TopicGroup> model = settings.flatMap(
+        all -> all.stream().filter(each -> each.name().equals(TopicGroup.DEFAULT_TOPICS_NAME)).findFirst());
     context.reportProgress(Step.TOPICS, "a topic is created with the cluster's defaults");
     try {
       CreatedTopic topic = CreatedTopic.of(context
-          .sendAndAwaitResponse(LONG_TIMEOUT, "create", TOPIC, partitionCount(), "-1")
+          .sendAndAwaitResponse(REQUEST_TIMEOUT_MILLIS, "create", TEST_TOPIC, partitionsPerTestTopic(), "-1")
           .get(0));
-      registerTopic(TOPIC, topic, model.map(Topics::minIsr).orElse(topic.minIsr()));
+      registerTopic(TEST_TOPIC, topic, model.map(TopicGroup::minIsr).orElse(topic.minIsr()));
       compareWithConfigAndModel(topic, model);
     } catch (RehearsalClients.RequestFailedException e) {
       details.add("a topic with the cluster's defaults cannot be created: " + e.getMessage());
@@ -124,8 +124,8 @@ final class TopicSetup implements StepActions {
     }
   }
 
-  private void compareWithConfigAndModel(CreatedTopic topic, Optional<Topics> model) {
-    int factor = explicitConfigValue(FACTOR).map(Long::intValue).orElse(topic.replicas());
+  private void compareWithConfigAndModel(CreatedTopic topic, Optional<TopicGroup> model) {
+    int factor = explicitConfigValue(DEFAULT_REPLICATION_FACTOR).map(Long::intValue).orElse(topic.replicas());
     int least =
         Math.min(factor, explicitConfigValue(MIN_ISR).map(Long::intValue).orElse(topic.minIsr()));
     String figure = topic.description() + " (" + topic.source() + ")";
@@ -155,7 +155,7 @@ final class TopicSetup implements StepActions {
 
   private String explainMismatch(CreatedTopic topic, int factor) {
     return topic.replicas() != factor
-        ? "for a topic that a client creates, the controllers' " + FACTOR + " applies"
+        ? "for a topic that a client creates, the controllers' " + DEFAULT_REPLICATION_FACTOR + " applies"
         : "from Kafka 4.1 on, the controllers' " + MIN_ISR + " at the first start applies";
   }
 
@@ -166,12 +166,12 @@ final class TopicSetup implements StepActions {
   private Optional<Long> explicitConfigValue(String option) {
     return Stream.concat(
             context.cluster().brokers().stream(), context.cluster().controllers().stream())
-        .filter(node -> node.declared().findExplicit(option).isPresent())
+        .filter(node -> node.declaredConfig().findExplicit(option).isPresent())
         .findFirst()
-        .flatMap(node -> node.declared().number(option));
+        .flatMap(node -> node.declaredConfig().longValue(option));
   }
 
-  private boolean hasTopicWithSettings(Topics setting) {
+  private boolean hasTopicWithSettings(TopicGroup setting) {
     return context.topics().values().stream()
         .anyMatch(
             each -> each.replicas() == setting.replicas() && each.minIsr() == setting.minIsr());
@@ -182,19 +182,19 @@ final class TopicSetup implements StepActions {
    * topics with those settings, such as Kafka's internal topics, which the test clients cannot
    * write to.
    */
-  private void createTopicLike(Topics setting)
+  private void createTopicWithSettings(TopicGroup setting)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    String name = TOPIC + "-" + setting.name().replaceAll("[^a-z]+", "-").replaceAll("^-|-$", "");
+    String name = TEST_TOPIC + "-" + setting.name().replaceAll("[^a-z]+", "-").replaceAll("^-|-$", "");
     String event = "a topic is created like " + setting.name();
     boolean isPossible = setting.replicas() <= context.brokers().size();
     try {
       String factor = Integer.toString(setting.replicas());
       CreatedTopic topic = CreatedTopic.of(context
           .sendAndAwaitResponse(
-              LONG_TIMEOUT,
+              REQUEST_TIMEOUT_MILLIS,
               "create",
               name,
-              partitionCount(),
+              partitionsPerTestTopic(),
               factor,
               MIN_ISR + "=" + setting.minIsr())
           .get(0));
@@ -217,10 +217,10 @@ final class TopicSetup implements StepActions {
     context
         .predictions()
         .add(new Prediction(
-            Promise.WRITES,
+            Capability.WRITES,
             event,
             List.of(),
-            Optional.of(Guarantees.TOPIC_SETTINGS),
+            Optional.of(Guarantees.TOPIC_SETTINGS_APPLIED),
             model,
             Optional.of(observed),
             measurement));
@@ -236,7 +236,7 @@ final class TopicSetup implements StepActions {
     private InternalTopicCheck(String verb, String checkDescription, String option, String topic) {
       this.description = checkDescription;
       this.option = option;
-      this.timeout = isPossible() ? LONG_TIMEOUT : TIMEOUT;
+      this.timeout = hasEnoughBrokers() ? REQUEST_TIMEOUT_MILLIS : EXPECTED_FAILURE_TIMEOUT_MILLIS;
       this.answer = context.send(timeout, verb, topic);
     }
 
@@ -245,12 +245,12 @@ final class TopicSetup implements StepActions {
           .cluster()
           .brokers()
           .get(0)
-          .declared()
+          .declaredConfig()
           .toBrokerConfigWithDefaults()
           .longValue(option);
     }
 
-    private boolean isPossible() {
+    private boolean hasEnoughBrokers() {
       return replicationFactor() <= context.brokers().size();
     }
 
@@ -263,7 +263,7 @@ final class TopicSetup implements StepActions {
                 description,
                 formatSeconds(timeout),
                 e.getMessage(),
-                isPossible()
+                hasEnoughBrokers()
                     ? ""
                     : "; %s=%s of %s"
                         .formatted(option, replicationFactor(), describeBrokerCount())));
@@ -296,7 +296,7 @@ final class TopicSetup implements StepActions {
     long begin = context.now();
     try {
       context.sendAndAwaitResponse(
-          LONG_TIMEOUT,
+          REQUEST_TIMEOUT_MILLIS,
           "traffic",
           context.topics().entrySet().stream()
               .map(each -> each.getKey() + "=" + each.getValue().partitions())
@@ -306,9 +306,9 @@ final class TopicSetup implements StepActions {
       return;
     }
     boolean goesOn = context.await(
-        LONG_TIMEOUT,
-        () -> context.ledger().partitionCount() == partitions()
-            && context.recorder().replicas().size() == partitions()
+        REQUEST_TIMEOUT_MILLIS,
+        () -> context.ledger().partitionCount() == totalPartitionCount()
+            && context.recorder().replicasByPartition().size() == totalPartitionCount()
             && context.ledger().partitionsNotWrittenSince(begin).isEmpty()
             && context.ledger().partitionsNotReadSince(begin).isEmpty());
     if (!goesOn) {
@@ -317,9 +317,9 @@ final class TopicSetup implements StepActions {
       details.add("with all pods running, in %s these partitions acknowledged nothing: %s;"
               .formatted(formatSeconds(context.now() - begin), joinOrNone(unwritten))
           + " these could not be read: " + joinOrNone(unread)
-          + (context.ledger().lastFailure().isEmpty()
+          + (context.ledger().lastSendError().isEmpty()
               ? ""
-              : "; the producer reports: " + context.ledger().lastFailure()));
+              : "; the producer reports: " + context.ledger().lastSendError()));
     }
   }
 
@@ -329,7 +329,7 @@ final class TopicSetup implements StepActions {
 
   private void awaitInternalTopicChecks(List<InternalTopicCheck> checks)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    context.await(LONG_TIMEOUT + 5_000, () -> checks.stream().allMatch(use -> use.answer.isDone()));
+    context.await(REQUEST_TIMEOUT_MILLIS + 5_000, () -> checks.stream().allMatch(use -> use.answer.isDone()));
     for (InternalTopicCheck use : checks) {
       use.reportIfFailed();
     }

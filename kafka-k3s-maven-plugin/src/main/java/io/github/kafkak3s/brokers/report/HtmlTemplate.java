@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.report;
 
-import io.github.kafkak3s.lint.report.Markup;
+import io.github.kafkak3s.lint.report.XmlWriter;
 import io.github.kafkak3s.lint.report.UntrustedText;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * values.
  */
 final class HtmlTemplate {
-  private static final int MAX_TEXT = 2_000;
+  private static final int MAX_VALUE_LENGTH = 2_000;
   private static final Pattern TAG = Pattern.compile("\\{\\{(#?)([a-zA-Z]+)}}");
 
   private HtmlTemplate() {}
@@ -38,7 +38,7 @@ final class HtmlTemplate {
         }
         done = end + close.length();
       } else {
-        page.append(new Markup().text(UntrustedText.escapeAndTruncate(value.toString(), MAX_TEXT)));
+        page.append(new XmlWriter().text(UntrustedText.escapeAndTruncate(value.toString(), MAX_VALUE_LENGTH)));
       }
     }
     return page.append(template, done, template.length()).toString();

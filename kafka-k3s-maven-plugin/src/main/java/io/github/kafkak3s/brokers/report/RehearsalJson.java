@@ -22,19 +22,19 @@ import java.util.function.Function;
 public final class RehearsalJson {
   public static final String FILE_NAME = "rehearsal.json";
 
-  private static final String VERSION = "kafka-k3s/rehearsal/v1";
+  private static final String SCHEMA_VERSION = "kafka-k3s/rehearsal/v1";
 
   private RehearsalJson() {}
 
   public static String write(Rehearsal rehearsal) {
     String json = JsonWriter.write(Json.object(
-        "apiVersion", VERSION,
+        "apiVersion", SCHEMA_VERSION,
         "file", rehearsal.file(),
         "cluster", rehearsal.cluster(),
         "release", rehearsal.release(),
         "verdict", lowerCaseName(rehearsal.verdict()),
         "reason", RehearsalMessages.verdictReason(rehearsal),
-        "durationMs", rehearsal.duration(),
+        "durationMs", rehearsal.durationMillis(),
         "pods", toJsonList(rehearsal.pods(), RehearsalJson::podToJson),
         "steps", toJsonList(rehearsal.steps(), RehearsalJson::stepToJson),
         "claims", toJsonList(rehearsal.predictions(), RehearsalJson::predictionToJson),
@@ -71,8 +71,8 @@ public final class RehearsalJson {
         "guarantee", prediction.guarantee().orElse(null),
         "model", prediction.model().orElse(null),
         "observed", prediction.observed().orElse(null),
-        "agree", prediction.isCompared() ? !prediction.isDisagreement() : null,
-        "broken", prediction.isBroken(),
+        "agree", prediction.hasPredictionAndObservation() ? !prediction.isDisagreement() : null,
+        "broken", prediction.violatesGuarantee(),
         "figure", prediction.measurement());
   }
 
@@ -104,11 +104,11 @@ public final class RehearsalJson {
         "state", span.state());
   }
 
-  private static Map<String, Object> leaderToJson(Timeline.Leader leader) {
+  private static Map<String, Object> leaderToJson(Timeline.LeaderChange leader) {
     return Json.object("atMs", leader.at(), "pod", nullIfEmpty(leader.pod()));
   }
 
-  private static Map<String, Object> partitionToJson(Timeline.Partition partition) {
+  private static Map<String, Object> partitionToJson(Timeline.PartitionChange partition) {
     return Json.object(
         "atMs", partition.at(),
         "partition", partition.partition(),
@@ -116,7 +116,7 @@ public final class RehearsalJson {
         "inSync", partition.inSync());
   }
 
-  private static Map<String, Object> latencyToJson(Timeline.Latency latency) {
+  private static Map<String, Object> latencyToJson(Timeline.LatencyBucket latency) {
     return Json.object(
         "atMs", latency.at(),
         "acknowledged", latency.count(),
@@ -124,7 +124,7 @@ public final class RehearsalJson {
         "failed", latency.failed());
   }
 
-  private static Map<String, Object> markToJson(Timeline.Mark mark) {
+  private static Map<String, Object> markToJson(Timeline.ActionMarker mark) {
     return Json.object("atMs", mark.at(), "text", mark.text());
   }
 

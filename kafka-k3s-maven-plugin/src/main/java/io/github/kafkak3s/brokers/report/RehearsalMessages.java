@@ -9,8 +9,8 @@ import io.github.kafkak3s.brokers.rehearse.StepResult;
 import io.github.kafkak3s.brokers.rehearse.StepResult.Outcome;
 import io.github.kafkak3s.core.diagnostics.SecretMask;
 import io.github.kafkak3s.lint.report.NumberFormat;
-import io.github.kafkak3s.lint.report.Tool;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.lint.report.ReportContext;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +18,9 @@ import java.util.Optional;
 /** Rehearsal messages shared by the console output, the reports and the build failure. */
 public final class RehearsalMessages {
   /** The issue tracker URL for reporting a disagreement with the model. */
-  static final String ISSUE_TRACKER_URL = Tool.HOME + "/issues";
+  static final String ISSUE_TRACKER_URL = ReportContext.PROJECT_URL + "/issues";
 
-  private static final int MAX_REASONS = 3;
+  private static final int MAX_FAILURE_MESSAGES = 3;
 
   private RehearsalMessages() {}
 
@@ -34,7 +34,7 @@ public final class RehearsalMessages {
   }
 
   /** Returns the first line of the build failure message. */
-  public static String heading(Verdict verdict) {
+  public static String buildFailureHeading(Verdict verdict) {
     return switch (verdict) {
       case HOLDS -> "the rehearsal passed";
       case BROKEN -> "the rehearsal failed";
@@ -63,7 +63,7 @@ public final class RehearsalMessages {
     }
     if (!rehearsal.predictions().isEmpty()) {
       long silent =
-          rehearsal.predictions().stream().filter(c -> !c.isCompared()).count();
+          rehearsal.predictions().stream().filter(c -> !c.hasPredictionAndObservation()).count();
       parts.add(
           silent == 0
               ? "model and brokers agree"
@@ -85,7 +85,7 @@ public final class RehearsalMessages {
         .filter(step -> step.outcome() == Outcome.FAILED)
         .forEach(step -> reasons.add("step " + step.step().label() + " failed: " + step.summary()));
     rehearsal.predictions().stream()
-        .filter(Prediction::isBroken)
+        .filter(Prediction::violatesGuarantee)
         .map(claim ->
             "the guarantee \"" + claim.guarantee().orElse("") + "\" did not hold: " + claim.event())
         .distinct()
@@ -94,9 +94,9 @@ public final class RehearsalMessages {
     if (reasons.isEmpty() || rehearsal.verdict() == Verdict.DISAGREES) {
       disagreements(rehearsal).forEach(claim -> reasons.add(describeDisagreement(claim)));
     }
-    if (reasons.size() > MAX_REASONS) {
-      int more = reasons.size() - MAX_REASONS;
-      reasons.subList(MAX_REASONS, reasons.size()).clear();
+    if (reasons.size() > MAX_FAILURE_MESSAGES) {
+      int more = reasons.size() - MAX_FAILURE_MESSAGES;
+      reasons.subList(MAX_FAILURE_MESSAGES, reasons.size()).clear();
       reasons.add("and " + more + " more");
     }
     return reasons;
@@ -126,9 +126,9 @@ public final class RehearsalMessages {
    * Returns the report label for a promise: {@code holds} if it holds, {@code stops} or (for
    * durability) {@code loses} if it does not, and {@code ?} if this is unknown.
    */
-  static String statusLabel(Promise promise, Optional<Boolean> holds) {
+  static String statusLabel(Capability promise, Optional<Boolean> holds) {
     return holds
-        .map(value -> value ? "holds" : promise == Promise.DURABILITY ? "loses" : "stops")
+        .map(value -> value ? "holds" : promise == Capability.DURABILITY ? "loses" : "stops")
         .orElse("?");
   }
 

@@ -2,8 +2,8 @@ package io.github.kafkak3s.brokers.report;
 
 import io.github.kafkak3s.brokers.rehearse.Rehearsal;
 import io.github.kafkak3s.brokers.rehearse.Timeline;
-import io.github.kafkak3s.brokers.rehearse.Timeline.Leader;
-import io.github.kafkak3s.brokers.rehearse.Timeline.Partition;
+import io.github.kafkak3s.brokers.rehearse.Timeline.LeaderChange;
+import io.github.kafkak3s.brokers.rehearse.Timeline.PartitionChange;
 import io.github.kafkak3s.lint.report.NumberFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,11 +67,11 @@ record TimelineRows(Rehearsal rehearsal) {
     return Map.of("style", style, "from", from, "to", to, "label", label, "title", title + time);
   }
 
-  private List<Map<String, Object>> leaderSpans(List<Leader> leaders) {
+  private List<Map<String, Object>> leaderSpans(List<LeaderChange> leaders) {
     List<Map<String, Object>> spans = new ArrayList<>();
     for (int i = 0; i < leaders.size(); i++) {
-      Leader leader = leaders.get(i);
-      long to = i + 1 < leaders.size() ? leaders.get(i + 1).at() : rehearsal.duration();
+      LeaderChange leader = leaders.get(i);
+      long to = i + 1 < leaders.size() ? leaders.get(i + 1).at() : rehearsal.durationMillis();
       spans.add(
           leader.pod().isEmpty()
               ? span("offline", leader.at(), to, "", "no leader")
@@ -84,17 +84,17 @@ record TimelineRows(Rehearsal rehearsal) {
    * Returns the intervals in which partitions were under-replicated or offline, each with the
    * highest number of affected partitions.
    */
-  private List<Map<String, Object>> unhealthyPartitionSpans(List<Partition> changes) {
+  private List<Map<String, Object>> unhealthyPartitionSpans(List<PartitionChange> changes) {
     Map<String, Integer> replicas = new HashMap<>();
     changes.forEach(
         change -> replicas.merge(change.partition(), change.inSync().size(), Math::max));
-    Map<String, Partition> current = new HashMap<>();
+    Map<String, PartitionChange> current = new HashMap<>();
     List<Map<String, Object>> spans = new ArrayList<>();
     String state = "";
     long from = 0;
     long max = 0;
-    for (Partition change :
-        changes.stream().sorted(Comparator.comparingLong(Partition::at)).toList()) {
+    for (PartitionChange change :
+        changes.stream().sorted(Comparator.comparingLong(PartitionChange::at)).toList()) {
       current.put(change.partition(), change);
       long offline =
           current.values().stream().filter(each -> each.leader().isEmpty()).count();
@@ -103,18 +103,18 @@ record TimelineRows(Rehearsal rehearsal) {
           .count();
       String next = offline > 0 ? "offline" : outOfSync > 0 ? "under-replicated" : "";
       if (!next.equals(state)) {
-        addPartitions(spans, state, from, change.at(), max);
+        addPartitionSpan(spans, state, from, change.at(), max);
         state = next;
         from = change.at();
         max = 0;
       }
       max = Math.max(max, offline > 0 ? offline : outOfSync);
     }
-    addPartitions(spans, state, from, rehearsal.duration(), max);
+    addPartitionSpan(spans, state, from, rehearsal.durationMillis(), max);
     return spans;
   }
 
-  private static void addPartitions(
+  private static void addPartitionSpan(
       List<Map<String, Object>> spans, String state, long from, long to, long count) {
     if (!state.isEmpty() && to > from) {
       spans.add(

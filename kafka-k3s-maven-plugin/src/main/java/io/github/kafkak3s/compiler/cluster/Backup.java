@@ -33,7 +33,7 @@ public record Backup(KafkaFile file) {
         + (file.environment().isEmpty() ? "" : "/" + file.environment());
   }
 
-  public String sourceTag() {
+  public String sourceClusterTag() {
     return restore()
         .flatMap(restore -> restore.optionalValue(RestoreSpec.FROM))
         .orElse(clusterTag());
@@ -47,8 +47,8 @@ public record Backup(KafkaFile file) {
   public Optional<String> restoreId() {
     return restore()
         .map(restore -> new Checksum()
-            .add(sourceTag() + " " + restore.before() + " " + restore.newNames())
-            .hex()
+            .add(sourceClusterTag() + " " + restore.cutoffTime() + " " + restore.restoredNamesByTopic())
+            .toHexAndReset()
             .substring(0, ID_LENGTH));
   }
 
@@ -57,7 +57,7 @@ public record Backup(KafkaFile file) {
     return pod + "-backup";
   }
 
-  public Map<String, String> requests() {
+  public Map<String, String> resourceRequests() {
     return mergeWithDefaults(
         Map.of("cpu", "100m", "memory", "256Mi"),
         spec().value(BackupSpec.RESOURCES).value(BackupSpec.Resources.REQUESTS));
@@ -67,7 +67,7 @@ public record Backup(KafkaFile file) {
    * Returns the resource limits of the backup pods. If a pool has a CPU limit, they get one too,
    * because the namespace may have a ResourceQuota that rejects containers without it.
    */
-  public Map<String, String> limits(List<Pool> pools) {
+  public Map<String, String> resourceLimits(List<Pool> pools) {
     return mergeWithDefaults(
         Pool.anyHasCpuLimit(pools) ? Map.of("cpu", "1", "memory", "1Gi") : Map.of("memory", "1Gi"),
         spec().value(BackupSpec.RESOURCES).value(BackupSpec.Resources.LIMITS));

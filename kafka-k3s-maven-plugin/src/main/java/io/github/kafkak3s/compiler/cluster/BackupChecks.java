@@ -18,7 +18,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
    * The maximum length of a CronJob name. Kubernetes appends 11 characters to the name and uses the
    * result as a label value.
    */
-  private static final int MAX_CRON_JOB_NAME = 52;
+  private static final int MAX_CRON_JOB_NAME_LENGTH = 52;
 
   void check() {
     if (cluster.backup().isPresent()) {
@@ -47,8 +47,8 @@ record BackupChecks(Cluster cluster, Findings findings) {
   }
 
   private void checkResources(Backup backup) {
-    backup.requests().forEach((name, request) -> {
-      String limit = backup.limits(cluster.pools()).getOrDefault(name, request);
+    backup.resourceRequests().forEach((name, request) -> {
+      String limit = backup.resourceLimits(cluster.pools()).getOrDefault(name, request);
       if (Quantity.of(request).compareTo(Quantity.of(limit)) > 0) {
         findings.add(
             WRONG_TYPE,
@@ -72,12 +72,12 @@ record BackupChecks(Cluster cluster, Findings findings) {
       return;
     }
     String name = Backup.cronJobName(pool.nodes().get(pool.nodes().size() - 1).podName());
-    if (name.length() > MAX_CRON_JOB_NAME) {
+    if (name.length() > MAX_CRON_JOB_NAME_LENGTH) {
       findings.add(
           INVALID_NAME,
           pool.spec().place(),
           "the CronJob would be named \"%s\", %s characters; %s are allowed"
-              .formatted(name, name.length(), MAX_CRON_JOB_NAME),
+              .formatted(name, name.length(), MAX_CRON_JOB_NAME_LENGTH),
           "choose a shorter name; names are never truncated");
     }
     if (pool.storage().directory().equals(".")) {
@@ -92,7 +92,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
   }
 
   private void checkTopic(Topic topic, Backup backup) {
-    if (TieredTopics.isTiered(topic.config())
+    if (TieredTopicChecks.isTiered(topic.config())
         && backup.spec().interval().isPresent()
         && !backup.spec().excludes(topic.name())) {
       findings.add(
@@ -105,7 +105,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
     if (topic.isAbsent()
         && backup
             .restore()
-            .filter(each -> each.newNames().containsValue(topic.name()))
+            .filter(each -> each.restoredNamesByTopic().containsValue(topic.name()))
             .isPresent()) {
       findings.add(
           WRONG_TYPE,

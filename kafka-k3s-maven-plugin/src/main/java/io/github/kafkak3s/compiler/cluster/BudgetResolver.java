@@ -2,10 +2,10 @@ package io.github.kafkak3s.compiler.cluster;
 
 import static io.github.kafkak3s.core.diagnostics.CompilerRules.EVEN_VOTERS;
 import static io.github.kafkak3s.core.diagnostics.CompilerRules.INTERNAL_TOPIC_MIN_ISR;
-import static io.github.kafkak3s.core.diagnostics.CompilerRules.NO_WRITE_SLACK;
+import static io.github.kafkak3s.core.diagnostics.CompilerRules.NO_SPARE_REPLICA_FOR_WRITES;
 
 import io.github.kafkak3s.compiler.cluster.Replication.Setting;
-import io.github.kafkak3s.compiler.spec.BudgetSpec;
+import io.github.kafkak3s.compiler.spec.DisruptionBudgetSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.core.diagnostics.Finding;
@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  * Kubernetes documentation).
  */
 record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<String> notes) {
-  List<Budget> resolve(String cluster) {
-    if (spec.value(KafkaSpec.BUDGET).kind() == BudgetSpec.Kind.NONE) {
+  List<ResolvedDisruptionBudget> resolve(String cluster) {
+    if (spec.value(KafkaSpec.BUDGET).kind() == DisruptionBudgetSpec.Kind.NONE) {
       return List.of();
     }
     int pods = Pool.nodesOf(pools).size();
@@ -38,7 +38,7 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
       return resolveBudgetForPods(
           cluster, Optional.empty(), pods, Math.min(quorum, toleratedBrokerFailures()), voters);
     }
-    List<Budget> budgets = new ArrayList<>();
+    List<ResolvedDisruptionBudget> budgets = new ArrayList<>();
     budgets.addAll(resolveBudgetForPods(
         cluster + "-brokers", Optional.of(Role.BROKER), brokers, toleratedBrokerFailures(), 0));
     budgets.addAll(resolveBudgetForPods(
@@ -50,13 +50,13 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
    * Returns the budget for a group of pods. If no pod may be evicted, adds a note or a finding and
    * returns no budget.
    */
-  private List<Budget> resolveBudgetForPods(
+  private List<ResolvedDisruptionBudget> resolveBudgetForPods(
       String name, Optional<Role> role, int pods, int maxUnavailable, int voters) {
-    BudgetSpec written = spec.value(KafkaSpec.BUDGET);
-    if (written.kind() == BudgetSpec.Kind.NUMBER) {
-      return List.of(new Budget(name, role, written.number().orElseThrow()));
+    DisruptionBudgetSpec written = spec.value(KafkaSpec.BUDGET);
+    if (written.kind() == DisruptionBudgetSpec.Kind.NUMBER) {
+      return List.of(new ResolvedDisruptionBudget(name, role, written.number().orElseThrow()));
     } else if (maxUnavailable > 0) {
-      return List.of(new Budget(name, role, maxUnavailable));
+      return List.of(new ResolvedDisruptionBudget(name, role, maxUnavailable));
     } else if (pods == 1) {
       notes.add("no PodDisruptionBudget %s: with a single pod it would block every drain"
           .formatted(name));
@@ -76,11 +76,11 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
   }
 
   private void reportNoToleratedFailure() {
-    Setting tightest = leastTolerantSetting().orElseThrow();
-    Place place = placeOf(tightest.minIsrOption())
-        .or(() -> placeOf(tightest.factorOption()))
+    Setting tightest = leastFaultTolerantReplication().orElseThrow();
+    Place place = locationOf(tightest.minIsrOption())
+        .or(() -> locationOf(tightest.factorOption()))
         .orElse(spec.get(KafkaSpec.NODE_POOLS).place());
-    Rule rule = tightest.internal() ? INTERNAL_TOPIC_MIN_ISR : NO_WRITE_SLACK;
+    Rule rule = tightest.internal() ? INTERNAL_TOPIC_MIN_ISR : NO_SPARE_REPLICA_FOR_WRITES;
     Finding finding = new Finding(
         rule,
         place,
@@ -100,7 +100,7 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
    * Returns the location of a Kafka property in kafka.yaml, checking the pools before
    * {@code spec.config}.
    */
-  private Optional<Place> placeOf(String option) {
+  private Optional<Place> locationOf(String option) {
     return Stream.concat(
             pools.stream().map(pool -> pool.spec().value(PoolSpec.CONFIG)),
             Stream.of(spec.value(KafkaSpec.CONFIG)))
@@ -110,7 +110,7 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
   }
 
   private int toleratedBrokerFailures() {
-    Optional<Setting> tightest = leastTolerantSetting();
+    Optional<Setting> tightest = leastFaultTolerantReplication();
     return tightest.isPresent() ? tightest.get().toleratedReplicaFailures() : 1;
   }
 
@@ -118,7 +118,7 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
    * Returns the replication setting that tolerates the fewest unavailable replicas, or the first
    * such setting if there is a tie. Settings with only one replica are ignored.
    */
-  private Optional<Setting> leastTolerantSetting() {
+  private Optional<Setting> leastFaultTolerantReplication() {
     Setting tightest = null;
     for (Pool pool : pools) {
       for (Setting setting : pool.replication().settings()) {

@@ -39,7 +39,7 @@ public record Cluster(
     Image image,
     List<Listener> listeners,
     List<Pool> pools,
-    List<Budget> budgets,
+    List<ResolvedDisruptionBudget> budgets,
     List<Topic> topics,
     Optional<Security> security) {
   public KafkaSpec spec() {
@@ -63,12 +63,12 @@ public record Cluster(
 
   /** Returns the user's labels, which are added to every object but not to pods or PVCs. */
   public Map<String, String> labels() {
-    return Located.values(file.metadata().value(Metadata.LABELS));
+    return Located.withoutLocations(file.metadata().value(Metadata.LABELS));
   }
 
   /** Returns the user's annotations, which are added to every object. */
   public Map<String, String> annotations() {
-    return Located.values(file.metadata().value(Metadata.ANNOTATIONS));
+    return Located.withoutLocations(file.metadata().value(Metadata.ANNOTATIONS));
   }
 
   /** Returns the cluster id that disks are formatted with. */
@@ -98,7 +98,7 @@ public record Cluster(
    * Returns whether the bundle contains a Namespace object. With the current defaults, the system
    * namespaces {@code default} and {@code kube-*} are never included.
    */
-  public boolean createNamespace() {
+  public boolean includesNamespaceObject() {
     boolean isKubernetes = namespace().equals("default") || namespace().startsWith("kube-");
     return spec().value(KafkaSpec.NAMESPACE).value(KafkaSpec.NamespaceSpec.CREATE)
         && (!isKubernetes || defaults.createsSystemNamespaces());
@@ -131,7 +131,7 @@ public record Cluster(
 
   /** Returns whether the cluster uses a dynamic quorum, which controllers can join at runtime. */
   public boolean hasDynamicQuorum() {
-    return nodes().get(0).options().containsKey(Quorum.BOOTSTRAP);
+    return nodes().get(0).options().containsKey(Quorum.BOOTSTRAP_SERVERS_PROPERTY);
   }
 
   /**
@@ -146,9 +146,9 @@ public record Cluster(
    * Returns whether adding brokers to the running cluster raises its default replication factor.
    */
   private boolean raisesDefaultReplicationFactor() {
-    FormedQuorum formed = defaults.quorum();
+    CommittedQuorumState formed = defaults.quorum();
     return !defaults.hasProvisionJob()
-        && formed.voters().containsValue(nodes().get(0).options().get(Quorum.VOTERS))
+        && formed.voters().containsValue(nodes().get(0).options().get(Quorum.VOTERS_PROPERTY))
         && formed.voters().size() < nodes().size()
         && formed.defaultReplicationFactor()
             < Integer.parseInt(
@@ -157,16 +157,16 @@ public record Cluster(
   }
 
   /** Returns whether controllers detect automatically if it is safe to format an empty disk. */
-  public boolean bootstrapsAutomatically() {
-    return defaults.bootstrapsAutomatically(release);
+  public boolean detectsBootstrapAutomatically() {
+    return defaults.detectsBootstrapAutomatically(release);
   }
 
   public boolean hasExporter() {
-    return metrics().flatMap(Metrics::exporter).isPresent();
+    return metrics().flatMap(Metrics::exporterImage).isPresent();
   }
 
-  public boolean hasPasswords() {
-    return security.isPresent() && security.get().hasPasswords();
+  public boolean hasPasswordUsers() {
+    return security.isPresent() && security.get().hasPasswordUsers();
   }
 
   /** Returns the Kafka nodes of all pools, in order. */
@@ -232,7 +232,7 @@ public record Cluster(
   public List<String> certificateIpAddresses() {
     return listenersFor(Listener.Purpose.EXTERNAL).stream()
         .map(listener -> listener.exposure().orElseThrow())
-        .filter(exposure -> exposure.isAddress() && exposure.certificate().isEmpty())
+        .filter(exposure -> exposure.isHostIpAddress() && exposure.certificate().isEmpty())
         .map(Exposure::host)
         .distinct()
         .toList();

@@ -106,9 +106,9 @@ public final class ClusterResolver {
     List<Pool> resolved = new PoolResolver(
             file, defaults, release, catalogue, listeners, security, findings)
         .resolve(reference);
-    new ExposureResolver(spec, findings).check(listeners, resolved);
-    rejectUnknownReformat(resolved);
-    if (defaults.bootstrapsAutomatically(release)
+    new ExposureResolver(spec, findings).checkExternalPorts(listeners, resolved);
+    rejectUnknownPodsInReformat(resolved);
+    if (defaults.detectsBootstrapAutomatically(release)
         && !spec.value(KafkaSpec.REFORMAT).isEmpty()) {
       notes.add("reformat has no effect any more, and can be removed: controllers join the running"
           + " cluster with an empty disk by themselves");
@@ -119,7 +119,7 @@ public final class ClusterResolver {
       return Optional.empty();
     }
     List<String> budgetNotes = new ArrayList<>();
-    List<Budget> budgets =
+    List<ResolvedDisruptionBudget> budgets =
         new BudgetResolver(spec, resolved, findings, budgetNotes).resolve(file.name());
     List<Topic> topics = spec.value(KafkaSpec.TOPICS).isEmpty()
         ? List.of()
@@ -150,9 +150,9 @@ public final class ClusterResolver {
       new MetricsResolver(findings).check(spec.get(KafkaSpec.METRICS), cluster.listeners());
     }
     new BackupChecks(cluster, findings).check();
-    noteBlockedUser(cluster);
+    noteUserBlockedByNetworkPolicy(cluster);
     if (spec.value(KafkaSpec.NAMESPACE).value(KafkaSpec.NamespaceSpec.CREATE)
-        && !cluster.createNamespace()) {
+        && !cluster.includesNamespaceObject()) {
       notes.add("no Namespace %s: it is part of Kubernetes, and others run their pods in it"
           .formatted(cluster.namespace()));
     }
@@ -171,14 +171,14 @@ public final class ClusterResolver {
           spec.get(KafkaSpec.VERSION).place(),
           "unsupported Kafka release %s; supported are %s"
               .formatted(version, KafkaReleases.describeSupportedRanges()),
-          "write version: " + KafkaReleases.nearest(version).version());
-    } else if (!release.get().isKnown()) {
+          "write version: " + KafkaReleases.suggestionFor(version).version());
+    } else if (!release.get().hasExactCatalogue()) {
       findings.add(new Finding(
           UNSUPPORTED_VERSION,
           Severity.INFO,
           spec.get(KafkaSpec.VERSION).place(),
           "Kafka %s is newer than this plugin: its options are checked against %s"
-              .formatted(version, release.get().catalogue()),
+              .formatted(version, release.get().catalogueVersion()),
           "make sure that its image exists: it is used as written"));
     }
     return release;
@@ -195,7 +195,7 @@ public final class ClusterResolver {
     spec.find(KafkaSpec.TARGET)
         .flatMap(target -> target.value().find(TargetSpec.KUBERNETES))
         .filter(version -> policy.value()
-            && ApiVersions.minor(version.value()).orElse(ADMISSION_POLICY_MIN_MINOR)
+            && ApiVersions.parseMinorVersion(version.value()).orElse(ADMISSION_POLICY_MIN_MINOR)
                 < ADMISSION_POLICY_MIN_MINOR)
         .ifPresent(version -> findings.add(
             UNSUPPORTED_VERSION,
@@ -243,7 +243,7 @@ public final class ClusterResolver {
     }
   }
 
-  private void rejectUnknownReformat(List<Pool> pools) {
+  private void rejectUnknownPodsInReformat(List<Pool> pools) {
     if (pools.isEmpty() || spec.value(KafkaSpec.REFORMAT).isEmpty()) {
       return;
     }
@@ -261,7 +261,7 @@ public final class ClusterResolver {
 
   private void checkLogging(KafkaRelease release) {
     LoggingSpec logging = spec.value(KafkaSpec.LOGGING);
-    if (logging.isJson() && !release.has(Threshold.LOG4J2)) {
+    if (logging.isJson() && !release.isAtLeast(Threshold.LOG4J2)) {
       findings.add(
           UNSUPPORTED_VERSION,
           logging.get(LoggingSpec.FORMAT).place(),
@@ -275,7 +275,7 @@ public final class ClusterResolver {
    * {@code namespace}, its application is assumed to run in Kafka's namespace. The check skips
    * super users, who are usually people, and clusters with external listeners.
    */
-  private void noteBlockedUser(Cluster cluster) {
+  private void noteUserBlockedByNetworkPolicy(Cluster cluster) {
     if (cluster.clientNamespaces().isEmpty()
         || cluster.clientNamespaces().contains(cluster.namespace())
         || !cluster.listenersFor(Listener.Purpose.EXTERNAL).isEmpty()) {

@@ -9,21 +9,21 @@ import java.util.Set;
  *
  * @param brokers the node id of each broker pod, including pods of pools that were removed from
  *     kafka.yaml
- * @param addedOrDraining the node ids in the {@code added} and {@code drain} lines of the
+ * @param addedOrDrainingNodeIds the node ids in the {@code added} and {@code drain} lines of the
  *     provisioner's state file
- * @param removed the node ids in the {@code removed} lines of the provisioner's state file
- * @param factors for each declared topic, the highest replication factor that the topic may still
+ * @param removedNodeIds the node ids in the {@code removedNodeIds} lines of the provisioner's state file
+ * @param topicReplicationFactors for each declared topic, the highest replication factor that the topic may still
  *     have
- * @param internalFactors the replication factors of Kafka's internal topics, by config property
- * @param raisesInternalTopics whether the provisioner already adds replicas to the internal topics
+ * @param internalReplicationFactors the replication factors of Kafka's internal topics, by config property
+ * @param raisesInternalTopicReplication whether the provisioner already adds replicas to the internal topics
  */
 public record CommittedPlacement(
     Map<String, Integer> brokers,
-    Set<Integer> addedOrDraining,
-    Set<Integer> removed,
-    Map<String, Integer> factors,
-    Map<String, Integer> internalFactors,
-    boolean raisesInternalTopics) {
+    Set<Integer> addedOrDrainingNodeIds,
+    Set<Integer> removedNodeIds,
+    Map<String, Integer> topicReplicationFactors,
+    Map<String, Integer> internalReplicationFactors,
+    boolean raisesInternalTopicReplication) {
   /** The empty placement, for a cluster that has no committed bundle. */
   public static final CommittedPlacement NONE =
       new CommittedPlacement(Map.of(), Set.of(), Set.of(), Map.of(), Map.of(), false);

@@ -9,40 +9,40 @@ import java.util.Optional;
  * each.
  */
 public final class ComputedOptions {
-  private static final Map<String, String> EXACT = new LinkedHashMap<>();
-  private static final Map<String, String> PREFIXES = new LinkedHashMap<>();
+  private static final Map<String, String> FIELDS_BY_PROPERTY = new LinkedHashMap<>();
+  private static final Map<String, String> FIELDS_BY_PROPERTY_PREFIX = new LinkedHashMap<>();
 
   static {
-    EXACT.put("process.roles", "nodePools.<pool>.roles");
-    EXACT.put("node.id", "nodePools.<pool>.firstNodeId");
-    EXACT.put("broker.id", "nodePools.<pool>.firstNodeId");
-    EXACT.put("broker.rack", "nodePools.<pool>.zone");
-    EXACT.put("listeners", "spec.listeners");
-    EXACT.put("advertised.listeners", "spec.listeners");
-    EXACT.put("listener.security.protocol.map", "spec.listeners");
-    EXACT.put("inter.broker.listener.name", "spec.listeners, with for: brokers");
-    EXACT.put("security.inter.broker.protocol", "spec.listeners, with for: brokers");
-    EXACT.put("early.start.listeners", "spec.listeners");
-    EXACT.put("controller.listener.names", "spec.listeners, with for: controllers");
-    EXACT.put("controller.quorum.voters", "nodePools, with the controller role");
-    EXACT.put("controller.quorum.bootstrap.servers", "nodePools, with the controller role");
-    EXACT.put("controller.quorum.auto.join.enable", "nodePools, with the controller role");
-    EXACT.put("log.dir", "nodePools.<pool>.storage");
-    EXACT.put("log.dirs", "nodePools.<pool>.storage");
-    EXACT.put("metadata.log.dir", "nodePools.<pool>.storage");
-    EXACT.put("sasl.oauthbearer.expected.audience", "spec.oauth.audience");
-    EXACT.put("sasl.oauthbearer.expected.issuer", "spec.oauth.issuer");
-    EXACT.put("sasl.oauthbearer.jwks.endpoint.url", "spec.oauth");
-    EXACT.put("sasl.oauthbearer.sub.claim.name", "spec.oauth.usernameClaim");
-    EXACT.put("sasl.oauthbearer.token.endpoint.url", "spec.oauth.tokenEndpointUrl");
-    EXACT.put("super.users", "spec.users.<name>.superUser");
-    EXACT.put("allow.everyone.if.no.acl.found", "spec.users");
-    PREFIXES.put("authorizer.", "spec.authentication");
-    PREFIXES.put(
+    FIELDS_BY_PROPERTY.put("process.roles", "nodePools.<pool>.roles");
+    FIELDS_BY_PROPERTY.put("node.id", "nodePools.<pool>.firstNodeId");
+    FIELDS_BY_PROPERTY.put("broker.id", "nodePools.<pool>.firstNodeId");
+    FIELDS_BY_PROPERTY.put("broker.rack", "nodePools.<pool>.zone");
+    FIELDS_BY_PROPERTY.put("listeners", "spec.listeners");
+    FIELDS_BY_PROPERTY.put("advertised.listeners", "spec.listeners");
+    FIELDS_BY_PROPERTY.put("listener.security.protocol.map", "spec.listeners");
+    FIELDS_BY_PROPERTY.put("inter.broker.listener.name", "spec.listeners, with for: brokers");
+    FIELDS_BY_PROPERTY.put("security.inter.broker.protocol", "spec.listeners, with for: brokers");
+    FIELDS_BY_PROPERTY.put("early.start.listeners", "spec.listeners");
+    FIELDS_BY_PROPERTY.put("controller.listener.names", "spec.listeners, with for: controllers");
+    FIELDS_BY_PROPERTY.put("controller.quorum.voters", "nodePools, with the controller role");
+    FIELDS_BY_PROPERTY.put("controller.quorum.bootstrap.servers", "nodePools, with the controller role");
+    FIELDS_BY_PROPERTY.put("controller.quorum.auto.join.enable", "nodePools, with the controller role");
+    FIELDS_BY_PROPERTY.put("log.dir", "nodePools.<pool>.storage");
+    FIELDS_BY_PROPERTY.put("log.dirs", "nodePools.<pool>.storage");
+    FIELDS_BY_PROPERTY.put("metadata.log.dir", "nodePools.<pool>.storage");
+    FIELDS_BY_PROPERTY.put("sasl.oauthbearer.expected.audience", "spec.oauth.audience");
+    FIELDS_BY_PROPERTY.put("sasl.oauthbearer.expected.issuer", "spec.oauth.issuer");
+    FIELDS_BY_PROPERTY.put("sasl.oauthbearer.jwks.endpoint.url", "spec.oauth");
+    FIELDS_BY_PROPERTY.put("sasl.oauthbearer.sub.claim.name", "spec.oauth.usernameClaim");
+    FIELDS_BY_PROPERTY.put("sasl.oauthbearer.token.endpoint.url", "spec.oauth.tokenEndpointUrl");
+    FIELDS_BY_PROPERTY.put("super.users", "spec.users.<name>.superUser");
+    FIELDS_BY_PROPERTY.put("allow.everyone.if.no.acl.found", "spec.users");
+    FIELDS_BY_PROPERTY_PREFIX.put("authorizer.", "spec.authentication");
+    FIELDS_BY_PROPERTY_PREFIX.put(
         "listener.name.",
         "spec.listeners.<name>: authentication, and with expose tls: {secret: <its own certificate>}");
-    PREFIXES.put("ssl.", "spec.tls");
-    PREFIXES.put("sasl.", "spec.authentication");
+    FIELDS_BY_PROPERTY_PREFIX.put("ssl.", "spec.tls");
+    FIELDS_BY_PROPERTY_PREFIX.put("sasl.", "spec.authentication");
   }
 
   private ComputedOptions() {}
@@ -51,8 +51,8 @@ public final class ComputedOptions {
    * Returns the kafka.yaml field that controls a property, or empty if users may set the property
    * directly.
    */
-  public static Optional<String> fieldFor(String option) {
-    String exact = EXACT.get(option);
+  public static Optional<String> controllingFieldOf(String option) {
+    String exact = FIELDS_BY_PROPERTY.get(option);
     if (exact != null) {
       return Optional.of(exact);
     }
@@ -61,7 +61,7 @@ public final class ComputedOptions {
       // key refresh.
       return option.startsWith("sasl.") ? Optional.empty() : Optional.of("spec.oauth");
     }
-    for (Map.Entry<String, String> prefix : PREFIXES.entrySet()) {
+    for (Map.Entry<String, String> prefix : FIELDS_BY_PROPERTY_PREFIX.entrySet()) {
       if (option.startsWith(prefix.getKey())) {
         return Optional.of(prefix.getValue());
       }

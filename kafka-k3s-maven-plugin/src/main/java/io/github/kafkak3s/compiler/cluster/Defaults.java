@@ -15,17 +15,17 @@ import java.util.Map;
  * @param provisioner the version of the provisioner, which is upgraded when the provisioner's
  *     manifests change anyway
  * @param quorum the quorum of the running cluster
- * @param hasFirstPolicy whether the bundle has the first version of the admission policy, which is
+ * @param hasLegacyAdmissionPolicy whether the bundle has the first version of the admission policy, which is
  *     replaced with the next change of a StatefulSet
  * @param releasedJars the committed jars that the bundle keeps instead of the current jars
  */
 public record Defaults(
     Level level,
     Level initialLevel,
-    Provisioner provisioner,
-    FormedQuorum quorum,
-    boolean hasFirstPolicy,
-    Map<Program, Program.Jar> releasedJars) {
+    ProvisionerVersion provisioner,
+    CommittedQuorumState quorum,
+    boolean hasLegacyAdmissionPolicy,
+    Map<BundledProgram, BundledProgram.Jar> releasedJars) {
   /** The defaults of a new cluster. */
   public static final Defaults NEWEST = new Defaults(Level.newest(), Level.newest());
 
@@ -75,7 +75,7 @@ public record Defaults(
      * Returns a user-facing description of the changes between this defaults version and a later
      * one.
      */
-    public String changesUpTo(Level target) {
+    public String describeChangesUpTo(Level target) {
       StringBuilder all = new StringBuilder();
       for (Level level : values()) {
         if (level.compareTo(this) > 0 && level.compareTo(target) <= 0) {
@@ -87,7 +87,7 @@ public record Defaults(
   }
 
   /** The versions of the provisioner, oldest first. */
-  public enum Provisioner {
+  public enum ProvisionerVersion {
     /** The provisioner runs as a Job, as in defaults versions 1 to 3. */
     JOB,
 
@@ -108,8 +108,8 @@ public record Defaults(
     this(
         level,
         formed,
-        level.compareTo(Level.PROVISIONER_DEPLOYMENT) < 0 ? Provisioner.JOB : Provisioner.CURRENT,
-        FormedQuorum.NONE,
+        level.compareTo(Level.PROVISIONER_DEPLOYMENT) < 0 ? ProvisionerVersion.JOB : ProvisionerVersion.CURRENT,
+        CommittedQuorumState.NONE,
         false,
         Map.of());
   }
@@ -126,31 +126,31 @@ public record Defaults(
   public Defaults withNextLevel() {
     Level next = Level.ofNumber(level.number() + 1);
     Defaults moved = new Defaults(
-        next, initialLevel, provisioner, quorum, hasFirstPolicy, releasedJarsWithout(Program.NODE));
+        next, initialLevel, provisioner, quorum, hasLegacyAdmissionPolicy, releasedJarsWithout(BundledProgram.NODE));
     return moved.isAtLeast(Level.PROVISIONER_DEPLOYMENT) ? moved.withCurrentProvisioner() : moved;
   }
 
-  public Defaults withQuorum(FormedQuorum newQuorum) {
-    return new Defaults(level, initialLevel, provisioner, newQuorum, hasFirstPolicy, releasedJars);
+  public Defaults withQuorum(CommittedQuorumState newQuorum) {
+    return new Defaults(level, initialLevel, provisioner, newQuorum, hasLegacyAdmissionPolicy, releasedJars);
   }
 
   /** Returns a copy that keeps the given jars and the given version of the provisioner. */
   public Defaults withProvisionerAndJars(
-      Provisioner newProvisioner, Map<Program, Program.Jar> jars) {
+      ProvisionerVersion newProvisioner, Map<BundledProgram, BundledProgram.Jar> jars) {
     return new Defaults(
-        level, initialLevel, newProvisioner, quorum, hasFirstPolicy, Map.copyOf(jars));
+        level, initialLevel, newProvisioner, quorum, hasLegacyAdmissionPolicy, Map.copyOf(jars));
   }
 
   public Defaults withCurrentProvisioner() {
-    return withProvisionerAndJars(Provisioner.CURRENT, releasedJarsWithout(Program.PROVISION));
+    return withProvisionerAndJars(ProvisionerVersion.CURRENT, releasedJarsWithout(BundledProgram.PROVISION));
   }
 
-  public Defaults withFirstPolicy(boolean isFirst) {
+  public Defaults withLegacyAdmissionPolicy(boolean isFirst) {
     return new Defaults(level, initialLevel, provisioner, quorum, isFirst, releasedJars);
   }
 
-  private Map<Program, Program.Jar> releasedJarsWithout(Program program) {
-    Map<Program, Program.Jar> jars = new HashMap<>(releasedJars);
+  private Map<BundledProgram, BundledProgram.Jar> releasedJarsWithout(BundledProgram program) {
+    Map<BundledProgram, BundledProgram.Jar> jars = new HashMap<>(releasedJars);
     jars.remove(program);
     return Map.copyOf(jars);
   }
@@ -168,7 +168,7 @@ public record Defaults(
   }
 
   public boolean hasProvisionJob() {
-    return provisioner == Provisioner.JOB;
+    return provisioner == ProvisionerVersion.JOB;
   }
 
   /**
@@ -176,9 +176,9 @@ public record Defaults(
    * older than defaults version 3 do not get this feature, because changing their format script
    * would restart all pods.
    */
-  boolean bootstrapsAutomatically(KafkaRelease release) {
-    return isAtLeast(quorum.isGuardedByPolicy() ? Level.READINESS_AGENT : Level.SAFER_STARTUP)
-        && release.has(Threshold.GUARDED_FORMAT);
+  boolean detectsBootstrapAutomatically(KafkaRelease release) {
+    return isAtLeast(quorum.usesOnlyFormatPolicy() ? Level.READINESS_AGENT : Level.SAFER_STARTUP)
+        && release.isAtLeast(Threshold.GUARDED_FORMAT);
   }
 
   /** Returns whether controllers can be added to the running cluster. */

@@ -29,20 +29,20 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
     List<String> brokers = cluster.brokers().stream().map(ClusterNode::podName).toList();
     drain.stream()
         .filter(pod -> !brokers.contains(pod.value()))
-        .forEach(pod -> rejectPod(pod, brokers));
+        .forEach(pod -> rejectNonBrokerPod(pod, brokers));
     List<String> staying = new ArrayList<>(brokers);
-    staying.removeAll(Located.values(drain));
+    staying.removeAll(Located.withoutLocations(drain));
     if (staying.isEmpty()) {
       findings.add(
           WRONG_TYPE,
           cluster.spec().get(KafkaSpec.DRAIN).place(),
           "drain contains every broker, so the replicas have nowhere to go",
           "add a pool of brokers for them, or remove a pod from drain");
-    } else if (staying.size() < highestFactor()) {
+    } else if (staying.size() < highestReplicationFactor()) {
       notes.add(
           ("drain leaves %s of %s brokers, but topics have up to %s replicas: only topics with"
                   + " fewer replicas move, and the drained brokers cannot be removed")
-              .formatted(staying.size(), brokers.size(), highestFactor()));
+              .formatted(staying.size(), brokers.size(), highestReplicationFactor()));
     }
   }
 
@@ -58,7 +58,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
     }
   }
 
-  private void rejectPod(Located<String> pod, List<String> brokers) {
+  private void rejectNonBrokerPod(Located<String> pod, List<String> brokers) {
     boolean isController =
         cluster.controllers().stream().anyMatch(node -> node.podName().equals(pod.value()));
     boolean wasBroker = cluster.defaults().quorum().placement().brokers().containsKey(pod.value());
@@ -74,7 +74,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
         isController ? "remove it from drain: a controller has no replicas to move" : help);
   }
 
-  private int highestFactor() {
+  private int highestReplicationFactor() {
     int byDefault = Integer.parseInt(
         cluster.brokers().get(0).options().get(Replication.DEFAULT_FACTOR).strip());
     return cluster.topics().stream()

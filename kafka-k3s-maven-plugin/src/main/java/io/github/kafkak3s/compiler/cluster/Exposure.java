@@ -14,20 +14,20 @@ import java.util.Optional;
  */
 public record Exposure(ExposureType type, String host, int port, Optional<String> certificate) {
   /** Returns whether all brokers share one host and differ by port. */
-  boolean sharesHost() {
+  boolean brokersShareHost() {
     return type == ExposureType.NODE_PORT || type == ExposureType.SERVICE_LB;
   }
 
   public String hostOf(String pod) {
-    return sharesHost() ? host : pod + "." + host;
+    return brokersShareHost() ? host : pod + "." + host;
   }
 
   public int portOf(int node) {
-    return sharesHost() ? port + 1 + node : port;
+    return brokersShareHost() ? port + 1 + node : port;
   }
 
   /** Returns whether the host is an IPv4 address. */
-  boolean isAddress() {
+  boolean isHostIpAddress() {
     return host.matches("[0-9.]+");
   }
 
@@ -36,9 +36,9 @@ public record Exposure(ExposureType type, String host, int port, Optional<String
    * for per-broker names.
    */
   List<String> certificateDnsNames() {
-    if (isAddress() || certificate.isPresent()) {
+    if (isHostIpAddress() || certificate.isPresent()) {
       return List.of();
     }
-    return sharesHost() ? List.of(host) : List.of(host, "*." + host);
+    return brokersShareHost() ? List.of(host) : List.of(host, "*." + host);
   }
 }

@@ -73,7 +73,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
         expose.value(ExposeSpec.HOST),
         expose.optionalValue(ExposeSpec.PORT).orElse(defaultPort),
         listener.optionalValue(ListenerSpec.TLS).flatMap(ListenerTls::secret).map(Located::value));
-    if (!exposure.sharesHost() && exposure.isAddress()) {
+    if (!exposure.brokersShareHost() && exposure.isHostIpAddress()) {
       findings.add(
           WRONG_TYPE,
           expose.get(ExposeSpec.HOST).place(),
@@ -92,21 +92,21 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
   }
 
   /** Reports external ports that are out of range or are used by more than one listener. */
-  void check(List<Listener> listeners, List<Pool> pools) {
+  void checkExternalPorts(List<Listener> listeners, List<Pool> pools) {
     Map<String, String> opened = new HashMap<>();
     for (Listener listener : listeners) {
-      Exposure exposure = listener.exposure().filter(Exposure::sharesHost).orElse(null);
+      Exposure exposure = listener.exposure().filter(Exposure::brokersShareHost).orElse(null);
       if (exposure != null && exposure.port() > 0) {
         List<Integer> ports = new ArrayList<>(List.of(exposure.port()));
         for (ClusterNode broker : Pool.nodesOf(pools, Role.BROKER)) {
           ports.add(exposure.portOf(broker.id()));
         }
-        check(listener.name(), exposure.type() == ExposureType.NODE_PORT, ports, opened);
+        checkListenerPorts(listener.name(), exposure.type() == ExposureType.NODE_PORT, ports, opened);
       }
     }
   }
 
-  private void check(
+  private void checkListenerPorts(
       String name, boolean isNodePort, List<Integer> ports, Map<String, String> usedPorts) {
     ExposeSpec expose =
         spec.value(KafkaSpec.LISTENERS).get(name).value().value(ListenerSpec.EXPOSE);

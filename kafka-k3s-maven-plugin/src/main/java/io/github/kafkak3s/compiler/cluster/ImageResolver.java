@@ -52,7 +52,7 @@ final class ImageResolver {
     }
     String tag = spec.optionalValue(ImageSpec.TAG).orElse(release.version());
     if (spec.find(ImageSpec.TAG).isPresent()) {
-      Optional<String> misfit = contract.get().versionMismatch(tag, release);
+      Optional<String> misfit = contract.get().describeVersionMismatch(tag, release);
       if (misfit.isPresent()) {
         findings.add(
             CompilerRules.VERSION_MISMATCH,
@@ -77,7 +77,7 @@ final class ImageResolver {
         contract.get(),
         withDefaultRegistry(spec.value(ImageSpec.REPOSITORY)) + ":" + tag + digest,
         spec.value(ImageSpec.PULL_POLICY),
-        Located.values(spec.value(ImageSpec.PULL_SECRETS))));
+        Located.withoutLocations(spec.value(ImageSpec.PULL_SECRETS))));
   }
 
   /**

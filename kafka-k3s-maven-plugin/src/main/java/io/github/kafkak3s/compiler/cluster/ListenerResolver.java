@@ -11,7 +11,7 @@ import io.github.kafkak3s.compiler.spec.ListenerSpec;
 import io.github.kafkak3s.compiler.spec.ListenerTls;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.TlsSpec;
-import io.github.kafkak3s.compiler.spec.TlsSpec.Plaintext;
+import io.github.kafkak3s.compiler.spec.TlsSpec.PlaintextStage;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Place;
 import java.util.ArrayList;
@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
 final class ListenerResolver {
   private static final int MAX_PORT_NAME_LENGTH = 15;
   private static final String TLS_SUFFIX = "_TLS";
-  private static final int FIRST_PORT = 9091;
-  private static final int TLS_OFFSET = 3;
+  private static final int FIRST_DEFAULT_PORT = 9091;
+  private static final int TLS_PORT_OFFSET = 3;
 
   private final KafkaSpec spec;
   private final Findings findings;
@@ -47,7 +47,7 @@ final class ListenerResolver {
   private int defaults;
 
   /** The value of {@code tls.plaintext}; empty if the cluster has no TLS. */
-  private final Optional<Plaintext> plaintext;
+  private final Optional<PlaintextStage> plaintext;
 
   ListenerResolver(KafkaSpec spec, Findings findings) {
     this.spec = spec;
@@ -60,16 +60,16 @@ final class ListenerResolver {
   List<Listener> resolve() {
     for (Map.Entry<String, Located<ListenerSpec>> entry :
         spec.value(KafkaSpec.LISTENERS).entrySet()) {
-      declared.add(declared(entry.getKey(), entry.getValue()));
+      declared.add(resolveDeclaredListener(entry.getKey(), entry.getValue()));
     }
     for (Purpose purpose : List.of(Purpose.BROKERS, Purpose.CLIENTS, Purpose.CONTROLLERS)) {
-      addDefaults(purpose);
+      addDefaultListeners(purpose);
       for (boolean isEncrypted : List.of(false, true)) {
-        rejectMultipleNodeListeners(purpose, isEncrypted);
+        rejectMultipleInterNodeListeners(purpose, isEncrypted);
       }
     }
     rejectPortAndNameConflicts();
-    boolean isTlsUsed = plaintext.filter(state -> state != Plaintext.USED).isPresent();
+    boolean isTlsUsed = plaintext.filter(state -> state != PlaintextStage.USED).isPresent();
     return declared.stream()
         .map(DeclaredListener::listener)
         .sorted(Comparator.comparing(Listener::purpose)
@@ -78,7 +78,7 @@ final class ListenerResolver {
         .toList();
   }
 
-  private DeclaredListener declared(String name, Located<ListenerSpec> located) {
+  private DeclaredListener resolveDeclaredListener(String name, Located<ListenerSpec> located) {
     ListenerSpec listener = located.value();
     boolean isEncrypted = listener
         .optionalValue(ListenerSpec.TLS)
@@ -106,7 +106,7 @@ final class ListenerResolver {
           "listener %s has tls: true, but the cluster has no certificate".formatted(name),
           "add spec.tls");
     }
-    if (!isEncrypted && isForNodes(purpose) && !hasPlaintext()) {
+    if (!isEncrypted && isBetweenKafkaNodes(purpose) && !hasPlaintext()) {
       findings.add(
           WRONG_TYPE,
           listener.get(ListenerSpec.TLS).place(),
@@ -116,7 +116,7 @@ final class ListenerResolver {
               + " spec.tls.plaintext");
     }
     Optional<Authentication> own = listener.optionalValue(ListenerSpec.AUTHENTICATION);
-    if (own.equals(Optional.of(Authentication.OAUTH)) && (isForNodes(purpose) || !isEncrypted)) {
+    if (own.equals(Optional.of(Authentication.OAUTH)) && (isBetweenKafkaNodes(purpose) || !isEncrypted)) {
       findings.add(
           WRONG_TYPE,
           listener.get(ListenerSpec.AUTHENTICATION).place(),
@@ -129,41 +129,41 @@ final class ListenerResolver {
           isEncrypted ? "remove authentication" : "add spec.tls, and remove tls: false");
     }
     return new DeclaredListener(
-        listener(name, listener.value(ListenerSpec.PORT), purpose, isEncrypted, own, exposure),
+        createListener(name, listener.value(ListenerSpec.PORT), purpose, isEncrypted, own, exposure),
         located.place(),
         listener.get(ListenerSpec.PORT).place());
   }
 
-  private static boolean isForNodes(Purpose purpose) {
+  private static boolean isBetweenKafkaNodes(Purpose purpose) {
     return purpose == Purpose.BROKERS || purpose == Purpose.CONTROLLERS;
   }
 
   private boolean hasPlaintext() {
-    return !plaintext.equals(Optional.of(Plaintext.CLOSED));
+    return !plaintext.equals(Optional.of(PlaintextStage.CLOSED));
   }
 
-  private void addDefaults(Purpose purpose) {
+  private void addDefaultListeners(Purpose purpose) {
     if (hasPlaintext() && listenersMatching(purpose, false).isEmpty()) {
-      addDefault(purpose, false);
+      addDefaultListener(purpose, false);
     }
     boolean isReplaced = !hasPlaintext() && !listenersMatching(purpose, false).isEmpty();
     if (plaintext.isPresent() && !isReplaced && listenersMatching(purpose, true).isEmpty()) {
-      addDefault(purpose, true);
+      addDefaultListener(purpose, true);
     }
   }
 
-  private void addDefault(Purpose purpose, boolean isEncrypted) {
+  private void addDefaultListener(Purpose purpose, boolean isEncrypted) {
     String name = switch (purpose) {
       case BROKERS -> "REPLICATION";
       case CLIENTS -> "CLIENT";
       case CONTROLLERS -> "CONTROLLER";
       case EXTERNAL -> throw new IllegalArgumentException("has no default");
     };
-    int port = FIRST_PORT + purpose.ordinal();
+    int port = FIRST_DEFAULT_PORT + purpose.ordinal();
     Listener listener = isEncrypted
-        ? listener(
-            name + TLS_SUFFIX, port + TLS_OFFSET, purpose, true, Optional.empty(), Optional.empty())
-        : listener(name, port, purpose, false, Optional.empty(), Optional.empty());
+        ? createListener(
+            name + TLS_SUFFIX, port + TLS_PORT_OFFSET, purpose, true, Optional.empty(), Optional.empty())
+        : createListener(name, port, purpose, false, Optional.empty(), Optional.empty());
     declared.add(defaults++, new DeclaredListener(listener, spec.place(), spec.place()));
   }
 
@@ -180,7 +180,7 @@ final class ListenerResolver {
    * @param authenticationOverride the listener's authentication method, if it overrides the
    *     cluster's method
    */
-  private Listener listener(
+  private Listener createListener(
       String name,
       int port,
       Purpose purpose,
@@ -190,15 +190,15 @@ final class ListenerResolver {
     Authentication authentication = Authentication.NONE;
     if (isEncrypted) {
       authentication = authenticationOverride.orElse(
-          isForNodes(purpose) ? Authentication.MUTUAL_TLS : spec.value(KafkaSpec.AUTHENTICATION));
+          isBetweenKafkaNodes(purpose) ? Authentication.MUTUAL_TLS : spec.value(KafkaSpec.AUTHENTICATION));
     }
     return new Listener(
         name, port, purpose, Listener.portName(name), isEncrypted, authentication, exposure);
   }
 
-  private void rejectMultipleNodeListeners(Purpose purpose, boolean isEncrypted) {
+  private void rejectMultipleInterNodeListeners(Purpose purpose, boolean isEncrypted) {
     List<DeclaredListener> same = listenersMatching(purpose, isEncrypted);
-    if (!isForNodes(purpose) || same.isEmpty()) {
+    if (!isBetweenKafkaNodes(purpose) || same.isEmpty()) {
       return;
     }
     String word = purpose.name().toLowerCase(Locale.ROOT);
@@ -260,7 +260,7 @@ final class ListenerResolver {
   private int freePort() {
     Set<Integer> taken =
         declared.stream().map(each -> each.listener().port()).collect(Collectors.toSet());
-    int port = FIRST_PORT + 2 * TLS_OFFSET;
+    int port = FIRST_DEFAULT_PORT + 2 * TLS_PORT_OFFSET;
     while (taken.contains(port)) {
       port++;
     }

@@ -13,11 +13,11 @@ import java.util.Optional;
 public record Metrics(MetricsSpec spec) {
   public static final String PORT_NAME = "metrics";
 
-  public static final String USER = "exporter";
+  public static final String EXPORTER_USER = "exporter";
 
   /** Returns the exporter image, or empty if the exporter is disabled. */
-  public Optional<String> exporter() {
-    return spec.exporter().map(ImageResolver::withDefaultRegistry);
+  public Optional<String> exporterImage() {
+    return spec.exporterImage().map(ImageResolver::withDefaultRegistry);
   }
 
   /** Returns the port of the JMX exporter agent in the Kafka pods, if configured. */
@@ -26,7 +26,7 @@ public record Metrics(MetricsSpec spec) {
   }
 
   /** Returns the namespaces that may read the metrics; empty for every namespace. */
-  public List<String> namespaces() {
+  public List<String> allowedNamespaces() {
     return NetworkPolicySpec.Client.distinctNamespacesOf(spec.optionalValue(MetricsSpec.CLIENTS));
   }
 

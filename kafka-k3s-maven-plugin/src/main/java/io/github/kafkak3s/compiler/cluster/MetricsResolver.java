@@ -18,8 +18,8 @@ import java.util.Optional;
 record MetricsResolver(Findings findings) {
   void check(Located<MetricsSpec> located, List<Listener> listeners) {
     MetricsSpec metrics = located.value();
-    metrics.find(MetricsSpec.JMX_PORT).ifPresent(port -> checkPort(port, listeners));
-    if (metrics.exporter().isEmpty()) {
+    metrics.find(MetricsSpec.JMX_PORT).ifPresent(port -> rejectPortUsedByListener(port, listeners));
+    if (metrics.exporterImage().isEmpty()) {
       if (metrics.find(MetricsSpec.JMX_PORT).isEmpty()) {
         findings.add(
             MISSING_FIELD,
@@ -48,7 +48,7 @@ record MetricsResolver(Findings findings) {
             "add the namespace of Prometheus"));
   }
 
-  private void checkPort(Located<Integer> port, List<Listener> listeners) {
+  private void rejectPortUsedByListener(Located<Integer> port, List<Listener> listeners) {
     for (Listener listener : listeners) {
       if (listener.port() == port.value()) {
         findings.add(
@@ -72,25 +72,25 @@ record MetricsResolver(Findings findings) {
    * authenticate.
    */
   static Optional<User> resolveExporterUser(KafkaSpec spec, Findings findings) {
-    if (!hasUser(spec)) {
+    if (!needsExporterUser(spec)) {
       return Optional.empty();
     }
-    if (spec.value(KafkaSpec.USERS).containsKey(Metrics.USER)) {
+    if (spec.value(KafkaSpec.USERS).containsKey(Metrics.EXPORTER_USER)) {
       findings.add(
           INVALID_NAME,
-          spec.value(KafkaSpec.USERS).get(Metrics.USER).place(),
-          "the user name \"%s\" is reserved for the metrics exporter".formatted(Metrics.USER),
+          spec.value(KafkaSpec.USERS).get(Metrics.EXPORTER_USER).place(),
+          "the user name \"%s\" is reserved for the metrics exporter".formatted(Metrics.EXPORTER_USER),
           "remove this user, or choose another name");
     }
     List<Permission> permissions =
         List.of(new Permission("describe", "topic", "*"), new Permission("describe", "group", "*"));
-    return Optional.of(new User(Metrics.USER, false, permissions, Map.of(), Optional.empty()));
+    return Optional.of(new User(Metrics.EXPORTER_USER, false, permissions, Map.of(), Optional.empty()));
   }
 
-  static boolean hasUser(KafkaSpec spec) {
+  static boolean needsExporterUser(KafkaSpec spec) {
     return spec.value(KafkaSpec.AUTHENTICATION) != Authentication.NONE
         && spec.find(KafkaSpec.METRICS)
-            .flatMap(metrics -> metrics.value().exporter())
+            .flatMap(metrics -> metrics.value().exporterImage())
             .isPresent();
   }
 }

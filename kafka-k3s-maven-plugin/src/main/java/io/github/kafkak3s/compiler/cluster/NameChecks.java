@@ -28,16 +28,16 @@ record NameChecks(boolean isScaledUp, Findings findings) {
    * Pool names that are reserved for the provisioner's objects. A cluster has a provisioner if it
    * declares topics or users, or has been scaled up.
    */
-  private static final Pattern RESERVED_FOR_PROVISIONER =
+  private static final Pattern POOL_NAMES_RESERVED_FOR_PROVISIONER =
       Pattern.compile("provision(-program|-[0-9]+)?");
 
   // Patterns of the label and annotation keys that users cannot set.
   private static final String PLUGIN_KEYS = "kafka-k3s/.*";
   private static final String GENERATED_LABELS =
       PLUGIN_KEYS + "|app\\.kubernetes\\.io/(name|instance|managed-by)";
-  private static final String SET_BY_KUBERNETES =
+  private static final String LABELS_SET_BY_KUBERNETES =
       "controller-revision-hash|statefulset\\.kubernetes\\.io/.*|apps\\.kubernetes\\.io/pod-index";
-  private static final String PROTECTION =
+  private static final String GITOPS_PROTECTION_ANNOTATIONS =
       "argocd\\.argoproj\\.io/sync-options|kustomize\\.toolkit\\.fluxcd\\.io/(prune|substitute)";
 
   private static final int MAX_LABEL_LENGTH = 63;
@@ -61,7 +61,7 @@ record NameChecks(boolean isScaledUp, Findings findings) {
           "start it with a letter");
     }
     checkLength(name.value() + "-bootstrap", "the Service", MAX_LABEL_LENGTH, name.place());
-    if (isProvisioned(file.spec())) {
+    if (hasTopicsOrUsers(file.spec())) {
       // The Job name must fit the length limit for labels, because it becomes a label value on the
       // Job's pod.
       checkLength(
@@ -79,26 +79,26 @@ record NameChecks(boolean isScaledUp, Findings findings) {
         file.metadata().value(Metadata.LABELS), GENERATED_LABELS, "the compiler's own label");
     rejectReservedKeys(
         file.metadata().value(Metadata.ANNOTATIONS),
-        PLUGIN_KEYS + "|" + PROTECTION,
+        PLUGIN_KEYS + "|" + GITOPS_PROTECTION_ANNOTATIONS,
         "an annotation that protects objects from being pruned or rewritten");
   }
 
   /** Returns whether a pool name would collide with one of the provisioner's objects. */
   static boolean collidesWithProvisioner(String pool) {
-    return RESERVED_FOR_PROVISIONER.matcher(pool).matches();
+    return POOL_NAMES_RESERVED_FOR_PROVISIONER.matcher(pool).matches();
   }
 
-  private static boolean isProvisioned(KafkaSpec spec) {
+  private static boolean hasTopicsOrUsers(KafkaSpec spec) {
     return !spec.value(KafkaSpec.TOPICS).isEmpty()
         || !spec.value(KafkaSpec.USERS).isEmpty()
-        || MetricsResolver.hasUser(spec);
+        || MetricsResolver.needsExporterUser(spec);
   }
 
   private void checkPool(KafkaFile file, String poolName, Located<PoolSpec> pool) {
     if (RESERVED_POOLS.contains(poolName)
         || collidesWithProvisioner(poolName)
             && (isScaledUp
-                || isProvisioned(file.spec())
+                || hasTopicsOrUsers(file.spec())
                 || !file.spec().value(KafkaSpec.DRAIN).isEmpty())) {
       findings.add(
           INVALID_NAME,
@@ -124,7 +124,7 @@ record NameChecks(boolean isScaledUp, Findings findings) {
     });
     rejectReservedKeys(
         pool.value().value(PoolSpec.POD_LABELS),
-        GENERATED_LABELS + "|" + SET_BY_KUBERNETES,
+        GENERATED_LABELS + "|" + LABELS_SET_BY_KUBERNETES,
         "a label that the compiler or Kubernetes sets");
     rejectReservedKeys(
         pool.value().value(PoolSpec.POD_ANNOTATIONS), PLUGIN_KEYS, "the compiler's own annotation");

@@ -43,7 +43,7 @@ record NodeOptions(
   }
 
   /** Returns the config of one Kafka node, in output order. */
-  Map<String, String> of(int id, String pod, String host) {
+  Map<String, String> configForNode(int id, String pod, String host) {
     boolean broker = roles.contains(Role.BROKER);
     List<Listener> open = new ArrayList<>();
     StringJoiner bound = new StringJoiner(",");
@@ -70,7 +70,7 @@ record NodeOptions(
     options.put(
         "process.roles", String.join(",", roles.stream().map(Role::configValue).toList()));
     options.put("node.id", Integer.toString(id));
-    options.putAll(quorum.options(pod, roles.contains(Role.CONTROLLER)));
+    options.putAll(quorum.propertiesForPod(pod, roles.contains(Role.CONTROLLER)));
     options.put(
         "controller.listener.names",
         String.join(",", listenerNamesFor(Listener.Purpose.CONTROLLERS)));
@@ -87,7 +87,7 @@ record NodeOptions(
         options.put("broker.rack", zone.get());
       }
     }
-    security.ifPresent(each -> options.putAll(SecurityOptions.of(each, cluster, listeners, open)));
+    security.ifPresent(each -> options.putAll(SecurityOptions.nodeProperties(each, cluster, listeners, open)));
     List<String> logDirectories = storage.logDirectories(Integer.toString(id));
     options.put("log.dirs", String.join(",", logDirectories));
     if (storage.volumes() > 1) {
@@ -103,7 +103,7 @@ record NodeOptions(
     options.putAll(retention);
     options.putAll(config);
     if (security.isPresent()) {
-      SecurityOptions.mergeProviders(options, config);
+      SecurityOptions.mergeConfigProviders(options, config);
     }
     return options;
   }

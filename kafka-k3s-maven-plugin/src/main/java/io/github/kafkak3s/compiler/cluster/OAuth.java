@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param jwksUrl the provider's JWKS URL
  * @param tokenEndpoint the provider's token endpoint URL, if known
  * @param scope the scope that clients request
- * @param authority the CA of the provider's certificate, as single-line PEM
+ * @param caCertificatePem the CA of the provider's certificate, as single-line PEM
  */
 public record OAuth(
     String issuer,
@@ -27,7 +27,7 @@ public record OAuth(
     String jwksUrl,
     Optional<String> tokenEndpoint,
     Optional<String> scope,
-    Optional<String> authority) {
+    Optional<String> caCertificatePem) {
   private static final String OAUTH_PACKAGE = "org.apache.kafka.common.security.oauthbearer.";
   private static final String MECHANISM = "OAUTHBEARER";
 
@@ -70,8 +70,8 @@ public record OAuth(
   static Optional<OAuth> of(OAuthSpec spec) {
     String issuer = spec.value(OAuthSpec.ISSUER);
     String audience = spec.value(OAuthSpec.AUDIENCE);
-    Optional<String> keys = spec.optionalValue(OAuthSpec.JWKS);
-    Optional<String> tokens = spec.optionalValue(OAuthSpec.TOKEN);
+    Optional<String> keys = spec.optionalValue(OAuthSpec.JWKS_URL);
+    Optional<String> tokens = spec.optionalValue(OAuthSpec.TOKEN_URL);
     Optional<String> scope = spec.optionalValue(OAuthSpec.SCOPE);
     String claim = "sub";
     for (Provider provider : Provider.values()) {
@@ -114,7 +114,7 @@ public record OAuth(
   }
 
   /** Returns whether the provider requires a scope and no scope is configured. */
-  boolean lacksScope() {
+  boolean isRequiredScopeMissing() {
     return scope.isEmpty() && Provider.OKTA.issuer.matcher(issuer).matches();
   }
 
@@ -122,7 +122,7 @@ public record OAuth(
    * Returns the JVM option that adds the JWKS URL to Kafka's allow list. Brokers do not start
    * without this option.
    */
-  String jvmOption() {
+  String allowedUrlsJvmOption() {
     return ALLOWED_URLS_OPTION + jwksUrl;
   }
 
@@ -141,7 +141,7 @@ public record OAuth(
    *
    * @param hasPasswords whether the listener also accepts SCRAM passwords
    */
-  Map<String, String> of(Listener listener, boolean hasPasswords) {
+  Map<String, String> listenerProperties(Listener listener, boolean hasPasswords) {
     String prefix = ListenerOption.prefix(listener.name());
     String own = prefix + "oauthbearer.";
     Map<String, String> options = new LinkedHashMap<>();
@@ -152,7 +152,7 @@ public record OAuth(
     // broker itself, so it needs a subject claim. That token never leaves the broker.
     options.put(
         own + "sasl.jaas.config",
-        buildJaasConfig(authority.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));
+        buildJaasConfig(caCertificatePem.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));
     options.put(
         own + "sasl.server.callback.handler.class",
         OAUTH_PACKAGE + "OAuthBearerValidatorCallbackHandler");
@@ -188,7 +188,7 @@ public record OAuth(
 
   private String buildJaasConfig(String extraOptions) {
     return OAUTH_PACKAGE + "OAuthBearerLoginModule required" + extraOptions
-        + authority
+        + caCertificatePem
             .map(" ssl.truststore.type=\"PEM\" ssl.truststore.certificates=\"%s\""::formatted)
             .orElse("")
         + ";";

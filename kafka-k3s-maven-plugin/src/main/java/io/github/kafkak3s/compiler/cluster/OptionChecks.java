@@ -9,7 +9,7 @@ import io.github.kafkak3s.core.diagnostics.InputRules;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
-import io.github.kafkak3s.core.kafka.OptionKind;
+import io.github.kafkak3s.core.kafka.OptionScope;
 import io.github.kafkak3s.core.kafka.OptionStatus;
 import java.util.Map;
 import java.util.Optional;
@@ -28,23 +28,23 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
   void check(Map<String, Option> config) {
     Map<String, String> file = NodeOptions.mergeConfigs(config, Map.of());
     for (Map.Entry<String, Option> option : config.entrySet()) {
-      check(option.getKey(), option.getValue(), file);
+      checkProperty(option.getKey(), option.getValue(), file);
     }
   }
 
-  private void check(String name, Option option, Map<String, String> file) {
-    String field = ComputedOptions.fieldFor(name).orElse(null);
+  private void checkProperty(String name, Option option, Map<String, String> file) {
+    String field = ComputedOptions.controllingFieldOf(name).orElse(null);
     if (field != null) {
       reportComputedProperty(
           name, option, option.text().contains("OAUTHBEARER") ? "spec.oauth" : field);
       return;
     }
-    OptionStatus status = catalogue.status(OptionKind.BROKER, name, file);
+    OptionStatus status = catalogue.status(OptionScope.BROKER, name, file);
     switch (status.status()) {
       case KNOWN -> checkValue(status.option().orElseThrow(), name, option);
       case OUTSIDE -> {}
       case WITHOUT_EFFECT, REMOVED -> report(CompilerRules.REMOVED_OPTION, option, status);
-      case MISPLACED -> report(CompilerRules.OPTION_OUT_OF_PLACE, option, status);
+      case MISPLACED -> report(CompilerRules.MISPLACED_PROPERTY, option, status);
       case LATER, UNKNOWN -> report(CompilerRules.UNKNOWN_OPTION, option, status);
     }
   }
@@ -57,7 +57,7 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
     Matcher other = UNSUPPORTED_MECHANISM.matcher(name + "=" + option.text());
     if (other.find()) {
       findings.add(
-          InputRules.OWNED_OPTION,
+          InputRules.COMPILER_MANAGED_PROPERTY,
           option.keyPlace(),
           "\"%s\" cannot be set: %s is not supported"
               .formatted(name, other.group(1) == null ? "Kerberos" : other.group(1)),
@@ -66,15 +66,15 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
       return;
     }
     findings.add(
-        InputRules.OWNED_OPTION,
+        InputRules.COMPILER_MANAGED_PROPERTY,
         option.keyPlace(),
         "\"%s\" is computed by the compiler and cannot be set here".formatted(name),
         "set it with " + field);
   }
 
   private void checkValue(KafkaOption definition, String name, Option option) {
-    if (definition.isPassword() && !PlaintextSecrets.isReference(option.text())) {
-      PlaintextSecrets.report(name, option.keyPlace(), findings);
+    if (definition.isPassword() && !PlaintextSecrets.isProviderReferenceOrEmpty(option.text())) {
+      PlaintextSecrets.reportSecret(name, option.keyPlace(), findings);
       return;
     }
     Optional<String> problem = definition.findProblem(option.text());

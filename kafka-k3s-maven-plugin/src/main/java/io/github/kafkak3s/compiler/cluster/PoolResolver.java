@@ -35,7 +35,7 @@ record PoolResolver(
     Findings findings) {
 
   /** A pool with its roles and ids, before the quorum is resolved. */
-  private record NumberedPool(String name, PoolSpec spec, Set<Role> roles, int firstNodeId) {
+  private record PoolWithNodeIds(String name, PoolSpec spec, Set<Role> roles, int firstNodeId) {
     int lastNodeId() {
       return firstNodeId + spec.value(PoolSpec.REPLICAS) - 1;
     }
@@ -57,8 +57,8 @@ record PoolResolver(
    */
   List<Pool> resolve(String image) {
     int before = findings.errorCount();
-    List<NumberedPool> numbered = assignNodeIds();
-    rejectOverlaps(numbered);
+    List<PoolWithNodeIds> numbered = assignNodeIds();
+    rejectOverlappingNodeIds(numbered);
     rejectMissingRole(Role.CONTROLLER, "no quorum can form, so no broker starts");
     rejectMissingRole(Role.BROKER, "the cluster cannot store records");
     if (findings.errorCount() > before) {
@@ -66,19 +66,19 @@ record PoolResolver(
     }
     Quorum quorum = resolveQuorum(numbered, image);
     int brokers = 0;
-    for (NumberedPool pool : numbered) {
+    for (PoolWithNodeIds pool : numbered) {
       brokers += pool.roles().contains(Role.BROKER) ? pool.spec().value(PoolSpec.REPLICAS) : 0;
     }
     List<Pool> pools = new ArrayList<>();
-    for (NumberedPool pool : numbered) {
+    for (PoolWithNodeIds pool : numbered) {
       pools.add(resolvePool(pool, quorum, brokers));
     }
     return List.copyOf(pools);
   }
 
-  private List<NumberedPool> assignNodeIds() {
+  private List<PoolWithNodeIds> assignNodeIds() {
     Map<String, Located<PoolSpec>> pools = file.spec().value(KafkaSpec.NODE_POOLS);
-    List<NumberedPool> numbered = new ArrayList<>();
+    List<PoolWithNodeIds> numbered = new ArrayList<>();
     for (Map.Entry<String, Located<PoolSpec>> entry : pools.entrySet()) {
       String name = entry.getKey();
       PoolSpec pool = entry.getValue().value();
@@ -91,13 +91,13 @@ record PoolResolver(
                 .formatted(name),
             "firstNodeId: 0 for the first pool, 100 for the next, and so on");
       }
-      numbered.add(new NumberedPool(
-          name, pool, roles(pool), pool.optionalValue(PoolSpec.FIRST_NODE_ID).orElse(0)));
+      numbered.add(new PoolWithNodeIds(
+          name, pool, resolveRoles(pool), pool.optionalValue(PoolSpec.FIRST_NODE_ID).orElse(0)));
     }
     return numbered;
   }
 
-  private Set<Role> roles(PoolSpec pool) {
+  private Set<Role> resolveRoles(PoolSpec pool) {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     for (Located<Role> role : pool.roles().value()) {
       if (!roles.add(role.value())) {
@@ -118,11 +118,11 @@ record PoolResolver(
     return Collections.unmodifiableSet(roles);
   }
 
-  private void rejectOverlaps(List<NumberedPool> pools) {
+  private void rejectOverlappingNodeIds(List<PoolWithNodeIds> pools) {
     for (int i = 0; i < pools.size(); i++) {
       for (int j = 0; j < i; j++) {
-        NumberedPool pool = pools.get(i);
-        NumberedPool other = pools.get(j);
+        PoolWithNodeIds pool = pools.get(i);
+        PoolWithNodeIds other = pools.get(j);
         boolean written = pool.spec().find(PoolSpec.FIRST_NODE_ID).isPresent()
             && other.spec().find(PoolSpec.FIRST_NODE_ID).isPresent();
         if (written
@@ -156,11 +156,11 @@ record PoolResolver(
         "add %s to the roles of a pool".formatted(role.configValue()));
   }
 
-  private Quorum resolveQuorum(List<NumberedPool> pools, String image) {
+  private Quorum resolveQuorum(List<PoolWithNodeIds> pools, String image) {
     int port =
         Listener.withPurpose(listeners, Listener.Purpose.CONTROLLERS).get(0).port();
     Map<Integer, Voter> voters = new TreeMap<>();
-    for (NumberedPool pool : pools) {
+    for (PoolWithNodeIds pool : pools) {
       if (pool.roles().contains(Role.CONTROLLER)) {
         for (int i = 0; i < pool.spec().value(PoolSpec.REPLICAS); i++) {
           int id = pool.firstNodeId() + i;
@@ -170,17 +170,17 @@ record PoolResolver(
     }
     Quorum kept = Quorum.of(List.copyOf(voters.values()), defaults.quorum(), release);
     boolean mayGrow =
-        (!file.spec().value(KafkaSpec.BOOTSTRAP) || defaults.bootstrapsAutomatically(release))
+        (!file.spec().value(KafkaSpec.BOOTSTRAP) || defaults.detectsBootstrapAutomatically(release))
             && defaults.allowsNewControllers()
             && pools.stream().noneMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()));
     return mayGrow ? kept.dynamicIfScalingUp(image) : kept;
   }
 
-  private String podName(NumberedPool pool, int ordinal) {
+  private String podName(PoolWithNodeIds pool, int ordinal) {
     return Pool.objectName(file.name(), pool.name()) + "-" + ordinal;
   }
 
-  private Pool resolvePool(NumberedPool numbered, Quorum quorum, int brokers) {
+  private Pool resolvePool(PoolWithNodeIds numbered, Quorum quorum, int brokers) {
     PoolSpec pool = numbered.spec();
     Storage storage = new Storage(
         pool.value(PoolSpec.STORAGE).value(StorageSpec.SIZE).toCanonicalForm(),
@@ -195,7 +195,7 @@ record PoolResolver(
     Map<String, String> retention = numbered.roles().contains(Role.BROKER)
             && defaults.limitsRetentionByDisk()
             && file.spec().existingLogDir().isEmpty()
-        ? Retention.defaultRetentionProperties(
+        ? DefaultRetention.defaultRetentionProperties(
             new BrokerConfig(config, catalogue),
             storage,
             replication.defaultTopicReplicasPerBroker(config, brokers))
@@ -216,7 +216,7 @@ record PoolResolver(
       int id = numbered.firstNodeId() + i;
       String pod = podName(numbered, i);
       String host = hostNameOf(file, pod);
-      nodes.add(new ClusterNode(id, pod, host, options.of(id, pod, host)));
+      nodes.add(new ClusterNode(id, pod, host, options.configForNode(id, pod, host)));
     }
     return new Pool(
         numbered.name(),
@@ -230,14 +230,14 @@ record PoolResolver(
         jvmOptions(numbered));
   }
 
-  private List<String> jvmOptions(NumberedPool pool) {
+  private List<String> jvmOptions(PoolWithNodeIds pool) {
     List<String> options = new ArrayList<>();
     if (pool.roles().contains(Role.BROKER)
         && security.isPresent()
         && listeners.stream().anyMatch(security.get()::acceptsTokens)) {
-      options.add(security.get().oauth().get().jvmOption());
+      options.add(security.get().oauth().get().allowedUrlsJvmOption());
     }
-    options.addAll(Located.values(pool.spec().value(PoolSpec.JVM_OPTIONS)));
+    options.addAll(Located.withoutLocations(pool.spec().value(PoolSpec.JVM_OPTIONS)));
     return List.copyOf(options);
   }
 }

@@ -24,14 +24,14 @@ import java.util.stream.Collectors;
  */
 record Quorum(
     List<Voter> controllers,
-    FormedQuorum committedQuorum,
+    CommittedQuorumState committedQuorum,
     boolean isDynamic,
     KafkaRelease release) {
-  static final String BOOTSTRAP = "controller.quorum.bootstrap.servers";
-  static final String VOTERS = "controller.quorum.voters";
+  static final String BOOTSTRAP_SERVERS_PROPERTY = "controller.quorum.bootstrap.servers";
+  static final String VOTERS_PROPERTY = "controller.quorum.voters";
 
   /** Returns a quorum that is static or dynamic to match the running cluster. */
-  static Quorum of(List<Voter> controllers, FormedQuorum committedQuorum, KafkaRelease release) {
+  static Quorum of(List<Voter> controllers, CommittedQuorumState committedQuorum, KafkaRelease release) {
     return new Quorum(controllers, committedQuorum, committedQuorum.isDynamic(), release);
   }
 
@@ -50,7 +50,7 @@ record Quorum(
         // example, tolerate no failure.
         && wanted.size() % 2 == 1
         && committedQuorum.images().contains(image)
-        && release.has(Threshold.QUORUM_UPGRADE);
+        && release.isAtLeast(Threshold.QUORUM_UPGRADE);
     return new Quorum(controllers, committedQuorum, isDynamic || grows, release);
   }
 
@@ -58,24 +58,24 @@ record Quorum(
     return controllers.stream().map(Voter::toString).collect(Collectors.toSet());
   }
 
-  Map<String, String> options(String pod, boolean isController) {
+  Map<String, String> propertiesForPod(String pod, boolean isController) {
     Map<String, String> options = new LinkedHashMap<>();
     if (!isDynamic) {
       options.put(
-          VOTERS, controllers.stream().map(Voter::toString).collect(Collectors.joining(",")));
+          VOTERS_PROPERTY, controllers.stream().map(Voter::toString).collect(Collectors.joining(",")));
       return options;
     }
     String present = committedQuorum.voters().getOrDefault(pod, "");
     boolean hasLeft = !voterStrings().containsAll(CommaList.split(present));
     if (!present.isEmpty() && !hasLeft) {
-      options.put(VOTERS, present);
+      options.put(VOTERS_PROPERTY, present);
     }
     options.put(
-        BOOTSTRAP,
+        BOOTSTRAP_SERVERS_PROPERTY,
         controllers.stream()
             .map(voter -> voter.host() + ":" + voter.port())
             .collect(Collectors.joining(",")));
-    if (isController && release.has(Threshold.AUTO_JOIN)) {
+    if (isController && release.isAtLeast(Threshold.AUTO_JOIN)) {
       options.put("controller.quorum.auto.join.enable", "true");
     }
     return options;

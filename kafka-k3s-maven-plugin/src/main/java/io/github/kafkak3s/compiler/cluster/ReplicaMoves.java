@@ -15,18 +15,18 @@ import java.util.TreeSet;
  * move may still be running several commits later, so each change is carried over into later
  * bundles until another change reverses it.
  *
- * @param added the node ids of brokers that joined the running cluster or are no longer drained
- * @param draining the node ids of the pods listed under {@code drain}
- * @param removed the node ids of brokers that were removed from the cluster
- * @param shrinking the topics whose replication factor was lowered, each with its former factor
- * @param raisesInternalTopics whether the replication factor of an internal topic was raised
+ * @param addedNodeIds the node ids of brokers that joined the running cluster or are no longer drained
+ * @param drainingNodeIds the node ids of the pods listed under {@code drain}
+ * @param removedNodeIds the node ids of brokers that were removed from the cluster
+ * @param formerReplicationFactors the topics whose replication factor was lowered, each with its former factor
+ * @param raisesInternalTopicReplication whether the replication factor of an internal topic was raised
  */
 public record ReplicaMoves(
-    SortedSet<Integer> added,
-    SortedSet<Integer> draining,
-    SortedSet<Integer> removed,
-    SortedMap<String, Integer> shrinking,
-    boolean raisesInternalTopics) {
+    SortedSet<Integer> addedNodeIds,
+    SortedSet<Integer> drainingNodeIds,
+    SortedSet<Integer> removedNodeIds,
+    SortedMap<String, Integer> formerReplicationFactors,
+    boolean raisesInternalTopicReplication) {
   /**
    * Determines the replica moves by comparing a cluster with its previously committed manifests.
    */
@@ -37,31 +37,31 @@ public record ReplicaMoves(
         cluster.pools().stream().anyMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()))
             ? CommittedPlacement.NONE
             : cluster.defaults().quorum().placement();
-    List<String> drain = Located.values(cluster.spec().value(KafkaSpec.DRAIN));
+    List<String> drain = Located.withoutLocations(cluster.spec().value(KafkaSpec.DRAIN));
     SortedSet<Integer> added = new TreeSet<>();
     SortedSet<Integer> draining = new TreeSet<>();
-    SortedSet<Integer> removed = new TreeSet<>(committed.removed());
+    SortedSet<Integer> removed = new TreeSet<>(committed.removedNodeIds());
     removed.addAll(committed.brokers().values());
     for (ClusterNode broker : cluster.brokers()) {
       boolean isNew =
           !committed.brokers().isEmpty() && !committed.brokers().containsKey(broker.podName());
       if (drain.contains(broker.podName())) {
         draining.add(broker.id());
-      } else if (isNew || committed.addedOrDraining().contains(broker.id())) {
+      } else if (isNew || committed.addedOrDrainingNodeIds().contains(broker.id())) {
         added.add(broker.id());
       }
       removed.remove(broker.id());
     }
     SortedMap<String, Integer> shrinking = new TreeMap<>();
     for (Topic topic : cluster.topics()) {
-      int former = committed.factors().getOrDefault(topic.name(), 0);
+      int former = committed.topicReplicationFactors().getOrDefault(topic.name(), 0);
       if (topic.replicationFactor().orElse(former) < former) {
         shrinking.put(topic.name(), former);
       }
     }
     Map<String, String> options = cluster.brokers().get(0).options();
-    boolean raisesInternalTopics = committed.raisesInternalTopics()
-        || committed.internalFactors().entrySet().stream()
+    boolean raisesInternalTopics = committed.raisesInternalTopicReplication()
+        || committed.internalReplicationFactors().entrySet().stream()
             .anyMatch(was ->
                 Digits.parseOrMinusOne(options.getOrDefault(was.getKey(), "").strip(), 9)
                     > was.getValue());
@@ -72,6 +72,6 @@ public record ReplicaMoves(
    * Returns whether replica moves require a provisioner, even if the cluster declares no topics.
    */
   boolean needProvisioner() {
-    return !added.isEmpty() || !draining.isEmpty() || !removed.isEmpty() || raisesInternalTopics;
+    return !addedNodeIds.isEmpty() || !drainingNodeIds.isEmpty() || !removedNodeIds.isEmpty() || raisesInternalTopicReplication;
   }
 }

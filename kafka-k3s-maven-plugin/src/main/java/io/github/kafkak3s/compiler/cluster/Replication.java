@@ -23,7 +23,7 @@ public record Replication(List<Setting> settings) {
   static final String TRANSACTION_MIN_ISR = "transaction.state.log.min.isr";
   static final String SHARE_FACTOR = "share.coordinator.state.topic.replication.factor";
   static final String SHARE_MIN_ISR = "share.coordinator.state.topic.min.isr";
-  private static final int DEFAULT_REPLICATION = 3;
+  private static final int DEFAULT_REPLICATION_FACTOR = 3;
 
   /**
    * The replication settings for one category of topics.
@@ -52,9 +52,9 @@ public record Replication(List<Setting> settings) {
   }
 
   static Replication of(KafkaRelease release, int brokers, Map<String, String> config) {
-    int derivedFactor = Math.min(DEFAULT_REPLICATION, Math.max(1, brokers));
+    int derivedFactor = Math.min(DEFAULT_REPLICATION_FACTOR, Math.max(1, brokers));
     int defaultFactor = parseIntProperty(config, DEFAULT_FACTOR, derivedFactor);
-    int minIsr = parseIntProperty(config, MIN_ISR, minIsrFor(defaultFactor));
+    int minIsr = parseIntProperty(config, MIN_ISR, defaultMinIsrFor(defaultFactor));
     int transactionFactor = parseIntProperty(config, TRANSACTION_FACTOR, derivedFactor);
     // __consumer_offsets uses the cluster's min ISR, so its replication factor must be higher than
     // the min ISR for the topic to stay writable during a restart.
@@ -78,7 +78,7 @@ public record Replication(List<Setting> settings) {
         TRANSACTION_MIN_ISR,
         parseIntProperty(
             config, TRANSACTION_MIN_ISR, internalTopicMinIsr(transactionFactor, minIsr))));
-    if (release.has(Threshold.SHARE_GROUPS)) {
+    if (release.isAtLeast(Threshold.SHARE_GROUPS)) {
       int shareFactor = parseIntProperty(config, SHARE_FACTOR, derivedFactor);
       settings.add(new Setting(
           "__share_group_state",
@@ -117,10 +117,10 @@ public record Replication(List<Setting> settings) {
    * at most the larger of 2 and the cluster's min ISR.
    */
   private static int internalTopicMinIsr(int factor, int minIsr) {
-    return Math.min(minIsrFor(factor), Math.max(DEFAULT_REPLICATION - 1, minIsr));
+    return Math.min(defaultMinIsrFor(factor), Math.max(DEFAULT_REPLICATION_FACTOR - 1, minIsr));
   }
 
-  private static int minIsrFor(int factor) {
+  private static int defaultMinIsrFor(int factor) {
     return factor >= 2 ? factor - 1 : 1;
   }
 

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.compiler.cluster;
 
-import static io.github.kafkak3s.core.diagnostics.InputRules.OWNED_OPTION;
+import static io.github.kafkak3s.core.diagnostics.InputRules.COMPILER_MANAGED_PROPERTY;
 import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 
 import io.github.kafkak3s.compiler.cluster.Pool.Resources;
@@ -25,19 +25,19 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
    * The minimum heap in MiB. With less, a broker exits at startup because the log cleaner needs a
    * 128 MiB buffer.
    */
-  private static final int MIN_HEAP = 256;
+  private static final int MIN_HEAP_MIB = 256;
 
   /**
    * The upper limit for the default heap size, in MiB, taken from Kafka's operations guide. Any
    * additional memory is more useful as page cache.
    */
-  private static final int MAX_HEAP = 6144;
+  private static final int MAX_DEFAULT_HEAP_MIB = 6144;
 
   /**
    * CPU amounts of this size or larger are assumed to lack a unit, such as {@code 250} instead of
    * {@code 250m}.
    */
-  private static final Quantity TOO_MANY_CORES = Quantity.of("100");
+  private static final Quantity IMPLAUSIBLE_CORE_COUNT = Quantity.of("100");
 
   private static final String CPU = "cpu";
   private static final String MEMORY = "memory";
@@ -50,7 +50,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     rejectMissingUnits();
     rejectHeapInJvmOptions();
     if (findings.errorCount() > before) {
-      return new Resources(Map.of(), Map.of(), MIN_HEAP);
+      return new Resources(Map.of(), Map.of(), MIN_HEAP_MIB);
     }
     Located<Quantity> memory = new Located<>(Quantity.of(broker ? "1Gi" : "512Mi"), place, false);
     Map<String, Located<Quantity>> requests = new TreeMap<>();
@@ -61,11 +61,11 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     limits.put(MEMORY, memory);
     limits.putAll(pool.value(PoolSpec.RESOURCES).value(ResourcesSpec.LIMITS));
     for (Map.Entry<String, Located<Quantity>> request : requests.entrySet()) {
-      rejectAboveLimit(request.getKey(), request.getValue(), limits.get(request.getKey()));
+      rejectRequestAboveLimit(request.getKey(), request.getValue(), limits.get(request.getKey()));
     }
     Located<Quantity> limit = limits.get(MEMORY);
     long limitMebibytes = limit.value().mebibytes();
-    long half = Math.max(MIN_HEAP, Math.min(MAX_HEAP, limitMebibytes / 2));
+    long half = Math.max(MIN_HEAP_MIB, Math.min(MAX_DEFAULT_HEAP_MIB, limitMebibytes / 2));
     int heap = pool.optionalValue(PoolSpec.HEAP).orElse((int) half);
     if (heap >= limitMebibytes) {
       findings.add(new Finding(
@@ -94,13 +94,13 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
         }
       }
       if (amounts.containsKey(CPU)) {
-        rejectManyCores(amounts.get(CPU));
+        rejectImplausibleCoreCount(amounts.get(CPU));
       }
     }
   }
 
-  private void rejectManyCores(Located<Quantity> cpu) {
-    if (cpu.value().compareTo(TOO_MANY_CORES) >= 0) {
+  private void rejectImplausibleCoreCount(Located<Quantity> cpu) {
+    if (cpu.value().compareTo(IMPLAUSIBLE_CORE_COUNT) >= 0) {
       String cores = cpu.value().amount().toBigInteger().toString();
       findings.add(
           WRONG_TYPE,
@@ -131,7 +131,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     for (Located<String> option : pool.value(PoolSpec.JVM_OPTIONS)) {
       if (HEAP_SIZE.matcher(option.value()).matches()) {
         findings.add(
-            OWNED_OPTION,
+            COMPILER_MANAGED_PROPERTY,
             option.place(),
             "\"%s\" sets the heap size a second time".formatted(option.value()),
             "use nodePools.<pool>.heap instead");
@@ -139,7 +139,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     }
   }
 
-  private void rejectAboveLimit(String name, Located<Quantity> request, Located<Quantity> limit) {
+  private void rejectRequestAboveLimit(String name, Located<Quantity> request, Located<Quantity> limit) {
     if (limit != null && request.value().compareTo(limit.value()) > 0) {
       findings.add(
           WRONG_TYPE,

@@ -34,7 +34,7 @@ public record Security(
   }
 
   /** Returns whether clients authenticate, which also enables the authorizer. */
-  public boolean isAuthorized() {
+  public boolean usesAuthorizer() {
     return authentication != Authentication.NONE;
   }
 
@@ -44,15 +44,15 @@ public record Security(
         && (listener.authentication() == Authentication.OAUTH || listener.requiresPassword());
   }
 
-  public boolean hasPasswords() {
+  public boolean hasPasswordUsers() {
     return authentication == Authentication.SCRAM_SHA_512 && !users.isEmpty();
   }
 
   /** Returns whether any ACL is a deny rule or is limited to one host. */
-  public boolean hasRestrictions() {
+  public boolean hasDenyOrHostAcls() {
     return users.stream()
         .flatMap(user -> user.permissions().stream())
-        .anyMatch(User.Permission::isRestricted);
+        .anyMatch(User.Permission::isDenyOrHostSpecific);
   }
 
   /** Returns the users that are not marked {@code state: absent}. */

@@ -2,7 +2,7 @@ package io.github.kafkak3s.compiler.cluster;
 
 import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.core.kafka.CertificateReload;
-import io.github.kafkak3s.core.kafka.JaasText;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,9 +16,9 @@ public final class SecurityOptions {
   /** The mount path of the TLS Secret. */
   public static final String TLS_PATH = "/etc/kafka-k3s-tls";
 
-  private static final String PROVIDERS = "config.providers";
-  private static final String PROVIDER = "tls";
-  private static final String ALLOWED_PATHS = PROVIDERS + "." + PROVIDER + ".param.allowed.paths";
+  private static final String CONFIG_PROVIDERS_PROPERTY = "config.providers";
+  private static final String TLS_PROVIDER_NAME = "tls";
+  private static final String ALLOWED_PATHS = CONFIG_PROVIDERS_PROPERTY + "." + TLS_PROVIDER_NAME + ".param.allowed.paths";
 
   /** The class name of KRaft's built-in authorizer (KIP-801). */
   private static final String AUTHORIZER =
@@ -31,13 +31,13 @@ public final class SecurityOptions {
    */
   public static Map<String, String> certificateProperties() {
     Map<String, String> options = new LinkedHashMap<>();
-    String provider = PROVIDERS + "." + PROVIDER;
-    options.put(PROVIDERS, PROVIDER);
+    String provider = CONFIG_PROVIDERS_PROPERTY + "." + TLS_PROVIDER_NAME;
+    options.put(CONFIG_PROVIDERS_PROPERTY, TLS_PROVIDER_NAME);
     options.put(
         provider + ".class", "org.apache.kafka.common.config.provider.DirectoryConfigProvider");
     options.put(ALLOWED_PATHS, TLS_PATH);
     options.put("ssl.keystore.type", "PEM");
-    putKey("", TLS_PATH, options);
+    putKeyStoreProperties("", TLS_PATH, options);
     options.put("ssl.truststore.type", "PEM");
     options.put("ssl.truststore.certificates", fileReference(TLS_PATH, "ca.crt"));
     return options;
@@ -54,7 +54,7 @@ public final class SecurityOptions {
   public static Map<String, String> certificateReloadProperties(
       List<Listener> listenersWithOwnCertificate) {
     Map<String, String> options = new LinkedHashMap<>();
-    options.put(CertificateReload.OPTION, CertificateReload.CLASS);
+    options.put(CertificateReload.ENGINE_FACTORY_PROPERTY, CertificateReload.ENGINE_FACTORY_CLASS);
     options.put("ssl.keystore.location", TLS_PATH);
     options.put("ssl.truststore.location", TLS_PATH + "/ca.crt");
     for (Listener listener : listenersWithOwnCertificate) {
@@ -64,13 +64,13 @@ public final class SecurityOptions {
     return options;
   }
 
-  private static void putKey(String prefix, String directory, Map<String, String> options) {
+  private static void putKeyStoreProperties(String prefix, String directory, Map<String, String> options) {
     options.put(prefix + "ssl.keystore.certificate.chain", fileReference(directory, "tls.crt"));
     options.put(prefix + "ssl.keystore.key", fileReference(directory, "tls.key"));
   }
 
   private static String fileReference(String directory, String name) {
-    return "${" + PROVIDER + ":" + directory + ":" + name + "}";
+    return "${" + TLS_PROVIDER_NAME + ":" + directory + ":" + name + "}";
   }
 
   /** Returns the mount path of a listener's own certificate. */
@@ -85,7 +85,7 @@ public final class SecurityOptions {
    * @param listeners all listeners of the cluster
    * @param nodeListeners the listeners that this node opens
    */
-  static Map<String, String> of(
+  static Map<String, String> nodeProperties(
       Security security, String cluster, List<Listener> listeners, List<Listener> nodeListeners) {
     Map<String, String> options = certificateProperties();
     for (Listener listener : nodeListeners) {
@@ -96,18 +96,18 @@ public final class SecurityOptions {
         options.put(prefix + "sasl.enabled.mechanisms", "SCRAM-SHA-512");
         options.put(
             prefix + "scram-sha-512.sasl.jaas.config",
-            JaasText.Module.of("SCRAM-SHA-512", Map.of()).toPropertyValue());
+            ParsedJaasConfig.LoginModuleEntry.forMechanism("SCRAM-SHA-512", Map.of()).toPropertyValue());
       }
       if (listener.exposure().flatMap(Exposure::certificate).isPresent()) {
         options.merge(ALLOWED_PATHS, tlsPath(listener), (all, own) -> all + "," + own);
-        putKey(prefix, tlsPath(listener), options);
+        putKeyStoreProperties(prefix, tlsPath(listener), options);
       }
       if (security.acceptsTokens(listener)) {
-        options.putAll(security.oauth().get().of(listener, listener.requiresPassword()));
+        options.putAll(security.oauth().get().listenerProperties(listener, listener.requiresPassword()));
         options.putAll(security.oauth().get().tokenValidationProperties());
       }
     }
-    if (security.isAuthorized()) {
+    if (security.usesAuthorizer()) {
       options.put("authorizer.class.name", AUTHORIZER);
       // The super user is the full certificate subject (CN=...). User names cannot contain '=', so
       // no declared user can match this principal.
@@ -119,10 +119,10 @@ public final class SecurityOptions {
   }
 
   /** Appends the user's {@code config.providers} to the generated TLS provider. */
-  static void mergeProviders(Map<String, String> options, Map<String, String> config) {
-    String own = config.get(PROVIDERS);
+  static void mergeConfigProviders(Map<String, String> options, Map<String, String> config) {
+    String own = config.get(CONFIG_PROVIDERS_PROPERTY);
     if (own != null) {
-      options.put(PROVIDERS, PROVIDER + "," + own);
+      options.put(CONFIG_PROVIDERS_PROPERTY, TLS_PROVIDER_NAME + "," + own);
     }
   }
 }

@@ -42,21 +42,21 @@ import java.util.stream.Stream;
 
 /** Resolves TLS, authentication, and the users with their ACLs. */
 final class SecurityResolver {
-  private static final String ALL = "*";
-  private static final String SUFFIX = "-tls";
-  private static final String SEPARATORS = ".-_";
+  private static final String WILDCARD = "*";
+  private static final String TLS_SECRET_SUFFIX = "-tls";
+  private static final String TOPIC_NAME_SEPARATORS = ".-_";
 
   /**
    * A pattern that users often write by mistake to match all names. ACL patterns are not regular
    * expressions, so it only matches names that start with a dot.
    */
-  private static final String REGULAR_EXPRESSION = ".*";
+  private static final String MISTAKEN_REGEX_WILDCARD = ".*";
 
   /**
    * The maximum number of spelling suggestions. Each suggestion compares a name with every topic,
    * and hundreds of unknown names suggest that topics are managed elsewhere.
    */
-  private static final int MAX_HINTS = 100;
+  private static final int MAX_SPELLING_HINTS = 100;
 
   private final KafkaSpec spec;
   private final String cluster;
@@ -85,7 +85,7 @@ final class SecurityResolver {
           authentication.place(),
           "authentication: %s needs tls".formatted(authentication.value().yamlValue()),
           "add tls: {secret: %s%s}, and create that Secret with mvn kafka-k3s:secrets"
-              .formatted(cluster, SUFFIX));
+              .formatted(cluster, TLS_SECRET_SUFFIX));
     }
     if (!spec.value(KafkaSpec.USERS).isEmpty() && authentication.value() == Authentication.NONE) {
       findings.add(
@@ -136,7 +136,7 @@ final class SecurityResolver {
           "oauth cannot be combined with authentication: mutual-tls: the ACLs are for the names in"
               + " certificates (CN=shop), not for those in tokens (shop)",
           "set authentication: scram-sha-512, which accepts tokens as well, or oauth");
-    } else if (authentication == Authentication.OAUTH && MetricsResolver.hasUser(spec)) {
+    } else if (authentication == Authentication.OAUTH && MetricsResolver.needsExporterUser(spec)) {
       findings.add(
           WRONG_TYPE,
           spec.find(KafkaSpec.METRICS).get().place(),
@@ -153,7 +153,7 @@ final class SecurityResolver {
           "add jwksEndpointUrl: it is jwks_uri in %s/.well-known/openid-configuration"
               .formatted(issuer.value().replaceFirst("/$", "")));
     }
-    if (oauth.filter(OAuth::lacksScope).isPresent()) {
+    if (oauth.filter(OAuth::isRequiredScopeMissing).isPresent()) {
       findings.add(
           new Finding(
               MISSING_FIELD,
@@ -180,7 +180,7 @@ final class SecurityResolver {
       return Optional.empty();
     }
     return Optional.of(new Security(
-        secret.map(Located::value).orElse(cluster + SUFFIX),
+        secret.map(Located::value).orElse(cluster + TLS_SECRET_SUFFIX),
         certManager.map(each -> resolveIssuer(each.value())),
         spec.value(KafkaSpec.AUTHENTICATION),
         oauth,
@@ -229,11 +229,11 @@ final class SecurityResolver {
             spec.value(UserSpec.WRITES),
             spec.optionalValue(UserSpec.GROUPS).orElse(List.of()),
             spec.value(UserSpec.TRANSACTIONS),
-            Located.values(spec.value(UserSpec.ACLS)).stream()
+            Located.withoutLocations(spec.value(UserSpec.ACLS)).stream()
                 .map(acl -> acl.get(UserSpec.Acl.RESOURCE_NAME))
                 .toList())
         .flatMap(List::stream)
-        .filter(pattern -> pattern.value().equals(REGULAR_EXPRESSION))
+        .filter(pattern -> pattern.value().equals(MISTAKEN_REGEX_WILDCARD))
         .forEach(pattern -> findings.add(
             MISSING_TOPIC,
             pattern.place(),
@@ -242,13 +242,13 @@ final class SecurityResolver {
     Set<Permission> permissions = new LinkedHashSet<>();
     if (spec.value(UserSpec.SUPER_USER)) {
       for (Resource resource : Resource.values()) {
-        permissions.add(new Permission("all", toKebabCase(resource), ALL));
+        permissions.add(new Permission("all", toKebabCase(resource), WILDCARD));
       }
     }
     addPermissions(permissions, "read", Resource.TOPIC, spec.value(UserSpec.READS));
     addPermissions(permissions, "write", Resource.TOPIC, spec.value(UserSpec.WRITES));
-    checkTopics(spec.value(UserSpec.READS));
-    checkTopics(spec.value(UserSpec.WRITES));
+    reportAclsOnUndeclaredTopics(spec.value(UserSpec.READS));
+    reportAclsOnUndeclaredTopics(spec.value(UserSpec.WRITES));
     if (spec.find(UserSpec.GROUPS).isPresent()) {
       addPermissions(permissions, "read", Resource.GROUP, spec.value(UserSpec.GROUPS));
     } else if (!spec.value(UserSpec.READS).isEmpty()
@@ -256,7 +256,7 @@ final class SecurityResolver {
         && spec.find(UserSpec.CONNECT).isEmpty()) {
       permissions.add(new Permission("read", toKebabCase(Resource.GROUP), name));
     }
-    checkCreation(name, spec);
+    checkTopicCreatePermission(name, spec);
     addPermissions(
         permissions, "write", Resource.TRANSACTIONAL_ID, spec.value(UserSpec.TRANSACTIONS));
     spec.find(UserSpec.STREAMS)
@@ -265,8 +265,8 @@ final class SecurityResolver {
         .ifPresent(id -> permissions.addAll(StreamsAndConnectAcls.ofConnect(id.value())));
     spec.find(UserSpec.MIRROR_FROM)
         .ifPresent(alias -> permissions.addAll(StreamsAndConnectAcls.ofMirrorMaker(
-            alias.value(), Located.values(spec.value(UserSpec.WRITES)))));
-    for (UserSpec.Acl acl : Located.values(spec.value(UserSpec.ACLS))) {
+            alias.value(), Located.withoutLocations(spec.value(UserSpec.WRITES)))));
+    for (UserSpec.Acl acl : Located.withoutLocations(spec.value(UserSpec.ACLS))) {
       Resource resource = acl.value(UserSpec.Acl.RESOURCE);
       for (Located<UserSpec.Operation> operation : acl.value(UserSpec.Acl.OPERATIONS)) {
         if (!resource.supports(operation.value()) || !existsInRelease(operation.value())) {
@@ -278,20 +278,20 @@ final class SecurityResolver {
                       toKebabCase(operation.value()),
                       toKebabCase(resource),
                       release.minorVersion()),
-              "use one of " + operationsOf(resource));
+              "use one of " + describeSupportedOperations(resource));
         }
         permissions.add(new Permission(
             acl.value(UserSpec.Acl.TYPE) == PermissionType.DENY,
             toKebabCase(operation.value()),
             toKebabCase(resource),
             acl.value(UserSpec.Acl.RESOURCE_NAME),
-            acl.value(UserSpec.Acl.CLIENT)));
+            acl.value(UserSpec.Acl.HOST)));
       }
       if (resource == Resource.TOPIC) {
-        checkTopics(List.of(acl.get(UserSpec.Acl.RESOURCE_NAME)));
+        reportAclsOnUndeclaredTopics(List.of(acl.get(UserSpec.Acl.RESOURCE_NAME)));
       }
     }
-    Map<String, Integer> quotas = Located.values(spec.value(UserSpec.QUOTAS));
+    Map<String, Integer> quotas = Located.withoutLocations(spec.value(UserSpec.QUOTAS));
     spec.find(UserSpec.NAMESPACE).ifPresent(this::rejectBlockedNamespace);
     return new User(
         name, false, List.copyOf(permissions), quotas, spec.optionalValue(UserSpec.NAMESPACE));
@@ -303,19 +303,19 @@ final class SecurityResolver {
    * application. A Connect user needs the permission for the topics that its source connectors
    * write to.
    */
-  private void checkCreation(String name, UserSpec user) {
+  private void checkTopicCreatePermission(String name, UserSpec user) {
     boolean mayCreate = user.find(UserSpec.STREAMS).isPresent()
         || user.value(UserSpec.SUPER_USER)
-        || Located.values(user.value(UserSpec.ACLS)).stream()
-            .flatMap(acl -> Located.values(acl.value(UserSpec.Acl.OPERATIONS)).stream())
+        || Located.withoutLocations(user.value(UserSpec.ACLS)).stream()
+            .flatMap(acl -> Located.withoutLocations(acl.value(UserSpec.Acl.OPERATIONS)).stream())
             .anyMatch(Set.of(UserSpec.Operation.CREATE, UserSpec.Operation.ALL)::contains);
     if (mayCreate) {
       return;
     }
     if (user.find(UserSpec.CONNECT).isPresent()) {
       user.value(UserSpec.WRITES).stream()
-          .filter(pattern -> pattern.value().endsWith(ALL))
-          .filter(pattern -> !isDeclared(pattern.value().replaceFirst("\\*$", ""), true))
+          .filter(pattern -> pattern.value().endsWith(WILDCARD))
+          .filter(pattern -> !matchesDeclaredTopic(pattern.value().replaceFirst("\\*$", ""), true))
           .forEach(pattern -> findings.add(
               STREAMS_WITHOUT_CREATE,
               pattern.place(),
@@ -326,15 +326,15 @@ final class SecurityResolver {
       return;
     }
     List<String> groups =
-        user.optionalValue(UserSpec.GROUPS).map(Located::values).orElse(List.of(name));
-    List<String> reads = Located.values(user.value(UserSpec.READS));
+        user.optionalValue(UserSpec.GROUPS).map(Located::withoutLocations).orElse(List.of(name));
+    List<String> reads = Located.withoutLocations(user.value(UserSpec.READS));
     for (Located<String> pattern : user.value(UserSpec.WRITES)) {
       String start = pattern.value().replaceFirst("\\*$", "");
       String id = start.replaceFirst("-$", "");
       if (pattern.value().endsWith("-*")
           && reads.contains(pattern.value())
           && groups.contains(id)
-          && !isDeclared(start, true)) {
+          && !matchesDeclaredTopic(start, true)) {
         findings.add(
             STREAMS_WITHOUT_CREATE,
             pattern.place(),
@@ -350,17 +350,17 @@ final class SecurityResolver {
       String operation,
       Resource resource,
       List<Located<String>> patterns) {
-    for (String pattern : Located.values(patterns)) {
+    for (String pattern : Located.withoutLocations(patterns)) {
       permissions.add(new Permission(operation, toKebabCase(resource), pattern));
     }
   }
 
   private boolean existsInRelease(UserSpec.Operation operation) {
     return operation != UserSpec.Operation.TWO_PHASE_COMMIT
-        || release.has(Threshold.TWO_PHASE_COMMIT);
+        || release.isAtLeast(Threshold.TWO_PHASE_COMMIT);
   }
 
-  private String operationsOf(Resource resource) {
+  private String describeSupportedOperations(Resource resource) {
     return Arrays.stream(UserSpec.Operation.values())
         .filter(resource::supports)
         .filter(this::existsInRelease)
@@ -373,18 +373,18 @@ final class SecurityResolver {
    * another team. A prefix pattern may match topics that an application such as Kafka Streams
    * creates at runtime, so it is only reported if it resembles a declared topic.
    */
-  private void checkTopics(List<Located<String>> patterns) {
+  private void reportAclsOnUndeclaredTopics(List<Located<String>> patterns) {
     for (Located<String> pattern : patterns) {
       String name = pattern.value();
-      if (name.equals(REGULAR_EXPRESSION)) {
+      if (name.equals(MISTAKEN_REGEX_WILDCARD)) {
         continue;
       }
-      boolean isPrefix = name.endsWith(ALL);
+      boolean isPrefix = name.endsWith(WILDCARD);
       String start = isPrefix ? name.substring(0, name.length() - 1) : name;
-      if (topics.isEmpty() || isDeclared(start, isPrefix)) {
+      if (topics.isEmpty() || matchesDeclaredTopic(start, isPrefix)) {
         continue;
       }
-      String hint = hints.size() < MAX_HINTS
+      String hint = hints.size() < MAX_SPELLING_HINTS
           ? hints.computeIfAbsent(
               name,
               each -> isPrefix ? suggestPrefix(start) : NearestName.didYouMeanHint(start, topics))
@@ -401,7 +401,7 @@ final class SecurityResolver {
     }
   }
 
-  private boolean isDeclared(String nameOrPrefix, boolean isPrefix) {
+  private boolean matchesDeclaredTopic(String nameOrPrefix, boolean isPrefix) {
     String next = topics.ceiling(nameOrPrefix);
     return next != null && (isPrefix ? next.startsWith(nameOrPrefix) : next.equals(nameOrPrefix));
   }
@@ -414,8 +414,8 @@ final class SecurityResolver {
     Set<String> prefixes = new TreeSet<>(topics);
     for (String topic : topics) {
       for (int end = 1; end < topic.length(); end++) {
-        if (SEPARATORS.indexOf(topic.charAt(end)) >= 0
-            || SEPARATORS.indexOf(topic.charAt(end - 1)) >= 0) {
+        if (TOPIC_NAME_SEPARATORS.indexOf(topic.charAt(end)) >= 0
+            || TOPIC_NAME_SEPARATORS.indexOf(topic.charAt(end - 1)) >= 0) {
           prefixes.add(topic.substring(0, end));
         }
       }
@@ -423,7 +423,7 @@ final class SecurityResolver {
     String stem = start.endsWith(".") ? start.substring(0, start.length() - 1) : start;
     return Optional.of(stem)
         .filter(prefixes::contains)
-        .or(() -> NearestName.of(start, prefixes))
+        .or(() -> NearestName.findAmong(start, prefixes))
         .map(prefix -> "did you mean \"%s*\"?".formatted(prefix))
         .orElse("");
   }

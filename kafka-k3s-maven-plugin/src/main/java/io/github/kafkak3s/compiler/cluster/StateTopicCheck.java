@@ -1,6 +1,6 @@
 package io.github.kafkak3s.compiler.cluster;
 
-import static io.github.kafkak3s.core.diagnostics.TopicRules.STATE_TOPIC;
+import static io.github.kafkak3s.core.diagnostics.TopicRules.STATE_TOPIC_NOT_COMPACTED;
 
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
  */
 record StateTopicCheck(
     Map<String, Located<TopicSpec>> topics, BrokerConfig defaults, Findings findings) {
-  private static final String POLICY = "cleanup.policy";
-  private static final String SCHEMAS = "_schemas";
-  private static final String CONFIGS = "configs";
+  private static final String CLEANUP_POLICY = "cleanup.policy";
+  private static final String SCHEMAS_TOPIC = "_schemas";
+  private static final String CONFIGS_SUFFIX = "configs";
 
   /**
    * The suffixes of Connect's internal topics in Kafka's sample config and in common Helm charts.
@@ -37,11 +37,11 @@ record StateTopicCheck(
         .flatMap(groupId -> StreamsAndConnectAcls.connectTopics(groupId.value()).stream())
         .collect(Collectors.toSet());
     topics.forEach((name, topic) -> {
-      boolean isConnect = ofUsers.contains(name) || isNamedLikeConnect(name);
-      if (topic.value().find(TopicSpec.STATE).isEmpty() && (isConnect || name.equals(SCHEMAS))) {
+      boolean isConnect = ofUsers.contains(name) || isNamedLikeConnectTopic(name);
+      if (topic.value().find(TopicSpec.STATE).isEmpty() && (isConnect || name.equals(SCHEMAS_TOPIC))) {
         String program = isConnect ? "Kafka Connect" : "the schema registry";
-        checkPolicy(name, topic, program);
-        if (!isConnect || name.endsWith(CONFIGS)) {
+        checkCleanupPolicy(name, topic, program);
+        if (!isConnect || name.endsWith(CONFIGS_SUFFIX)) {
           checkPartitions(name, topic, program);
         }
       }
@@ -53,19 +53,19 @@ record StateTopicCheck(
    * {@code configs} topic must also be declared, which rules out application topics such as
    * {@code door-connect-status}.
    */
-  private boolean isNamedLikeConnect(String name) {
+  private boolean isNamedLikeConnectTopic(String name) {
     String start = name.replaceFirst(CONNECT_SUFFIX, "");
-    return !start.equals(name) && start.contains("connect") && topics.containsKey(start + CONFIGS);
+    return !start.equals(name) && start.contains("connect") && topics.containsKey(start + CONFIGS_SUFFIX);
   }
 
-  private void checkPolicy(String name, Located<TopicSpec> topic, String program) {
+  private void checkCleanupPolicy(String name, Located<TopicSpec> topic, String program) {
     Optional<Option> option =
-        Optional.ofNullable(topic.value().value(TopicSpec.CONFIG).get(POLICY));
+        Optional.ofNullable(topic.value().value(TopicSpec.CONFIG).get(CLEANUP_POLICY));
     String policy =
-        option.map(Option::text).orElse(defaults.stringValue("log." + POLICY)).strip();
+        option.map(Option::text).orElse(defaults.stringValue("log." + CLEANUP_POLICY)).strip();
     if (!policy.equals("compact")) {
       findings.add(
-          STATE_TOPIC,
+          STATE_TOPIC_NOT_COMPACTED,
           option.map(Option::place).orElse(topic.place()),
           "\"%s\" has cleanup.policy=%s: Kafka deletes the state that %s stores there"
               .formatted(name, policy, program),
@@ -81,7 +81,7 @@ record StateTopicCheck(
     if (!partitions.equals("1")) {
       Place place = written.map(Located::place).orElse(topic.place());
       findings.add(
-          STATE_TOPIC,
+          STATE_TOPIC_NOT_COMPACTED,
           place,
           "\"%s\" has %s partitions: %s needs a single one, to read its records in order"
               .formatted(name, partitions, program),

@@ -19,20 +19,20 @@ public record Storage(String size, String storageClass, int volumes, String dire
    */
   static final String DEFAULT_DIRECTORY = "kraft";
 
-  private static final String ROOT = "/var/lib/kafka/";
+  private static final String MOUNT_ROOT = "/var/lib/kafka/";
 
   /**
    * Returns the PVC template and volume names: {@code data}, or {@code data-0}, {@code data-1} and
    * so on.
    */
-  public List<String> claimNames() {
+  public List<String> pvcTemplateNames() {
     return volumes == 1
         ? List.of("data")
         : IntStream.range(0, volumes).mapToObj(i -> "data-" + i).toList();
   }
 
   public static String mountPath(String claimName) {
-    return ROOT + claimName;
+    return MOUNT_ROOT + claimName;
   }
 
   /**
@@ -41,7 +41,7 @@ public record Storage(String size, String storageClass, int volumes, String dire
    */
   public List<String> logDirectories(String nodeId) {
     String below = directory.equals(".") ? "" : "/" + directory.replace("<id>", nodeId);
-    return claimNames().stream().map(claim -> mountPath(claim) + below).toList();
+    return pvcTemplateNames().stream().map(claim -> mountPath(claim) + below).toList();
   }
 
   /** Returns whether volumes of this storage class are bound to one Kubernetes node. */

@@ -1,13 +1,13 @@
 package io.github.kafkak3s.compiler.cluster;
 
 import static io.github.kafkak3s.core.diagnostics.CompilerRules.MIN_ISR_ONE;
-import static io.github.kafkak3s.core.diagnostics.CompilerRules.NO_WRITE_SLACK;
+import static io.github.kafkak3s.core.diagnostics.CompilerRules.NO_SPARE_REPLICA_FOR_WRITES;
 import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 import static io.github.kafkak3s.core.diagnostics.TopicRules.COLLIDING_NAMES;
 import static io.github.kafkak3s.core.diagnostics.TopicRules.RETENTION_WITHOUT_EFFECT;
 import static io.github.kafkak3s.core.diagnostics.TopicRules.UNKNOWN_OPTION;
 
-import io.github.kafkak3s.compiler.spec.BudgetSpec;
+import io.github.kafkak3s.compiler.spec.DisruptionBudgetSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Option;
@@ -16,7 +16,7 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
-import io.github.kafkak3s.core.kafka.OptionKind;
+import io.github.kafkak3s.core.kafka.OptionScope;
 import io.github.kafkak3s.core.kafka.OptionStatus;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.ArrayList;
@@ -28,9 +28,9 @@ import java.util.TreeMap;
 
 /** Resolves the declared topics and reports settings that Kafka would reject. */
 final class TopicResolver {
-  private static final String POLICY = "cleanup.policy";
-  private static final String MILLIS = "retention.ms";
-  private static final String BYTES = "retention.bytes";
+  private static final String CLEANUP_POLICY = "cleanup.policy";
+  private static final String RETENTION_MS = "retention.ms";
+  private static final String RETENTION_BYTES = "retention.bytes";
   private static final long MEBI = 1L << 20;
 
   private final KafkaSpec cluster;
@@ -41,8 +41,8 @@ final class TopicResolver {
   private final BrokerConfig defaults;
 
   private final int brokers;
-  private final DiskDemand demand;
-  private final TieredTopics tiered;
+  private final RetentionCapacityCheck demand;
+  private final TieredTopicChecks tiered;
 
   /**
    * Creates a resolver.
@@ -58,18 +58,18 @@ final class TopicResolver {
     this.brokers = Pool.nodesOf(storing).size();
     ClusterNode controller = Pool.nodesOf(pools, Role.CONTROLLER).get(0);
     this.tiered =
-        new TieredTopics(pools, new BrokerConfig(controller.options(), catalogue), findings);
-    this.demand = new DiskDemand(storing, defaults, findings);
+        new TieredTopicChecks(pools, new BrokerConfig(controller.options(), catalogue), findings);
+    this.demand = new RetentionCapacityCheck(storing, defaults, findings);
   }
 
   /** Returns the topics, sorted by name. */
   List<Topic> resolve() {
     Map<String, Located<TopicSpec>> specs = cluster.value(KafkaSpec.TOPICS);
-    rejectCollisions(specs);
+    rejectCollidingTopicNames(specs);
     new StateTopicCheck(specs, defaults, findings).check(cluster);
     List<Topic> topics = new ArrayList<>();
     new TreeMap<>(specs).forEach((name, topic) -> topics.add(resolveTopic(name, topic)));
-    demand.check(cluster);
+    demand.checkTotalAgainstVolumes(cluster);
     return List.copyOf(topics);
   }
 
@@ -77,7 +77,7 @@ final class TopicResolver {
    * Reports topic names that differ only in '.' and '_'. Kafka rejects them because their metric
    * names would collide.
    */
-  private void rejectCollisions(Map<String, Located<TopicSpec>> specs) {
+  private void rejectCollidingTopicNames(Map<String, Located<TopicSpec>> specs) {
     Map<String, String> seen = new HashMap<>();
     specs.forEach((name, spec) -> {
       if (spec.value().find(TopicSpec.STATE).isEmpty()) {
@@ -126,13 +126,13 @@ final class TopicResolver {
 
   /** Returns a value in Kafka's canonical form, or reports an error and returns empty. */
   private Optional<String> validateConfigValue(String name, Option option) {
-    OptionStatus status = catalogue.status(OptionKind.TOPIC, name, Map.of());
+    OptionStatus status = catalogue.status(OptionScope.TOPIC, name, Map.of());
     if (status.status() != OptionStatus.Status.KNOWN
         && status.status() != OptionStatus.Status.OUTSIDE) {
       // Suggest the millisecond property, because topics have no properties in hours or minutes.
       String help = name.matches("log\\..*\\.(hours|minutes)")
           ? catalogue
-                  .status(OptionKind.TOPIC, name.replaceFirst("[a-z]+$", "ms"), Map.of())
+                  .status(OptionScope.TOPIC, name.replaceFirst("[a-z]+$", "ms"), Map.of())
                   .help()
               + ", in milliseconds"
           : status.help();
@@ -179,10 +179,10 @@ final class TopicResolver {
     }
     String option = Replication.MIN_ISR;
     long least = defaults.longValue(config, option);
-    boolean isDrained = cluster.value(KafkaSpec.BUDGET).kind() == BudgetSpec.Kind.AUTO;
+    boolean isDrained = cluster.value(KafkaSpec.BUDGET).kind() == DisruptionBudgetSpec.Kind.AUTO;
     if (isDrained && factor >= 2 && least >= factor) {
       findings.add(
-          NO_WRITE_SLACK,
+          NO_SPARE_REPLICA_FOR_WRITES,
           spec.value(TopicSpec.CONFIG).containsKey(option)
               ? spec.value(TopicSpec.CONFIG).get(option).place()
               : place,
@@ -204,35 +204,35 @@ final class TopicResolver {
 
   private void checkRetention(String name, Located<TopicSpec> located, Map<String, String> config) {
     TopicSpec spec = located.value();
-    String policy = config.getOrDefault(POLICY, defaults.stringValue("log." + POLICY));
+    String policy = config.getOrDefault(CLEANUP_POLICY, defaults.stringValue("log." + CLEANUP_POLICY));
     if (policy.equals("compact")) {
-      for (String option : List.of(MILLIS, BYTES)) {
+      for (String option : List.of(RETENTION_MS, RETENTION_BYTES)) {
         if (config.containsKey(option)) {
           findings.add(
               RETENTION_WITHOUT_EFFECT,
               spec.value(TopicSpec.CONFIG).get(option).keyPlace(),
               "\"%s\" has cleanup.policy=compact, so its %s has no effect: the last record of each key is kept"
                   .formatted(name, option),
-              "write %s: [compact, delete], or remove %s".formatted(POLICY, option));
+              "write %s: [compact, delete], or remove %s".formatted(CLEANUP_POLICY, option));
         }
       }
       return;
     }
-    long millis = defaults.longValue(config, MILLIS);
-    long bound = defaults.longValue("log." + BYTES);
+    long millis = defaults.longValue(config, RETENTION_MS);
+    long bound = defaults.longValue("log." + RETENTION_BYTES);
     long partitions =
         spec.optionalValue(TopicSpec.PARTITIONS).orElse((int) defaults.longValue("num.partitions"));
-    demand.add(name, located, config, partitions * replicationFactorOf(spec));
-    if (!config.containsKey(BYTES)
+    demand.addTopic(name, located, config, partitions * replicationFactorOf(spec));
+    if (!config.containsKey(RETENTION_BYTES)
         && bound >= 0
-        && config.containsKey(MILLIS)
-        && defaults.isLongerThanDefault(millis)) {
+        && config.containsKey(RETENTION_MS)
+        && defaults.exceedsDefaultRetention(millis)) {
       findings.add(
           RETENTION_WITHOUT_EFFECT,
-          spec.value(TopicSpec.CONFIG).get(MILLIS).place(),
+          spec.value(TopicSpec.CONFIG).get(RETENTION_MS).place(),
           "\"%s\" has retention.ms=%s, but the cluster keeps at most %s MiB of a partition"
               .formatted(name, millis, bound / MEBI),
-          "add %s: the bytes that a partition may have".formatted(BYTES));
+          "add %s: the bytes that a partition may have".formatted(RETENTION_BYTES));
     }
   }
 

@@ -37,7 +37,7 @@ public record User(
       this(false, operation, resource, pattern, "*");
     }
 
-    boolean isRestricted() {
+    boolean isDenyOrHostSpecific() {
       return isDenied || !host.equals("*");
     }
   }

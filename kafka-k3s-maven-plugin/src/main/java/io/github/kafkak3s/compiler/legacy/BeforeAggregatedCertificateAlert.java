@@ -10,7 +10,7 @@ import io.github.kafkak3s.core.yaml.JsonWriter;
  */
 record BeforeAggregatedCertificateAlert() implements Downgrade {
   @Override
-  public void downgradeOtherObject(HasMetadata object) {
+  public void downgradeNonPoolObject(HasMetadata object) {
     if (object instanceof GenericKubernetesResource rule
         && rule.getKind().equals("PrometheusRule")) {
       String spec = JsonWriter.write(rule.getAdditionalProperties().get("spec"));

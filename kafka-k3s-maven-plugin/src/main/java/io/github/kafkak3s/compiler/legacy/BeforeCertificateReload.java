@@ -23,17 +23,17 @@ import java.util.Map;
  */
 record BeforeCertificateReload(Cluster cluster) implements Downgrade {
   /** Fills in a format script template, omitting the steps that copy Kafka's config file. */
-  static String scriptWithoutCopy(String template, Cluster cluster, Pool pool) {
+  static String formatScriptWithoutConfigCopy(String template, Cluster cluster, Pool pool) {
     return FormatScript.fillPlaceholders(
         template.replace("@restarted@", "").replace("@exec@", "exec "), cluster, pool);
   }
 
   @Override
   public void downgradeStatefulSet(StatefulSet set, Pool pool) {
-    Downgrade.podSpecOf(set).getVolumes().removeIf(volume -> volume.getName().equals(Volumes.COPY));
+    Downgrade.podSpecOf(set).getVolumes().removeIf(volume -> volume.getName().equals(Volumes.CONFIG_COPY_VOLUME));
     Container format = Downgrade.formatContainer(set);
     format.setArgs(List.of());
-    format.getVolumeMounts().removeIf(mount -> mount.getName().equals(Volumes.COPY));
+    format.getVolumeMounts().removeIf(mount -> mount.getName().equals(Volumes.CONFIG_COPY_VOLUME));
     Container kafka = Downgrade.kafkaContainer(set);
     kafka.setVolumeMounts(format.getVolumeMounts());
     kafka.getCommand().removeIf(argument -> argument.startsWith("CLASSPATH="));
@@ -42,15 +42,15 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
 
   @Override
   public void downgradeConfigMap(ConfigMap map, Pool pool) {
-    String script = scriptWithoutCopy(FormatScript.selectTemplate(cluster, pool), cluster, pool);
+    String script = formatScriptWithoutConfigCopy(FormatScript.selectTemplate(cluster, pool), cluster, pool);
     map.getData().put(FormatScript.SCRIPT_KEY, script);
-    if (!FormatScript.runsFormatGuard(cluster, pool) && !Probes.waitsForReplicas(cluster, pool)) {
+    if (!FormatScript.runsFormatGuard(cluster, pool) && !Probes.readinessWaitsForReplicas(cluster, pool)) {
       map.setBinaryData(Map.of());
     }
   }
 
   @Override
-  public void downgradeOtherObject(HasMetadata object) {
+  public void downgradeNonPoolObject(HasMetadata object) {
     Downgrade.editExporterConfig(
         cluster, object, config -> config.replace("      reload_interval: 1m\n", ""));
     if (object.getKind().equals("Certificate")) {

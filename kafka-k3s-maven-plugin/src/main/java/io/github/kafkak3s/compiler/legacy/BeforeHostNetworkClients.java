@@ -15,17 +15,17 @@ import java.util.Map;
  */
 record BeforeHostNetworkClients(Cluster cluster) implements Downgrade {
   @Override
-  public void downgradeOtherObject(HasMetadata object) {
+  public void downgradeNonPoolObject(HasMetadata object) {
     if (object instanceof NetworkPolicy policy) {
       for (NetworkPolicyIngressRule rule : policy.getSpec().getIngress()) {
-        if (rule.getFrom().isEmpty() && !isExternal(policy, rule)) {
+        if (rule.getFrom().isEmpty() && !isExternalListenerRule(policy, rule)) {
           rule.setFrom(List.of(NetworkPolicyRenderer.namespaceSelectorPeer(Map.of())));
         }
       }
     }
   }
 
-  private boolean isExternal(NetworkPolicy policy, NetworkPolicyIngressRule rule) {
+  private boolean isExternalListenerRule(NetworkPolicy policy, NetworkPolicyIngressRule rule) {
     return policy.getMetadata().getName().equals(cluster.name())
         && rule.getPorts()
             .equals(NetworkPolicyRenderer.listenerPortsFor(cluster, Listener.Purpose.EXTERNAL));

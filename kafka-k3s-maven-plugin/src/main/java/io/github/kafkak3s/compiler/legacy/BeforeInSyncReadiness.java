@@ -23,7 +23,7 @@ record BeforeInSyncReadiness(Cluster cluster) implements Downgrade {
   }
 
   @Override
-  public void downgradeOtherObject(HasMetadata object) {
+  public void downgradeNonPoolObject(HasMetadata object) {
     Map<String, String> allBrokers = Labels.kafkaNodeMatchLabels(cluster, Optional.of(Role.BROKER));
     if (object instanceof Service service && allBrokers.equals(service.getSpec().getSelector())) {
       service.getSpec().setPublishNotReadyAddresses(null);

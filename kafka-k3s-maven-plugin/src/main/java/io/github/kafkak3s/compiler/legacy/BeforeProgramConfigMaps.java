@@ -7,10 +7,10 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
 import io.github.kafkak3s.compiler.render.ExporterRenderer;
-import io.github.kafkak3s.compiler.render.ProgramRenderer;
+import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.render.Volumes;
 import java.util.List;
 
@@ -20,20 +20,20 @@ import java.util.List;
  * CPU limit.
  */
 record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
-  static boolean isNodeProgram(Cluster cluster, HasMetadata object) {
+  static boolean isNodeJarConfigMap(Cluster cluster, HasMetadata object) {
     return object instanceof ConfigMap
         && object
             .getMetadata()
             .getName()
-            .equals(ProgramRenderer.configMapName(cluster, Program.NODE));
+            .equals(JarConfigMapRenderer.configMapName(cluster, BundledProgram.NODE));
   }
 
   /**
    * Removes the ConfigMap of {@code node.jar} from the objects that an admission policy protects.
    */
-  static String withoutNodeProgram(String policy, Cluster cluster) {
+  static String withoutNodeJarConfigMap(String policy, Cluster cluster) {
     return policy.replace(
-        ", 'configmaps/" + ProgramRenderer.configMapName(cluster, Program.NODE) + "'", "");
+        ", 'configmaps/" + JarConfigMapRenderer.configMapName(cluster, BundledProgram.NODE) + "'", "");
   }
 
   @Override
@@ -45,20 +45,20 @@ record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
 
   @Override
   public void downgradeConfigMap(ConfigMap map, Pool pool) {
-    if (ProgramRenderer.needsNodeJar(cluster, pool)) {
-      map.setBinaryData(ProgramRenderer.render(cluster, Program.NODE).getBinaryData());
+    if (JarConfigMapRenderer.needsNodeJar(cluster, pool)) {
+      map.setBinaryData(JarConfigMapRenderer.render(cluster, BundledProgram.NODE).getBinaryData());
     }
   }
 
   @Override
-  public void downgradeOtherObject(HasMetadata object) {
+  public void downgradeNonPoolObject(HasMetadata object) {
     if (object instanceof Deployment exporter
-        && exporter.getMetadata().getName().equals(ExporterRenderer.name(cluster))) {
+        && exporter.getMetadata().getName().equals(ExporterRenderer.deploymentName(cluster))) {
       exporter.getSpec().getTemplate().getSpec().getContainers().forEach(Downgrade::removeCpuLimit);
     }
-    if (object.getKind().equals(AdmissionPolicyRenderer.POLICY)) {
+    if (object.getKind().equals(AdmissionPolicyRenderer.POLICY_KIND)) {
       Downgrade.setSpec(
-          object, withoutNodeProgram(AdmissionPolicyRenderer.renderSpecYaml(cluster), cluster));
+          object, withoutNodeJarConfigMap(AdmissionPolicyRenderer.renderSpecYaml(cluster), cluster));
     }
   }
 }

@@ -22,7 +22,7 @@ record BeforeProvisionerDeployment(Cluster cluster) implements Downgrade {
   }
 
   @Override
-  public void downgradeOtherObject(HasMetadata object) {
+  public void downgradeNonPoolObject(HasMetadata object) {
     Downgrade.editExporterConfig(
         cluster,
         object,

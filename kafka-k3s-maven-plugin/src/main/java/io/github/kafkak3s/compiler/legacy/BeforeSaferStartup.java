@@ -35,11 +35,11 @@ record BeforeSaferStartup(Cluster cluster) implements Downgrade {
     map.getData()
         .put(
             FormatScript.SCRIPT_KEY,
-            BeforeCertificateReload.scriptWithoutCopy(template, cluster, pool));
+            BeforeCertificateReload.formatScriptWithoutConfigCopy(template, cluster, pool));
   }
 
   @Override
-  public void downgradeOtherObject(HasMetadata object) {
+  public void downgradeNonPoolObject(HasMetadata object) {
     if (object instanceof Namespace) {
       Map<String, String> labels = Labels.commonLabels(cluster);
       for (String mode : List.of("enforce", "audit", "warn")) {

@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.legacy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.render.Placement;
+import io.github.kafkak3s.compiler.render.SchedulingRenderer;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.List;
 import java.util.TreeSet;
@@ -17,7 +17,7 @@ record BeforeStableAntiAffinity(Cluster cluster) implements Downgrade {
   public void downgradeStatefulSet(StatefulSet set, Pool pool) {
     if (cluster.pools().stream().anyMatch(each -> !each.has(Role.CONTROLLER))) {
       List<Role> roles = List.copyOf(new TreeSet<>(pool.roles()));
-      Downgrade.podSpecOf(set).setAffinity(Placement.renderAffinity(cluster, pool, roles));
+      Downgrade.podSpecOf(set).setAffinity(SchedulingRenderer.renderAffinity(cluster, pool, roles));
     }
   }
 }

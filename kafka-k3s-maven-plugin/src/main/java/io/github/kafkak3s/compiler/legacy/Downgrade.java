@@ -21,7 +21,7 @@ interface Downgrade {
 
   default void downgradeConfigMap(ConfigMap map, Pool pool) {}
 
-  default void downgradeOtherObject(HasMetadata object) {}
+  default void downgradeNonPoolObject(HasMetadata object) {}
 
   static PodSpec podSpecOf(StatefulSet set) {
     return set.getSpec().getTemplate().getSpec();
@@ -42,7 +42,7 @@ interface Downgrade {
   /** Rewrites the collector config if the object is the Deployment of the metrics exporter. */
   static void editExporterConfig(Cluster cluster, HasMetadata object, UnaryOperator<String> edit) {
     if (object instanceof Deployment deployment
-        && deployment.getMetadata().getName().equals(ExporterRenderer.name(cluster))) {
+        && deployment.getMetadata().getName().equals(ExporterRenderer.deploymentName(cluster))) {
       EnvVar config = deployment
           .getSpec()
           .getTemplate()

@@ -5,13 +5,13 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.render.Containers;
 import io.github.kafkak3s.compiler.render.GenericObject;
 import io.github.kafkak3s.compiler.render.Labels;
 import io.github.kafkak3s.compiler.render.MountPaths;
 import io.github.kafkak3s.compiler.render.PodTemplateRenderer;
-import io.github.kafkak3s.compiler.render.ProgramRenderer;
+import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
 import io.github.kafkak3s.compiler.render.ProvisionState;
 import io.github.kafkak3s.core.yaml.Json;
@@ -29,7 +29,7 @@ final class ProvisionerJob {
   private ProvisionerJob() {}
 
   static ConfigMap renderProgramConfigMap(Cluster cluster) {
-    ConfigMap map = ProgramRenderer.render(cluster, Program.PROVISION);
+    ConfigMap map = JarConfigMapRenderer.render(cluster, BundledProgram.PROVISION);
     map.setImmutable(true);
     return map;
   }
@@ -55,7 +55,7 @@ final class ProvisionerJob {
         List.of(Map.of("type", "DisruptionTarget", "status", "True")));
     Map<String, Object> exit = Json.object(
         "containerName",
-        ProvisionRenderer.CONTAINER,
+        ProvisionRenderer.PROVISION_CONTAINER_NAME,
         "operator",
         "In",
         "values",
@@ -74,8 +74,8 @@ final class ProvisionerJob {
     spec.put(
         "template",
         PodTemplateRenderer.createPodTemplate(
-            Labels.helperPodLabels(cluster, Labels.PROVISION), Map.of(), pod));
+            Labels.helperPodLabels(cluster, Labels.PROVISIONER_LABEL), Map.of(), pod));
     return GenericObject.of(
-        "batch/v1", "Job", Labels.createMetadata(cluster, ProvisionRenderer.name(cluster)), spec);
+        "batch/v1", "Job", Labels.createMetadata(cluster, ProvisionRenderer.deploymentName(cluster)), spec);
   }
 }

@@ -26,34 +26,34 @@ record ReadinessScript(Cluster cluster) implements Downgrade {
   private static final int MIN_NON_HEAP_MEBIBYTES = 256;
 
   /** The timeout for the tool, which takes about 30 s on a busy single-board computer. */
-  private static final int TOOL_SECONDS = 50;
+  private static final int TOOL_TIMEOUT_SECONDS = 50;
 
   static boolean isUsedBy(Cluster cluster, Pool pool) {
     long limit = Quantity.of(pool.resources().limits().get("memory")).mebibytes();
-    return Probes.waitsForReplicas(cluster, pool)
+    return Probes.readinessWaitsForReplicas(cluster, pool)
         && limit - pool.resources().heapMebibytes() >= MIN_NON_HEAP_MEBIBYTES;
   }
 
   static Probe renderProbe() {
     Probe probe = new Probe();
-    probe.setExec(new ExecAction(List.of("/bin/sh", MountPaths.configFilePath(InSyncScript.KEY))));
+    probe.setExec(new ExecAction(List.of("/bin/sh", MountPaths.configFilePath(InSyncScript.FILE_NAME))));
     // Give the probe a longer timeout than the tool, because when the probe times out, the kubelet
     // kills only the shell and not the tool.
-    return Probes.applyTimings(probe, 10, TOOL_SECONDS + 10, 3);
+    return Probes.applyTimings(probe, 10, TOOL_TIMEOUT_SECONDS + 10, 3);
   }
 
   @Override
   public void downgradeConfigMap(ConfigMap map, Pool pool) {
     if (isUsedBy(cluster, pool)) {
-      map.getData().put(InSyncScript.KEY, renderScript());
+      map.getData().put(InSyncScript.FILE_NAME, renderScript());
     }
   }
 
   private String renderScript() {
-    String tool = "timeout " + TOOL_SECONDS + " " + cluster.image().kind().toolPath("kafka-topics");
+    String tool = "timeout " + TOOL_TIMEOUT_SECONDS + " " + cluster.image().kind().toolPath("kafka-topics");
     // Use the inter-broker listener, which every broker has even during a listener change.
     boolean isEncrypted = cluster.listenersFor(Listener.Purpose.BROKERS).get(0).isEncrypted();
-    String client = " --command-config " + MountPaths.configFilePath(ProvisionState.CLIENT_KEY);
+    String client = " --command-config " + MountPaths.configFilePath(ProvisionState.CLIENT_PROPERTIES_KEY);
     return new InSyncScript(
             MountPaths.CONFIG, MountPaths.TMP, "/proc/1/stat", tool + (isEncrypted ? client : ""))
         .text();

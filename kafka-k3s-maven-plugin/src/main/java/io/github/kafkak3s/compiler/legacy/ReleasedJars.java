@@ -1,7 +1,7 @@
 package io.github.kafkak3s.compiler.legacy;
 
 import io.github.kafkak3s.compiler.cluster.Defaults.Level;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -21,27 +21,27 @@ public final class ReleasedJars {
   /**
    * The digest of a released jar, and the newest defaults version that the jar is compatible with.
    */
-  private record Release(Program program, Level newestLevel, String sha256) {}
+  private record ReleasedJar(BundledProgram program, Level newestLevel, String sha256) {}
 
-  private static final List<Release> RELEASES = List.of(
-      new Release(
-          Program.NODE,
+  private static final List<ReleasedJar> RELEASED_JARS = List.of(
+      new ReleasedJar(
+          BundledProgram.NODE,
           Level.READINESS_AGENT,
           "a4dad8030ede2a713f204afecd9edb5be7522e743ef32fb032efa0925e113e1b"),
-      new Release(
-          Program.NODE,
+      new ReleasedJar(
+          BundledProgram.NODE,
           Level.CERTIFICATE_RELOAD,
           "479b7065bed14802408250e03904ee8a9c5ab1f5c0710d52806810f86c378048"),
-      new Release(
-          Program.PROVISION,
+      new ReleasedJar(
+          BundledProgram.PROVISION,
           Level.SAFER_STARTUP,
           "33bc96f7fcc7c6aedbc71d383298fddd560d249986fd23969d9f644c4dece26e"),
-      new Release(
-          Program.PROVISION,
+      new ReleasedJar(
+          BundledProgram.PROVISION,
           Level.IN_SYNC_READINESS,
           "4aad627f54efae5c46164508e5b7b55a3e2c455fcc375d761fa21e2219d12e08"),
-      new Release(
-          Program.PROVISION,
+      new ReleasedJar(
+          BundledProgram.PROVISION,
           Level.CERTIFICATE_RELOAD,
           "049f51145bbd5c6af2367ed951a77f1b5a6dfb68ed3174030f0036838c5717c2"));
 
@@ -52,17 +52,17 @@ public final class ReleasedJars {
    *
    * @param configMaps the text of the bundle's committed ConfigMaps
    */
-  public static Map<Program, Program.Jar> find(Collection<String> configMaps, Level level) {
-    Map<Program, Program.Jar> jars = new EnumMap<>(Program.class);
-    for (Program program : Program.values()) {
-      Set<String> digests = RELEASES.stream()
+  public static Map<BundledProgram, BundledProgram.Jar> findInConfigMaps(Collection<String> configMaps, Level level) {
+    Map<BundledProgram, BundledProgram.Jar> jars = new EnumMap<>(BundledProgram.class);
+    for (BundledProgram program : BundledProgram.values()) {
+      Set<String> digests = RELEASED_JARS.stream()
           .filter(release ->
               release.program() == program && level.compareTo(release.newestLevel()) <= 0)
-          .map(Release::sha256)
+          .map(ReleasedJar::sha256)
           .collect(Collectors.toSet());
       if (!digests.isEmpty()) {
         configMaps.stream()
-            .flatMap(text -> read(text, program).stream())
+            .flatMap(text -> extractJar(text, program).stream())
             .filter(jar -> digests.contains(jar.sha256()))
             .findFirst()
             .ifPresent(jar -> jars.put(program, jar));
@@ -75,7 +75,7 @@ public final class ReleasedJars {
    * Extracts a jar from a ConfigMap's text. It searches for the line instead of parsing YAML, so
    * that it also works on files with merge conflict markers.
    */
-  private static Optional<Program.Jar> read(String configMap, Program program) {
+  private static Optional<BundledProgram.Jar> extractJar(String configMap, BundledProgram program) {
     String key = "\n  " + program.fileName() + ": ";
     int start = configMap.indexOf(key);
     if (start < 0) {
@@ -84,7 +84,7 @@ public final class ReleasedJars {
     int end = configMap.indexOf('\n', start + 1);
     String base64 = configMap.substring(start + key.length(), end < 0 ? configMap.length() : end);
     try {
-      return Optional.of(Program.Jar.of(Base64.getDecoder().decode(base64)));
+      return Optional.of(BundledProgram.Jar.of(Base64.getDecoder().decode(base64)));
     } catch (IllegalArgumentException notBase64) {
       return Optional.empty();
     }

@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Defaults.Level;
-import io.github.kafkak3s.compiler.cluster.Program;
-import io.github.kafkak3s.compiler.render.ProgramRenderer;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
 import java.util.List;
 
@@ -17,13 +17,13 @@ import java.util.List;
  */
 record ReleasedProvisioner(Cluster cluster) implements Downgrade {
   @Override
-  public void downgradeOtherObject(HasMetadata object) {
+  public void downgradeNonPoolObject(HasMetadata object) {
     String name = object.getMetadata().getName();
-    if (name.equals(ProgramRenderer.configMapName(cluster, Program.PROVISION))) {
-      object.getMetadata().getAnnotations().remove(ProgramRenderer.SHA_256);
+    if (name.equals(JarConfigMapRenderer.configMapName(cluster, BundledProgram.PROVISION))) {
+      object.getMetadata().getAnnotations().remove(JarConfigMapRenderer.JAR_SHA256_ANNOTATION);
     } else if (object instanceof Deployment deployment
-        && name.equals(ProvisionRenderer.name(cluster))) {
-      restorePod(deployment.getSpec().getTemplate().getSpec());
+        && name.equals(ProvisionRenderer.deploymentName(cluster))) {
+      restoreInitContainerPod(deployment.getSpec().getTemplate().getSpec());
       if (!cluster.isScaledUp() && !cluster.defaults().isAtLeast(Level.IN_SYNC_READINESS)) {
         deployment.getSpec().setProgressDeadlineSeconds(null);
       }
@@ -34,7 +34,7 @@ record ReleasedProvisioner(Cluster cluster) implements Downgrade {
    * Restores the older provisioner pod, in which the init container does all the work. That pod has
    * no {@code mover} container, DNS config or CPU limit.
    */
-  private static void restorePod(PodSpec pod) {
+  private static void restoreInitContainerPod(PodSpec pod) {
     Container provision = pod.getInitContainers().get(0);
     Container idle = pod.getContainers().get(0);
     provision.getCommand().remove("--apply");

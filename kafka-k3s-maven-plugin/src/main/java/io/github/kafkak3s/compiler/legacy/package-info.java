@@ -3,7 +3,7 @@
  *
  * <p>The renderers produce only the current output. Each {@code Before…} class undoes the changes
  * of one defaults version ({@link io.github.kafkak3s.compiler.cluster.Defaults.Level}), and
- * {@link io.github.kafkak3s.compiler.legacy.OlderDefaults} applies these classes from the newest
+ * {@link io.github.kafkak3s.compiler.legacy.DowngradeChain} applies these classes from the newest
  * version down to the version of the bundle.
  *
  * <p>To change the output for an existing kafka.yaml, change the renderer and undo the change in

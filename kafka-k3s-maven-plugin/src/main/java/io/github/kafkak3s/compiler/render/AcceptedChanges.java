@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
  * Reviewers therefore see them in the diff, and reverting a commit does not accept anything.
  */
 public final class AcceptedChanges {
-  private static final String KEY = "kafka-k3s/accepted";
+  private static final String ANNOTATION_KEY = "kafka-k3s/accepted";
 
   /**
    * Matches the annotation line. A regular expression also works on files with merge conflict
    * markers, which a YAML parser rejects.
    */
-  private static final Pattern LINE =
-      Pattern.compile("(?m)^ {4}" + KEY + ": \"?(KK[0-9]{4}(?: KK[0-9]{4})*)\"?$");
+  private static final Pattern ANNOTATION_LINE =
+      Pattern.compile("(?m)^ {4}" + ANNOTATION_KEY + ": \"?(KK[0-9]{4}(?: KK[0-9]{4})*)\"?$");
 
   private AcceptedChanges() {}
 
@@ -39,7 +39,7 @@ public final class AcceptedChanges {
       Map<String, Object> tree = object.tree();
       if ("StatefulSet".equals(tree.get("kind"))
           || AdmissionPolicyRenderer.isCheckedByPolicy(tree)) {
-        Annotations.add(tree, KEY, accepted);
+        Annotations.addIfAbsent(tree, ANNOTATION_KEY, accepted);
       }
       AdmissionPolicyRenderer.recordAcceptedChanges(tree, accepted);
     }
@@ -49,9 +49,9 @@ public final class AcceptedChanges {
    * Returns the accepted rule ids in a manifest's text, or an empty string. If the annotation
    * occurs more than once, the longest value is returned.
    */
-  public static String read(String text) {
+  public static String readFromManifest(String text) {
     String longest = "";
-    Matcher line = LINE.matcher(text);
+    Matcher line = ANNOTATION_LINE.matcher(text);
     while (line.find()) {
       longest = line.group(1).length() > longest.length() ? line.group(1) : longest;
     }
@@ -59,8 +59,8 @@ public final class AcceptedChanges {
   }
 
   /** Returns the list of accepted rule ids from an object's annotations, or an empty string. */
-  public static String of(Map<String, String> annotations) {
-    return annotations.getOrDefault(KEY, "");
+  public static String readFromAnnotations(Map<String, String> annotations) {
+    return annotations.getOrDefault(ANNOTATION_KEY, "");
   }
 
   /**
@@ -76,7 +76,7 @@ public final class AcceptedChanges {
     String after = committed.getOrDefault(AdmissionPolicyRenderer.PODS_ANNOTATION, "");
     List<String> removed = new ArrayList<>(List.of(before.split(" ")));
     removed.removeAll(List.of(after.split(" ")));
-    if (before.isEmpty() || removed.isEmpty() || !of(live).equals(of(committed))) {
+    if (before.isEmpty() || removed.isEmpty() || !readFromAnnotations(live).equals(readFromAnnotations(committed))) {
       return Optional.empty();
     }
     return Optional.of(

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.YamlTrees;
@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * its records, and the annotations that the policy compares.
  */
 public final class AdmissionPolicyRenderer {
-  private static final String API = "admissionregistration.k8s.io/v1";
-  public static final String POLICY = "ValidatingAdmissionPolicy";
-  public static final String BINDING = "ValidatingAdmissionPolicyBinding";
+  private static final String API_VERSION = "admissionregistration.k8s.io/v1";
+  public static final String POLICY_KIND = "ValidatingAdmissionPolicy";
+  public static final String BINDING_KIND = "ValidatingAdmissionPolicyBinding";
 
   /** The annotation that lists the cluster's pod names. */
   static final String PODS_ANNOTATION = "kafka-k3s/pods";
@@ -45,19 +45,19 @@ public final class AdmissionPolicyRenderer {
    * change before anything is deleted. The set is kept small, because Argo CD delays pruning these
    * kinds until all other objects are healthy.
    */
-  static final Set<String> PRUNED_LAST = Set.of("PodDisruptionBudget", "Service", "StatefulSet");
+  static final Set<String> KINDS_PRUNED_LAST = Set.of("PodDisruptionBudget", "Service", "StatefulSet");
 
   /**
    * The name of the admission policy variable that lists all breaking changes that had been
    * accepted when the policy was generated.
    */
-  private static final String ACCEPTED_VARIABLE = "acceptedHere";
+  private static final String ACCEPTED_CHANGES_VARIABLE = "acceptedHere";
 
   private AdmissionPolicyRenderer() {}
 
   static GenericKubernetesResource renderPolicy(Cluster cluster) {
     return GenericObject.of(
-        API, POLICY, renderMetadata(cluster), GenericObject.parseSpec(renderSpecYaml(cluster)));
+        API_VERSION, POLICY_KIND, renderMetadata(cluster), GenericObject.parseSpec(renderSpecYaml(cluster)));
   }
 
   public static String renderSpecYaml(Cluster cluster) {
@@ -70,7 +70,7 @@ public final class AdmissionPolicyRenderer {
         .replace("@cluster@", cluster.name())
         .replace("@namespace@", cluster.namespace())
         .replace("@claims@", pvcNamePattern(cluster))
-        .replace("@needed@", requiredObjects(cluster))
+        .replace("@needed@", quotedRequiredObjects(cluster))
         .replace("@services@", quoteAndJoin(serviceNames(cluster)))
         .replace(
             "@pools@",
@@ -81,8 +81,8 @@ public final class AdmissionPolicyRenderer {
 
   static GenericKubernetesResource renderBinding(Cluster cluster) {
     return GenericObject.of(
-        API,
-        BINDING,
+        API_VERSION,
+        BINDING_KIND,
         renderMetadata(cluster),
         Map.of("policyName", name(cluster), "validationActions", List.of("Deny")));
   }
@@ -92,16 +92,16 @@ public final class AdmissionPolicyRenderer {
   }
 
   /** Adds the policy's annotations to an already patched object. */
-  static void annotate(Cluster cluster, Compatibility compatibility, Map<String, Object> object) {
+  static void annotate(Cluster cluster, LegacyOutputHooks compatibility, Map<String, Object> object) {
     String kind = String.valueOf(object.get("kind"));
     if (CHECKED_KINDS.contains(kind)) {
       List<String> pods = cluster.nodes().stream().map(ClusterNode::podName).toList();
-      Annotations.add(object, PODS_ANNOTATION, String.join(" ", pods));
+      Annotations.addIfAbsent(object, PODS_ANNOTATION, String.join(" ", pods));
     }
 
     if (compatibility.isPrunedLast(kind)
         || kind.equals("ConfigMap") && isPoolConfigMap(cluster, object)) {
-      Annotations.add(object, "argocd.argoproj.io/sync-options", "PruneLast=true");
+      Annotations.addIfAbsent(object, "argocd.argoproj.io/sync-options", "PruneLast=true");
     }
   }
 
@@ -115,15 +115,15 @@ public final class AdmissionPolicyRenderer {
    * deleting a pool once that change has been accepted.
    */
   static void recordAcceptedChanges(Map<String, Object> policy, String accepted) {
-    if (POLICY.equals(policy.get("kind")) && policy.get("spec") instanceof Map<?, ?> old) {
+    if (POLICY_KIND.equals(policy.get("kind")) && policy.get("spec") instanceof Map<?, ?> old) {
       Map<String, Object> spec = Annotations.copyOf(old);
-      Object accepting = Json.object("name", ACCEPTED_VARIABLE, "expression", "'" + accepted + "'");
+      Object accepting = Json.object("name", ACCEPTED_CHANGES_VARIABLE, "expression", "'" + accepted + "'");
       spec.computeIfPresent(
           "variables",
           (key, variables) -> ((List<?>) variables)
               .stream()
                   .map(each ->
-                      ACCEPTED_VARIABLE.equals(YamlTrees.valueAt(each, "name")) ? accepting : each)
+                      ACCEPTED_CHANGES_VARIABLE.equals(YamlTrees.valueAt(each, "name")) ? accepting : each)
                   .toList());
       policy.put("spec", spec);
     }
@@ -153,21 +153,21 @@ public final class AdmissionPolicyRenderer {
   private static String pvcNamePattern(Cluster cluster) {
     return cluster.pools().stream()
         .map(pool ->
-            "(%s)-%s".formatted(String.join("|", pool.storage().claimNames()), pool.objectName()))
+            "(%s)-%s".formatted(String.join("|", pool.storage().pvcTemplateNames()), pool.objectName()))
         .collect(Collectors.joining("|", "^(", ")-[0-9]+$"));
   }
 
   /**
    * Returns a quoted list of the objects that pods need in order to start and to find each other.
    */
-  private static String requiredObjects(Cluster cluster) {
+  private static String quotedRequiredObjects(Cluster cluster) {
     List<String> needed = new ArrayList<>();
     for (Pool pool : cluster.pools()) {
       needed.add("configmaps/" + pool.configMapName());
       needed.add("statefulsets/" + pool.objectName());
     }
-    if (ProgramRenderer.needsNodeJar(cluster)) {
-      needed.add("configmaps/" + ProgramRenderer.configMapName(cluster, Program.NODE));
+    if (JarConfigMapRenderer.needsNodeJar(cluster)) {
+      needed.add("configmaps/" + JarConfigMapRenderer.configMapName(cluster, BundledProgram.NODE));
     }
     serviceNames(cluster).forEach(name -> needed.add("services/" + name));
     return quoteAndJoin(needed);

@@ -12,7 +12,7 @@ final class Annotations {
    * Returns the {@code prometheus.io} scrape annotations for a port; none if the cluster has a
    * PodMonitor.
    */
-  static Map<String, String> prometheusScrape(Metrics metrics, int port) {
+  static Map<String, String> prometheusScrapeAnnotations(Metrics metrics, int port) {
     Map<String, String> annotations = new LinkedHashMap<>();
     if (!metrics.hasPodMonitor()) {
       annotations.put("prometheus.io/scrape", "true");
@@ -22,7 +22,7 @@ final class Annotations {
   }
 
   /** Adds an annotation unless it is already set or the object has no metadata. */
-  static void add(Map<String, Object> object, String key, String value) {
+  static void addIfAbsent(Map<String, Object> object, String key, String value) {
     if (object.get("metadata") instanceof Map<?, ?> old) {
       Map<String, Object> metadata = copyOf(old);
       Map<String, Object> annotations =

@@ -9,7 +9,7 @@ import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.Storage;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
@@ -26,14 +26,14 @@ import java.util.Map;
  * always clean up.
  */
 final class BackupPod {
-  private static final String TOOLS = "/opt/kafka-k3s";
-  static final String RESTIC = TOOLS + "/restic";
+  private static final String TOOLS_PATH = "/opt/kafka-k3s";
+  static final String RESTIC_PATH = TOOLS_PATH + "/restic";
 
   /**
    * The mount path of the storage credentials. They are mounted as files because some environment
    * variables, such as RESTIC_CACERT, take a file path.
    */
-  private static final String CREDENTIALS = "/etc/kafka-k3s-storage";
+  private static final String CREDENTIALS_PATH = "/etc/kafka-k3s-storage";
 
   private final Cluster cluster;
   private final Backup backup;
@@ -47,7 +47,7 @@ final class BackupPod {
    * Creates a builder for a backup, prune or restore pod.
    *
    * @param command the command for {@code backup.jar}, which is also used as the container name
-   * @param settings the name of the ConfigMap that holds the {@link BackupSettings}
+   * @param settings the name of the ConfigMap that holds the {@link BackupSettingsRenderer}
    */
   BackupPod(Cluster cluster, Backup backup, String command, String settings) {
     this.cluster = cluster;
@@ -57,9 +57,9 @@ final class BackupPod {
     arguments.addAll(List.of(command, MountPaths.CONFIG));
     addReadOnlyVolume(Volumes.configMapVolume("config", settings), MountPaths.CONFIG);
     addReadOnlyVolume(
-        Volumes.configMapVolume("program", ProgramRenderer.configMapName(cluster, Program.BACKUP)),
-        MountPaths.PROGRAM);
-    addReadOnlyVolume(Volumes.emptyDirVolume("tools", "128Mi"), TOOLS);
+        Volumes.configMapVolume("program", JarConfigMapRenderer.configMapName(cluster, BundledProgram.BACKUP)),
+        MountPaths.PROVISIONER_JAR_DIRECTORY);
+    addReadOnlyVolume(Volumes.emptyDirVolume("tools", "128Mi"), TOOLS_PATH);
     // Provide a large temporary directory, because restic stores the repository index and pending
     // uploads there.
     addVolume(Volumes.emptyDirVolume("tmp", "4Gi"), MountPaths.TMP);
@@ -68,12 +68,12 @@ final class BackupPod {
         .optionalValue(BackupSpec.SECRET)
         .ifPresent(secret -> addReadOnlyVolume(
             Volumes.createVolume("credentials", "secret", Map.of("secretName", secret)),
-            CREDENTIALS));
+            CREDENTIALS_PATH));
   }
 
   /** Returns a pod that accesses only the restic repository and mounts no broker volumes. */
   PodSpec buildWithoutBrokerVolumes() {
-    Placement.applyPodFields(PodSpecFields.provisionerSchedulingFields(cluster.spec()), pod);
+    SchedulingRenderer.applyPodFields(PodSpecFields.provisionerSchedulingFields(cluster.spec()), pod);
     return build();
   }
 
@@ -82,7 +82,7 @@ final class BackupPod {
     pool.spec()
         .optionalValue(PoolSpec.RUN_AS_USER)
         .ifPresent(user -> pod.setSecurityContext(PodTemplateRenderer.podSecurityContext(user)));
-    pod.setAdditionalProperty(Placement.TOLERATIONS, Placement.tolerationsOf(pool));
+    pod.setAdditionalProperty(SchedulingRenderer.TOLERATIONS, SchedulingRenderer.tolerationsOf(pool));
     // Pod affinity to the broker also prevents this pod from binding a new volume to a Kubernetes
     // node before the broker is scheduled.
     Map<String, Object> sameNode = Json.object(
@@ -100,7 +100,7 @@ final class BackupPod {
         .ifPresent(security ->
             addReadOnlyVolume(Volumes.tlsSecretVolume(security), SecurityOptions.TLS_PATH));
     arguments.add(broker.podName());
-    List<String> claims = pool.storage().claimNames();
+    List<String> claims = pool.storage().pvcTemplateNames();
     List<String> logDirectories = pool.storage().logDirectories(Integer.toString(broker.id()));
     for (int disk = 0; disk < claims.size(); disk++) {
       String claim = claims.get(disk);
@@ -115,8 +115,8 @@ final class BackupPod {
   private PodSpec build() {
     Container restic = Containers.createRestrictedContainer(
         "restic", backup.spec().value(BackupSpec.IMAGE), cluster);
-    restic.setCommand(List.of("cp", "/usr/bin/restic", RESTIC));
-    restic.setVolumeMounts(List.of(Volumes.createMount("tools", TOOLS)));
+    restic.setCommand(List.of("cp", "/usr/bin/restic", RESTIC_PATH));
+    restic.setVolumeMounts(List.of(Volumes.createMount("tools", TOOLS_PATH)));
     restic.setResources(resources());
     pod.setInitContainers(List.of(restic));
     pod.setContainers(List.of(buildMainContainer()));
@@ -127,11 +127,11 @@ final class BackupPod {
   private Container buildMainContainer() {
     Container container = Containers.createWithKafkaImage(command, cluster);
     container.setCommand(List.of(
-        Containers.ENV,
+        Containers.ENV_BINARY,
         "LOG_DIR=" + MountPaths.TMP,
         "KAFKA_HEAP_OPTS=-Xms32m -Xmx256m",
         "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-        "CLASSPATH=" + MountPaths.PROGRAM + "/" + Program.BACKUP.fileName(),
+        "CLASSPATH=" + MountPaths.PROVISIONER_JAR_DIRECTORY + "/" + BundledProgram.BACKUP.fileName(),
         "RESTIC_CACHE_DIR=" + MountPaths.TMP + "/restic",
         // Limit restic to two threads, because its memory use grows with the number of threads.
         "GOMAXPROCS=2",
@@ -153,7 +153,7 @@ final class BackupPod {
 
   private ResourceRequirements resources() {
     return Containers.createResourceRequirements(
-        backup.requests(), backup.limits(cluster.pools()));
+        backup.resourceRequests(), backup.resourceLimits(cluster.pools()));
   }
 
   private void addVolume(Volume volume, String path) {

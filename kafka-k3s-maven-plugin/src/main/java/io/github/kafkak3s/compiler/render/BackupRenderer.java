@@ -7,7 +7,7 @@ import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
 import io.github.kafkak3s.core.yaml.Json;
@@ -45,11 +45,11 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    *     its content, and returns that name
    */
   void render(Consumer<HasMetadata> add, Function<HasMetadata, String> addWithHashedName) {
-    BackupSettings settings = new BackupSettings(cluster, backup);
-    add.accept(ProgramRenderer.render(cluster, Program.BACKUP));
+    BackupSettingsRenderer settings = new BackupSettingsRenderer(cluster, backup);
+    add.accept(JarConfigMapRenderer.render(cluster, BundledProgram.BACKUP));
     if (backup.spec().interval().isPresent()) {
       Duration interval = backup.spec().interval().get();
-      HasMetadata configMap = settings.forBackup();
+      HasMetadata configMap = settings.renderBackupConfigMap();
       String name = configMap.getMetadata().getName();
       add.accept(configMap);
       cluster.brokers().forEach(broker -> add.accept(renderBackupCronJob(broker, interval, name)));
@@ -61,8 +61,8 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         add.accept(renderAlerts(interval));
       }
     }
-    if (backup.restore().isPresent() && !isStopped()) {
-      String name = addWithHashedName.apply(settings.forRestore(backup.restore().get()));
+    if (backup.restore().isPresent() && !isClusterStopped()) {
+      String name = addWithHashedName.apply(settings.renderRestoreConfigMap(backup.restore().get()));
       var unused = addWithHashedName.apply(renderRestoreJob(name));
     }
   }
@@ -87,7 +87,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
     job.put("ttlSecondsAfterFinished", BACKUP_TTL_SECONDS);
     HasMetadata cronJob =
-        renderCronJob(Backup.cronJobName(broker.podName()), schedule, isStopped(), job);
+        renderCronJob(Backup.cronJobName(broker.podName()), schedule, isClusterStopped(), job);
     cronJob.getMetadata().getAnnotations().put("kafka-k3s/backup-interval", interval.toString());
     return cronJob;
   }
@@ -101,7 +101,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     pod.setRestartPolicy("Never");
     Map<String, Object> job = renderJobSpec(pod, 1);
     job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
-    boolean isSuspended = isStopped() || backup.restore().isPresent();
+    boolean isSuspended = isClusterStopped() || backup.restore().isPresent();
     return renderCronJob(cluster.name() + "-prune", "47 3 * * *", isSuspended, job);
   }
 
@@ -140,7 +140,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         retries,
         "template",
         PodTemplateRenderer.createPodTemplate(
-            Labels.helperPodLabels(cluster, Labels.BACKUP), Map.of(), pod));
+            Labels.helperPodLabels(cluster, Labels.BACKUP_LABEL), Map.of(), pod));
   }
 
   private HasMetadata renderCronJob(
@@ -185,7 +185,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         .orElseThrow();
   }
 
-  private boolean isStopped() {
+  private boolean isClusterStopped() {
     return cluster.spec().value(KafkaSpec.STOPPED);
   }
 }

@@ -53,7 +53,7 @@ public final class CertificateRenderer {
         user,
         spec);
     certificate.getMetadata().setNamespace(namespace);
-    return CanonicalOrder.of(ObjectTree.of(certificate));
+    return CanonicalOrder.sortKeys(ObjectTree.of(certificate));
   }
 
   private static GenericKubernetesResource render(

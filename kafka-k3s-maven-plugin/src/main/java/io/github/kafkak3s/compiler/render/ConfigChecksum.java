@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.render;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.nodes.InSyncScript;
@@ -31,7 +31,7 @@ final class ConfigChecksum {
    * @param patched the ConfigMap after patching
    * @param withScript whether to include the format script
    */
-  static String of(
+  static String compute(
       Cluster cluster,
       Pool pool,
       Map<String, Object> rendered,
@@ -49,13 +49,13 @@ final class ConfigChecksum {
         checksum.add(entry.getKey()).add(String.valueOf(entry.getValue()));
       }
     }
-    return checksum.hex();
+    return checksum.toHexAndReset();
   }
 
   private static void addSharedConfig(Checksum checksum, Cluster cluster, Pool pool) {
     SortedSet<String> properties = new TreeSet<>();
     for (ClusterNode node : pool.nodes()) {
-      properties.add(PropertiesText.write(withoutPerNodeValues(node)));
+      properties.add(PropertiesText.serialize(withoutPerNodeValues(node)));
     }
     for (String text : properties) {
       checksum.add(text);
@@ -78,9 +78,9 @@ final class ConfigChecksum {
       }
     }
     content.remove(FormatScript.POLICY_KEY);
-    content.remove(Program.NODE.fileName());
+    content.remove(BundledProgram.NODE.fileName());
     // The readiness probe rereads its script on every run, so a change needs no restart.
-    content.remove(InSyncScript.KEY);
+    content.remove(InSyncScript.FILE_NAME);
     if (!withScript) {
       content.remove(FormatScript.SCRIPT_KEY);
     }

@@ -19,20 +19,20 @@ final class ConfigMapRenderer {
     LoggingFile logging = LoggingFile.of(cluster);
     Map<String, String> data = new LinkedHashMap<>();
     for (ClusterNode node : pool.nodes()) {
-      data.put(propertiesKey(node.podName()), PropertiesText.write(node.options()));
+      data.put(propertiesKey(node.podName()), PropertiesText.serialize(node.options()));
     }
     if (cluster.security().isPresent()) {
       // Kafka's command-line tools in the pod need client properties to connect over TLS.
-      data.put(ProvisionState.CLIENT_KEY, ProvisionState.renderClientProperties(cluster));
+      data.put(ProvisionState.CLIENT_PROPERTIES_KEY, ProvisionState.renderClientProperties(cluster));
     }
     data.put(logging.key(), logging.text());
     data.put(FormatScript.SCRIPT_KEY, FormatScript.renderScript(cluster, pool));
     data.put(FormatScript.POLICY_KEY, FormatScript.renderPolicy(cluster));
-    return of(cluster, pool.configMapName(), data);
+    return createConfigMap(cluster, pool.configMapName(), data);
   }
 
   /** Creates a ConfigMap with the cluster's namespace, labels and annotations. */
-  static ConfigMap of(Cluster cluster, String name, Map<String, String> data) {
+  static ConfigMap createConfigMap(Cluster cluster, String name, Map<String, String> data) {
     ConfigMap map = new ConfigMap();
     map.setMetadata(Labels.createMetadata(cluster, name));
     map.setData(data);

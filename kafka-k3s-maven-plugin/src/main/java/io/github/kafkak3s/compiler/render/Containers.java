@@ -13,7 +13,7 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,17 +32,17 @@ import java.util.regex.Pattern;
  */
 public final class Containers {
   /** The {@code env} binary, which sets variables for the Kafka server process only. */
-  static final String ENV = "/usr/bin/env";
+  static final String ENV_BINARY = "/usr/bin/env";
 
   private static final Pattern NON_G1_COLLECTOR =
       Pattern.compile("-XX:\\+Use(Serial|Parallel|Z|Shenandoah|Epsilon)GC");
-  private static final String LOG_DIR = "LOG_DIR=" + MountPaths.LOGS;
+  private static final String LOG_DIR_ASSIGNMENT = "LOG_DIR=" + MountPaths.LOGS;
 
   /**
    * Limits the GC logs to 4 files of 16 MB, because the pod is evicted if they exceed the size
    * limit of their emptyDir volume. Kafka's default is 10 files of 100 MB.
    */
-  private static final String GC_LOG = "KAFKA_GC_LOG_OPTS=-Xlog:gc*:file="
+  private static final String GC_LOG_ASSIGNMENT = "KAFKA_GC_LOG_OPTS=-Xlog:gc*:file="
       + MountPaths.LOGS
       + "/gc.log:time,tags:filecount=4,filesize=16M";
 
@@ -51,12 +51,12 @@ public final class Containers {
   static Container renderFormatContainer(Cluster cluster, Pool pool) {
     Container container = createKafkaPodContainer("format", cluster);
     container.setCommand(List.of(
-        ENV,
-        LOG_DIR,
+        ENV_BINARY,
+        LOG_DIR_ASSIGNMENT,
         "KAFKA_HEAP_OPTS=-Xmx128m",
         "/bin/sh",
         MountPaths.configFilePath(FormatScript.SCRIPT_KEY)));
-    container.setArgs(List.of(MountPaths.COPY));
+    container.setArgs(List.of(MountPaths.CONFIG_COPY));
     container.setVolumeMounts(Volumes.formatContainerMounts(cluster, pool));
     // The limits of the init container depend only on its own pool, so that setting a CPU limit in
     // one pool does not restart other pools.
@@ -83,13 +83,13 @@ public final class Containers {
   private static List<String> kafkaCommand(Cluster cluster, Pool pool) {
     int heap = pool.resources().heapMebibytes();
     List<String> command = new ArrayList<>();
-    command.add(ENV);
-    command.add(LOG_DIR);
+    command.add(ENV_BINARY);
+    command.add(LOG_DIR_ASSIGNMENT);
     command.add("KAFKA_HEAP_OPTS=-Xms" + heap + "m -Xmx" + heap + "m");
-    command.add(GC_LOG);
+    command.add(GC_LOG_ASSIGNMENT);
     command.add("KAFKA_LOG4J_OPTS=" + LoggingFile.of(cluster).jvmOption());
     List<String> options = new ArrayList<>();
-    if (Probes.waitsForReplicas(cluster, pool)) {
+    if (Probes.readinessWaitsForReplicas(cluster, pool)) {
       options.add(Probes.readinessAgentJvmOption());
     }
     options.addAll(pool.jvmOptions());
@@ -97,7 +97,7 @@ public final class Containers {
       command.add("KAFKA_OPTS=" + joinJvmOptions(options));
     }
     if (cluster.security().isPresent()) {
-      command.add("CLASSPATH=" + MountPaths.configFilePath(Program.NODE.fileName()));
+      command.add("CLASSPATH=" + MountPaths.configFilePath(BundledProgram.NODE.fileName()));
     }
     command.add(cluster.image().kind().toolPath("kafka-server-start"));
     return command;
@@ -108,7 +108,7 @@ public final class Containers {
     arguments.add(MountPaths.configFilePath(ConfigMapRenderer.propertiesKey("$(POD_NAME)")));
     if (cluster.security().isPresent()) {
       SecurityOptions.certificateReloadProperties(
-              Volumes.listenersWithOwnCertificate(cluster, pool))
+              Volumes.listenersWithCustomCertificate(cluster, pool))
           .forEach((name, value) -> arguments.add("--override=" + name + "=" + value));
     }
     return arguments;

@@ -19,18 +19,18 @@ public final class DefaultsAnnotation {
    * Matches a generated annotation line. A regular expression is used because a YAML parser would
    * fail on a file with merge conflict markers.
    */
-  private static final Pattern LINE = Pattern.compile(
+  private static final Pattern ANNOTATION_LINE = Pattern.compile(
       "(?m)^ {4}(" + DEFAULTS_VERSION_KEY + "|" + FORMED_WITH_VERSION_KEY + "): \"([0-9]{1,6})\"$");
 
   private DefaultsAnnotation() {}
 
   /** Adds the annotations to an already patched object, if it is a StatefulSet. */
-  static void add(Defaults defaults, Map<String, Object> object) {
+  static void annotateIfStatefulSet(Defaults defaults, Map<String, Object> object) {
     if (defaults.level() != Level.INITIAL && "StatefulSet".equals(object.get("kind"))) {
-      Annotations.add(
+      Annotations.addIfAbsent(
           object, DEFAULTS_VERSION_KEY, Integer.toString(defaults.level().number()));
       if (defaults.initialLevel() != defaults.level()) {
-        Annotations.add(
+        Annotations.addIfAbsent(
             object,
             FORMED_WITH_VERSION_KEY,
             Integer.toString(defaults.initialLevel().number()));
@@ -39,10 +39,10 @@ public final class DefaultsAnnotation {
   }
 
   /** Reads the defaults from the text of a generated StatefulSet. */
-  public static Defaults read(String statefulSet) {
+  public static Defaults parseDefaults(String statefulSet) {
     Level level = Level.INITIAL;
     Level formed = null;
-    Matcher line = LINE.matcher(statefulSet);
+    Matcher line = ANNOTATION_LINE.matcher(statefulSet);
     while (line.find()) {
       Level found = Level.ofNumber(Integer.parseInt(line.group(2)));
       if (line.group(1).equals(DEFAULTS_VERSION_KEY)) {

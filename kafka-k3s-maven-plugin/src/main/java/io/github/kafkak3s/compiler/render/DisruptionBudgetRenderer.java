@@ -3,14 +3,14 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
-import io.github.kafkak3s.compiler.cluster.Budget;
+import io.github.kafkak3s.compiler.cluster.ResolvedDisruptionBudget;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 
 /** Renders a PodDisruptionBudget, which limits how many pods a drain may evict at a time. */
 final class DisruptionBudgetRenderer {
   private DisruptionBudgetRenderer() {}
 
-  static PodDisruptionBudget render(Cluster cluster, Budget budget) {
+  static PodDisruptionBudget render(Cluster cluster, ResolvedDisruptionBudget budget) {
     PodDisruptionBudgetSpec spec = new PodDisruptionBudgetSpec();
     spec.setMaxUnavailable(new IntOrString(budget.maxUnavailable()));
     // Use IfHealthyBudget, because AlwaysAllow would let a drain evict a broker that is still

@@ -25,8 +25,8 @@ public final class ExporterRenderer {
   static final int PORT = 9308;
 
   private static final String NAME = "exporter";
-  private static final String CONFIG = "CONFIG";
-  private static final String PASSWORD = "PASSWORD";
+  private static final String CONFIG_ENV_VAR = "CONFIG";
+  private static final String PASSWORD_ENV_VAR = "PASSWORD";
   private static final String FEATURE_GATES =
       "--feature-gates=-receiver.kafkametricsreceiver.UseFranzGo";
 
@@ -35,7 +35,7 @@ public final class ExporterRenderer {
    * metadata is refreshed every 30 s instead of every 10 minutes, so that stale values do not hide
    * a lost broker. Retries are disabled, because they take 5 s per offline partition.
    */
-  private static final String CONFIGURATION = """
+  private static final String COLLECTOR_CONFIG_TEMPLATE = """
       exporters:
         prometheus:
           endpoint: 0.0.0.0:%s
@@ -56,7 +56,7 @@ public final class ExporterRenderer {
           metadata: {refresh_interval: 30s, retry: {max: 0}}
       """;
 
-  private static final String SASL = """
+  private static final String SASL_CONFIG_TEMPLATE = """
           auth:
             sasl: {version: 1, mechanism: SCRAM-SHA-512, username: %s, password: "${env:%s}"}
       """;
@@ -82,7 +82,7 @@ public final class ExporterRenderer {
 
   private ExporterRenderer() {}
 
-  public static String name(Cluster cluster) {
+  public static String deploymentName(Cluster cluster) {
     return cluster.name() + "-" + NAME;
   }
 
@@ -93,26 +93,26 @@ public final class ExporterRenderer {
 
   static Deployment render(Cluster cluster, Metrics metrics) {
     PodSpec running = PodTemplateRenderer.createRestrictedPodSpec(cluster);
-    Placement.applyPodFields(metrics.spec().podFields(), running);
+    SchedulingRenderer.applyPodFields(metrics.spec().podFields(), running);
     running.setContainers(List.of(renderContainer(cluster, metrics)));
     running.setVolumes(Volumes.exporterVolumes(cluster));
     return PodTemplateRenderer.renderHelperDeployment(
         cluster,
-        name(cluster),
-        Labels.EXPORTER,
-        Annotations.prometheusScrape(metrics, PORT),
+        deploymentName(cluster),
+        Labels.EXPORTER_LABEL,
+        Annotations.prometheusScrapeAnnotations(metrics, PORT),
         running);
   }
 
   private static Container renderContainer(Cluster cluster, Metrics metrics) {
     Listener listener = cluster.mostSecureListener(Listener.Purpose.CLIENTS);
     Container container =
-        Containers.createRestrictedContainer(NAME, metrics.exporter().orElseThrow(), cluster);
-    container.setArgs(List.of("--config=env:" + CONFIG, FEATURE_GATES));
+        Containers.createRestrictedContainer(NAME, metrics.exporterImage().orElseThrow(), cluster);
+    container.setArgs(List.of("--config=env:" + CONFIG_ENV_VAR, FEATURE_GATES));
     List<EnvVar> variables = new ArrayList<>();
-    variables.add(new EnvVar(CONFIG, renderCollectorConfig(cluster, listener), null));
+    variables.add(new EnvVar(CONFIG_ENV_VAR, renderCollectorConfig(cluster, listener), null));
     if (listener.requiresPassword()) {
-      variables.add(passwordEnvVar(User.secretName(cluster.name(), Metrics.USER)));
+      variables.add(passwordEnvVar(User.secretName(cluster.name(), Metrics.EXPORTER_USER)));
     }
     container.setEnv(variables);
     container.setPorts(List.of(Containers.createPort(Metrics.PORT_NAME, PORT)));
@@ -128,7 +128,7 @@ public final class ExporterRenderer {
   private static String renderCollectorConfig(Cluster cluster, Listener listener) {
     boolean checksCertificates = listener.isEncrypted();
     String receivers = checksCertificates ? "kafkametrics, tlscheck" : "kafkametrics";
-    StringBuilder text = new StringBuilder(CONFIGURATION.formatted(
+    StringBuilder text = new StringBuilder(COLLECTOR_CONFIG_TEMPLATE.formatted(
         PORT,
         clusterLabelValue(cluster),
         checksCertificates ? BROKER_LABEL_SETTING : "",
@@ -143,7 +143,7 @@ public final class ExporterRenderer {
       appendTlsFileSetting(text, "key_file", "tls.key");
       text.append("      reload_interval: 1m\n");
     } else if (listener.requiresPassword()) {
-      text.append(SASL.formatted(Metrics.USER, PASSWORD));
+      text.append(SASL_CONFIG_TEMPLATE.formatted(Metrics.EXPORTER_USER, PASSWORD_ENV_VAR));
     }
     if (checksCertificates) {
       text.append(TLS_CHECK_RECEIVER.formatted(cluster.brokers().stream()
@@ -163,6 +163,6 @@ public final class ExporterRenderer {
     key.setKey("password");
     EnvVarSource source = new EnvVarSource();
     source.setSecretKeyRef(key);
-    return new EnvVar(PASSWORD, null, source);
+    return new EnvVar(PASSWORD_ENV_VAR, null, source);
   }
 }

@@ -28,7 +28,7 @@ final class ExternalAccessRenderer {
     List<Service> services = new ArrayList<>();
     Service bootstrap =
         renderService(cluster, listener, ServiceRenderer.bootstrapName(cluster), exposure.port());
-    ServiceRenderer.selectBrokers(cluster, bootstrap.getSpec());
+    ServiceRenderer.setBrokerSelector(cluster, bootstrap.getSpec());
     services.add(bootstrap);
     for (ClusterNode broker : cluster.brokers()) {
       Service service =
@@ -75,9 +75,9 @@ final class ExternalAccessRenderer {
     }
     List<Map<String, Object>> routes = new ArrayList<>();
     routes.add(
-        renderTraefikRoute(exposure.host(), ServiceRenderer.bootstrapName(cluster), listener));
+        renderHostSniRule(exposure.host(), ServiceRenderer.bootstrapName(cluster), listener));
     for (ClusterNode broker : cluster.brokers()) {
-      routes.add(renderTraefikRoute(exposure.hostOf(broker.podName()), broker.podName(), listener));
+      routes.add(renderHostSniRule(exposure.hostOf(broker.podName()), broker.podName(), listener));
     }
     Map<String, Object> spec = new LinkedHashMap<>();
     spec.put("entryPoints", List.of("websecure"));
@@ -90,7 +90,7 @@ final class ExternalAccessRenderer {
         spec));
   }
 
-  private static Map<String, Object> renderTraefikRoute(
+  private static Map<String, Object> renderHostSniRule(
       String host, String namePrefix, Listener listener) {
     Map<String, Object> service =
         Json.object("name", objectNameFor(namePrefix, listener), "port", listener.port());

@@ -26,7 +26,7 @@ public final class FormatScript {
   private static final String TEMPLATE = Resources.readText(FormatScript.class, "format.sh");
 
   /** The extra script section for controllers. */
-  private static final String CONTROLLER =
+  private static final String CONTROLLER_SECTION =
       Resources.readText(FormatScript.class, "format-controller.sh");
 
   /**
@@ -41,7 +41,7 @@ public final class FormatScript {
    * config and all disks are formatted. The script's argument is the directory for the copy; pods
    * with an older defaults version pass no argument.
    */
-  private static final String RESTART_CHECK = """
+  private static final String EARLY_EXIT_SECTION = """
       copy=$*
       # The node has restarted: the pod keeps its files, since newer ones may name what it does not mount.
       if [ -n "$copy" ] && [ -s "$copy/$POD_NAME.properties" ]@formatted@; then
@@ -53,14 +53,14 @@ public final class FormatScript {
    * The last part of the format script, which copies the config for the Kafka container. It runs
    * last so that a config that {@code kafka-storage} rejects is not copied.
    */
-  private static final String COPY_CONFIG = """
+  private static final String COPY_CONFIG_SECTION = """
       if [ -n "$copy" ]; then
         cp -fLR @config@/* "$copy/"
       fi
       """;
 
   /** The shell expression that reads the node id from the properties file. */
-  private static final String NODE_ID = "$(grep '^node.id=' \"$config\" | grep -o '[0-9]*$')";
+  private static final String NODE_ID_EXPRESSION = "$(grep '^node.id=' \"$config\" | grep -o '[0-9]*$')";
 
   /**
    * A grep pattern that matches the config of a Kafka node with a static voter list. Nodes without
@@ -76,8 +76,8 @@ public final class FormatScript {
   /** Returns the script for the nodes of a pool. */
   static String renderScript(Cluster cluster, Pool pool) {
     String template =
-        selectTemplate(cluster, pool).replace("@restarted@", RESTART_CHECK).replace("@exec@", "");
-    return fillPlaceholders(template + COPY_CONFIG, cluster, pool);
+        selectTemplate(cluster, pool).replace("@restarted@", EARLY_EXIT_SECTION).replace("@exec@", "");
+    return fillPlaceholders(template + COPY_CONFIG_SECTION, cluster, pool);
   }
 
   /** Replaces the placeholders for paths, tools and arguments in a script template. */
@@ -91,8 +91,8 @@ public final class FormatScript {
         .replace("@formatted@", allDisksFormattedCondition(storage))
         .replace("@config@", MountPaths.CONFIG)
         .replace("@policy@", POLICY_KEY)
-        .replace("@volume@", Storage.mountPath(storage.claimNames().get(0)))
-        .replace("@metadata@", storage.logDirectories(NODE_ID).get(0))
+        .replace("@volume@", Storage.mountPath(storage.pvcTemplateNames().get(0)))
+        .replace("@metadata@", storage.logDirectories(NODE_ID_EXPRESSION).get(0))
         .replace("@run-class@", cluster.image().kind().toolPath("kafka-run-class"))
         .replace("@storage-tool@", cluster.image().kind().toolPath("kafka-storage"))
         .replace("@cluster-id@", cluster.clusterId())
@@ -104,14 +104,14 @@ public final class FormatScript {
 
   /** Returns the additional shell conditions that test whether all disks are formatted. */
   private static String allDisksFormattedCondition(Storage storage) {
-    return storage.logDirectories(NODE_ID).stream()
+    return storage.logDirectories(NODE_ID_EXPRESSION).stream()
         .map(directory -> " &&\n  [ -f \"" + directory + "/meta.properties\" ]")
         .collect(Collectors.joining());
   }
 
   public static String selectTemplate(Cluster cluster, Pool pool) {
-    if (cluster.bootstrapsAutomatically()) {
-      return TEMPLATE.replace("@controller@", runsFormatGuard(cluster, pool) ? CONTROLLER : "");
+    if (cluster.detectsBootstrapAutomatically()) {
+      return TEMPLATE.replace("@controller@", runsFormatGuard(cluster, pool) ? CONTROLLER_SECTION : "");
     }
     return POLICY_ONLY_TEMPLATE;
   }
@@ -120,7 +120,7 @@ public final class FormatScript {
    * Returns whether the pool's pods run the program that decides if an empty disk may be formatted.
    */
   public static boolean runsFormatGuard(Cluster cluster, Pool pool) {
-    return cluster.bootstrapsAutomatically() && pool.has(Role.CONTROLLER);
+    return cluster.detectsBootstrapAutomatically() && pool.has(Role.CONTROLLER);
   }
 
   /**
@@ -130,8 +130,8 @@ public final class FormatScript {
   static String renderPolicy(Cluster cluster) {
     KafkaSpec spec = cluster.spec();
     StringBuilder policy = new StringBuilder("bootstrap=" + spec.value(KafkaSpec.BOOTSTRAP) + "\n");
-    if (!cluster.bootstrapsAutomatically()) {
-      for (String pod : new TreeSet<>(Located.values(spec.value(KafkaSpec.REFORMAT)))) {
+    if (!cluster.detectsBootstrapAutomatically()) {
+      for (String pod : new TreeSet<>(Located.withoutLocations(spec.value(KafkaSpec.REFORMAT)))) {
         policy.append("reformat=").append(pod).append('\n');
       }
     }

@@ -41,7 +41,7 @@ public final class GenericObject {
   /** Parses a spec from one of the plugin's YAML resources. */
   public static Map<String, Object> parseSpec(String text) {
     YamlNode spec =
-        YamlReader.readOne("spec", text, YamlLimits.LANGUAGE, new Findings()).orElseThrow();
-    return Annotations.copyOf((Map<?, ?>) YamlTrees.of(spec));
+        YamlReader.readSingleDocument("spec", text, YamlLimits.KAFKA_YAML, new Findings()).orElseThrow();
+    return Annotations.copyOf((Map<?, ?>) YamlTrees.toSortedTree(spec));
   }
 }

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /** Collects the images used by Kubernetes objects, for pre-pulling and air-gapped installs. */
 public final class ImageList {
-  private static final List<String> CONTAINERS =
+  private static final List<String> CONTAINER_LIST_FIELDS =
       List.of("containers", "initContainers", "ephemeralContainers");
 
   private final SortedSet<String> references = new TreeSet<>();
@@ -20,7 +20,7 @@ public final class ImageList {
    * Returns the fully qualified images of all containers and image volumes in the objects, sorted
    * and without duplicates.
    */
-  public static List<String> of(Collection<?> trees) {
+  public static List<String> collectFrom(Collection<?> trees) {
     ImageList list = new ImageList();
     list.visit(trees);
     return List.copyOf(list.references);
@@ -49,7 +49,7 @@ public final class ImageList {
 
   private void visit(Object tree) {
     if (tree instanceof Map<?, ?> map) {
-      for (String key : CONTAINERS) {
+      for (String key : CONTAINER_LIST_FIELDS) {
         collectImages(map.get(key), "image");
       }
       collectImages(map.get("volumes"), "image", "reference");

@@ -21,15 +21,15 @@ public final class Labels {
   static final Map<String, String> NAMESPACE_LABELS =
       Map.of("app.kubernetes.io/managed-by", "kafka-k3s");
 
-  public static final String PROVISION = "kafka-k3s/provision";
+  public static final String PROVISIONER_LABEL = "kafka-k3s/provision";
 
-  static final String EXPORTER = "kafka-k3s/exporter";
+  static final String EXPORTER_LABEL = "kafka-k3s/exporter";
 
   /** The label of the pods that back up, prune and restore. */
-  static final String BACKUP = "kafka-k3s/backup";
+  static final String BACKUP_LABEL = "kafka-k3s/backup";
 
-  private static final String POOL = "kafka-k3s/pool";
-  private static final String NODE = "kafka-k3s/node";
+  private static final String POOL_LABEL = "kafka-k3s/pool";
+  private static final String KAFKA_NODE_LABEL = "kafka-k3s/node";
   private static final String YES = "true";
 
   private Labels() {}
@@ -53,18 +53,18 @@ public final class Labels {
     labels.put("app.kubernetes.io/name", "kafka");
     labels.put("app.kubernetes.io/instance", cluster.name());
     labels.put("app.kubernetes.io/managed-by", "kafka-k3s");
-    labels.put(KafkaCluster.LABEL, cluster.name());
+    labels.put(KafkaCluster.CLUSTER_NAME_LABEL, cluster.name());
     return labels;
   }
 
   static Map<String, String> poolPodLabels(Cluster cluster, Pool pool) {
     Map<String, String> labels = commonLabels(cluster);
-    labels.put(POOL, pool.name());
-    labels.put(NODE, YES);
+    labels.put(POOL_LABEL, pool.name());
+    labels.put(KAFKA_NODE_LABEL, YES);
     for (Role role : pool.roles()) {
       labels.put(roleLabelKey(role), YES);
     }
-    return withUserEntries(labels, Located.values(pool.spec().value(PoolSpec.POD_LABELS)));
+    return withUserEntries(labels, Located.withoutLocations(pool.spec().value(PoolSpec.POD_LABELS)));
   }
 
   /**
@@ -84,11 +84,11 @@ public final class Labels {
 
   /** Returns the labels that select all pods of the cluster. */
   static Map<String, String> allPodsMatchLabels(Cluster cluster) {
-    return Map.of(KafkaCluster.LABEL, cluster.name());
+    return Map.of(KafkaCluster.CLUSTER_NAME_LABEL, cluster.name());
   }
 
   static LabelSelector poolSelector(Cluster cluster, Pool pool) {
-    return toLabelSelector(matchLabelsWith(cluster, POOL, pool.name()));
+    return toLabelSelector(matchLabelsWith(cluster, POOL_LABEL, pool.name()));
   }
 
   /**
@@ -96,7 +96,7 @@ public final class Labels {
    * empty.
    */
   public static Map<String, String> kafkaNodeMatchLabels(Cluster cluster, Optional<Role> role) {
-    return matchLabelsWith(cluster, role.isPresent() ? roleLabelKey(role.get()) : NODE, YES);
+    return matchLabelsWith(cluster, role.isPresent() ? roleLabelKey(role.get()) : KAFKA_NODE_LABEL, YES);
   }
 
   static LabelSelector toLabelSelector(Map<String, String> labels) {
@@ -119,7 +119,7 @@ public final class Labels {
 
   private static Map<String, String> matchLabelsWith(Cluster cluster, String key, String value) {
     Map<String, String> labels = new LinkedHashMap<>();
-    labels.put(KafkaCluster.LABEL, cluster.name());
+    labels.put(KafkaCluster.CLUSTER_NAME_LABEL, cluster.name());
     labels.put(key, value);
     return labels;
   }

@@ -26,7 +26,7 @@ record LoggingFile(String key, String text, String jvmOption) {
 
   static LoggingFile of(Cluster cluster) {
     LoggingSpec logging = cluster.spec().value(KafkaSpec.LOGGING);
-    if (cluster.release().has(Threshold.LOG4J2)) {
+    if (cluster.release().isAtLeast(Threshold.LOG4J2)) {
       String key = "log4j2.yaml";
       return new LoggingFile(
           key,
@@ -42,17 +42,17 @@ record LoggingFile(String key, String text, String jvmOption) {
 
   private static String renderLog4j2Config(LoggingSpec logging) {
     Map<String, Object> root =
-        Json.object("level", logging.root(), "AppenderRef", List.of(Map.of("ref", "STDOUT")));
+        Json.object("level", logging.rootLevel(), "AppenderRef", List.of(Map.of("ref", "STDOUT")));
     Map<String, Object> loggers = Json.object("Root", root);
-    if (!logging.loggers().isEmpty()) {
+    if (!logging.levelsByLogger().isEmpty()) {
       List<Object> named = new ArrayList<>();
       logging
-          .loggers()
+          .levelsByLogger()
           .forEach((name, level) -> named.add(Json.object("name", name, "level", level)));
       loggers.put("Logger", named);
     }
     Map<String, Object> layout = logging.isJson()
-        ? Json.object("alwaysWriteExceptions", false, "pattern", JsonLog.PATTERN)
+        ? Json.object("alwaysWriteExceptions", false, "pattern", JsonLog.LOG4J_PATTERN)
         : Map.of("pattern", PATTERN);
     Map<String, Object> console = Json.object("name", "STDOUT", "PatternLayout", layout);
     Map<String, Object> configuration =
@@ -62,13 +62,13 @@ record LoggingFile(String key, String text, String jvmOption) {
 
   private static String renderLog4j1Config(LoggingSpec logging) {
     Map<String, String> lines = new LinkedHashMap<>();
-    lines.put("log4j.rootLogger", logging.root() + ", stdout");
+    lines.put("log4j.rootLogger", logging.rootLevel() + ", stdout");
     lines.put("log4j.appender.stdout", "org.apache.log4j.ConsoleAppender");
     lines.put("log4j.appender.stdout.layout", "org.apache.log4j.PatternLayout");
     lines.put("log4j.appender.stdout.layout.ConversionPattern", PATTERN);
-    for (Map.Entry<String, String> level : logging.loggers().entrySet()) {
+    for (Map.Entry<String, String> level : logging.levelsByLogger().entrySet()) {
       lines.put("log4j.logger." + level.getKey(), level.getValue());
     }
-    return PropertiesText.write(lines);
+    return PropertiesText.serialize(lines);
   }
 }

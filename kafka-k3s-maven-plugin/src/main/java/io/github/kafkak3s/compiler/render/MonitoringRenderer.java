@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** The objects for the Prometheus Operator and Grafana: a PodMonitor, alerts and a dashboard. */
 public final class MonitoringRenderer {
-  private static final String API = "monitoring.coreos.com/v1";
+  private static final String API_VERSION = "monitoring.coreos.com/v1";
 
   private MonitoringRenderer() {}
 
@@ -21,14 +21,14 @@ public final class MonitoringRenderer {
     spec.put("selector", Map.of("matchLabels", Labels.allPodsMatchLabels(cluster)));
     spec.put("podMetricsEndpoints", List.of(Map.of("port", Metrics.PORT_NAME)));
     return GenericObject.createCustomResource(
-        API, "PodMonitor", Labels.createMetadata(cluster, cluster.name()), spec);
+        API_VERSION, "PodMonitor", Labels.createMetadata(cluster, cluster.name()), spec);
   }
 
   static GenericKubernetesResource renderAlerts(Cluster cluster) {
     Map<String, Object> groups = GenericObject.parseSpec(fillPlaceholders(
         readTemplate("alerts.yaml") + readTemplate("certificate-alert.yaml"), cluster));
     return GenericObject.createCustomResource(
-        API, "PrometheusRule", Labels.createMetadata(cluster, cluster.name()), groups);
+        API_VERSION, "PrometheusRule", Labels.createMetadata(cluster, cluster.name()), groups);
   }
 
   /**
@@ -37,7 +37,7 @@ public final class MonitoringRenderer {
    */
   static ConfigMap renderDashboard(Cluster cluster) {
     String file = "kafka-%s-%s.json".formatted(cluster.namespace(), cluster.name());
-    ConfigMap map = ConfigMapRenderer.of(
+    ConfigMap map = ConfigMapRenderer.createConfigMap(
         cluster,
         dashboardName(cluster),
         Map.of(file, fillPlaceholders(readTemplate("dashboard.json"), cluster)));

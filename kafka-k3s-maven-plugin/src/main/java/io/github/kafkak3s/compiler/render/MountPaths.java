@@ -9,10 +9,10 @@ public final class MountPaths {
   public static final String CONFIG = "/etc/kafka-k3s";
 
   /** The directory to which the init container copies the ConfigMap. */
-  static final String COPY = "/etc/kafka-k3s-copy";
+  static final String CONFIG_COPY = "/etc/kafka-k3s-copy";
 
   /** The provisioner's program files. */
-  static final String PROGRAM = "/etc/kafka-k3s-program";
+  static final String PROVISIONER_JAR_DIRECTORY = "/etc/kafka-k3s-program";
 
   /** The user passwords, mounted only in the provisioner. */
   static final String PASSWORDS = "/etc/kafka-k3s-passwords";

@@ -33,10 +33,10 @@ public final class NetworkPolicyRenderer {
     ofNodes.addAll(listenerPortsFor(cluster, Listener.Purpose.CONTROLLERS));
     rules.add(new NetworkPolicyIngressRule(List.of(podSelectorPeer(nodes)), ofNodes));
     if (cluster.needsProvisioner()) {
-      LabelSelector provision = Labels.helperSelector(cluster, Labels.PROVISION);
+      LabelSelector provision = Labels.helperSelector(cluster, Labels.PROVISIONER_LABEL);
       List<NetworkPolicyPort> ports = new ArrayList<>();
       ports.add(tcpPort(cluster.mostSecureListener(Listener.Purpose.BROKERS).port()));
-      if (cluster.hasPasswords()) {
+      if (cluster.hasPasswordUsers()) {
         // Also allow the client listener, because the provisioner connects to it to verify
         // passwords.
         ports.add(tcpPort(cluster.mostSecureListener(Listener.Purpose.CLIENTS).port()));
@@ -45,7 +45,7 @@ public final class NetworkPolicyRenderer {
     }
     if (cluster.backup().isPresent()) {
       rules.add(new NetworkPolicyIngressRule(
-          List.of(podSelectorPeer(Labels.helperSelector(cluster, Labels.BACKUP))),
+          List.of(podSelectorPeer(Labels.helperSelector(cluster, Labels.BACKUP_LABEL))),
           List.of(tcpPort(cluster.mostSecureListener(Listener.Purpose.BROKERS).port()))));
     }
     rules.add(new NetworkPolicyIngressRule(
@@ -67,8 +67,8 @@ public final class NetworkPolicyRenderer {
   static NetworkPolicy renderExporterPolicy(Cluster cluster, Metrics metrics) {
     return createPolicy(
         cluster,
-        ExporterRenderer.name(cluster),
-        Labels.helperSelector(cluster, Labels.EXPORTER),
+        ExporterRenderer.deploymentName(cluster),
+        Labels.helperSelector(cluster, Labels.EXPORTER_LABEL),
         List.of(metricsIngressRule(metrics, ExporterRenderer.PORT)));
   }
 
@@ -86,7 +86,7 @@ public final class NetworkPolicyRenderer {
 
   private static NetworkPolicyIngressRule metricsIngressRule(Metrics metrics, int port) {
     return new NetworkPolicyIngressRule(
-        peersForNamespaces(metrics.namespaces()), List.of(tcpPort(port)));
+        peersForNamespaces(metrics.allowedNamespaces()), List.of(tcpPort(port)));
   }
 
   private static NetworkPolicyPeer podSelectorPeer(LabelSelector pods) {
@@ -103,7 +103,7 @@ public final class NetworkPolicyRenderer {
       clients.add(podSelectorPeer(nodes));
     }
     if (!cluster.clientNamespaces().isEmpty() && cluster.hasExporter()) {
-      clients.add(podSelectorPeer(Labels.helperSelector(cluster, Labels.EXPORTER)));
+      clients.add(podSelectorPeer(Labels.helperSelector(cluster, Labels.EXPORTER_LABEL)));
     }
     return clients;
   }

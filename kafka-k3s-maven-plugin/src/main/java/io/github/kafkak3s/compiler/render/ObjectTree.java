@@ -36,9 +36,9 @@ final class ObjectTree {
         continue;
       }
       if (field.getName().equals(ADDITIONAL_PROPERTIES)) {
-        copy((Map<?, ?>) read(field, object), tree);
+        copyNonEmptyEntries((Map<?, ?>) readFieldValue(field, object), tree);
       } else {
-        putUnlessEmpty(tree, jsonName(field), read(field, object));
+        putUnlessEmpty(tree, jsonName(field), readFieldValue(field, object));
       }
     }
     return tree;
@@ -52,7 +52,7 @@ final class ObjectTree {
     Map<String, Object> tree = new LinkedHashMap<>();
     putUnlessEmpty(tree, "configMap", volume.getConfigMap());
     putUnlessEmpty(tree, "emptyDir", volume.getEmptyDir());
-    copy(volume.getAdditionalProperties(), tree);
+    copyNonEmptyEntries(volume.getAdditionalProperties(), tree);
     if (tree.isEmpty()) {
       throw new IllegalStateException("no tree for the source of volume " + volume.getName());
     }
@@ -69,7 +69,7 @@ final class ObjectTree {
     return name.startsWith("_") ? name.substring(1) : name;
   }
 
-  private static Object read(Field field, Object object) {
+  private static Object readFieldValue(Field field, Object object) {
     try {
       field.setAccessible(true);
       return field.get(object);
@@ -78,7 +78,7 @@ final class ObjectTree {
     }
   }
 
-  private static void copy(Map<?, ?> source, Map<String, Object> target) {
+  private static void copyNonEmptyEntries(Map<?, ?> source, Map<String, Object> target) {
     for (Map.Entry<?, ?> entry : source.entrySet()) {
       putUnlessEmpty(target, (String) entry.getKey(), entry.getValue());
     }
@@ -105,7 +105,7 @@ final class ObjectTree {
     }
     if (value instanceof Map<?, ?> map) {
       Map<String, Object> tree = new LinkedHashMap<>();
-      copy(map, tree);
+      copyNonEmptyEntries(map, tree);
       return tree;
     }
     if (value instanceof Collection<?> items) {

@@ -21,24 +21,24 @@ import java.util.Optional;
 
 /** Renders pod templates that meet the {@code restricted} Pod Security Standard. */
 public final class PodTemplateRenderer {
-  static final String CHECKSUM = "kafka-k3s/config-sha256";
-  private static final String RESTART = "kafka-k3s/restart";
+  static final String CHECKSUM_ANNOTATION = "kafka-k3s/config-sha256";
+  private static final String RESTART_ANNOTATION = "kafka-k3s/restart";
 
   private PodTemplateRenderer() {}
 
   static PodTemplateSpec render(Cluster cluster, Pool pool, String configChecksum) {
     Map<String, String> annotations = new LinkedHashMap<>();
-    annotations.put(CHECKSUM, configChecksum);
+    annotations.put(CHECKSUM_ANNOTATION, configChecksum);
     pool.spec()
         .optionalValue(PoolSpec.RESTART)
         .or(() -> cluster.spec().optionalValue(KafkaSpec.RESTART))
-        .ifPresent(text -> annotations.put(RESTART, text));
+        .ifPresent(text -> annotations.put(RESTART_ANNOTATION, text));
     Optional<Integer> jmxPort = cluster.metrics().flatMap(Metrics::jmxPort);
     if (jmxPort.isPresent()) {
-      annotations.putAll(Annotations.prometheusScrape(cluster.metrics().get(), jmxPort.get()));
+      annotations.putAll(Annotations.prometheusScrapeAnnotations(cluster.metrics().get(), jmxPort.get()));
     }
     Labels.withUserEntries(
-        annotations, Located.values(pool.spec().value(PoolSpec.POD_ANNOTATIONS)));
+        annotations, Located.withoutLocations(pool.spec().value(PoolSpec.POD_ANNOTATIONS)));
     return createPodTemplate(
         Labels.poolPodLabels(cluster, pool), annotations, renderKafkaPodSpec(cluster, pool));
   }
@@ -90,10 +90,10 @@ public final class PodTemplateRenderer {
     pool.spec()
         .optionalValue(PoolSpec.RUN_AS_USER)
         .ifPresent(user -> spec.setSecurityContext(podSecurityContext(user)));
-    spec.setTerminationGracePeriodSeconds((long) pool.spec().value(PoolSpec.GRACE));
-    spec.setAffinity(Placement.renderAffinity(cluster, pool));
-    Placement.applyPodFields(pool.spec().podFields(), spec);
-    spec.setAdditionalProperty(Placement.TOLERATIONS, Placement.tolerationsOf(pool));
+    spec.setTerminationGracePeriodSeconds((long) pool.spec().value(PoolSpec.TERMINATION_GRACE_PERIOD));
+    spec.setAffinity(SchedulingRenderer.renderAffinity(cluster, pool));
+    SchedulingRenderer.applyPodFields(pool.spec().podFields(), spec);
+    spec.setAdditionalProperty(SchedulingRenderer.TOLERATIONS, SchedulingRenderer.tolerationsOf(pool));
     spec.setInitContainers(List.of(Containers.renderFormatContainer(cluster, pool)));
     spec.setContainers(List.of(Containers.renderKafkaContainer(cluster, pool)));
     spec.setVolumes(Volumes.kafkaPodVolumes(cluster, pool));

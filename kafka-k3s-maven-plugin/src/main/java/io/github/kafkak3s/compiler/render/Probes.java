@@ -21,22 +21,22 @@ public final class Probes {
    * The assumed read rate of a slow disk, 100 MiB/s. The rate applies per volume, because Kafka
    * reads multiple volumes in parallel.
    */
-  private static final int MEBIBYTES_PER_MINUTE = 6000;
+  private static final int SLOW_DISK_MIB_PER_MINUTE = 6000;
 
   /**
    * The time that a broker waits for the quorum before it exits. It must equal
    * {@code initial.broker.registration.timeout.ms}.
    */
-  private static final int MINUTES_TO_REGISTER = 10;
+  private static final int REGISTRATION_TIMEOUT_MINUTES = 10;
 
   /**
    * The upper bound for the startup time, one week. A broker that needs longer to start is
    * considered hung.
    */
-  private static final int MAX_MINUTES = 10_080;
+  private static final int MAX_STARTUP_MINUTES = 10_080;
 
   /** The file to which the readiness agent writes the broker's readiness. */
-  private static final String READINESS = MountPaths.TMP + "/readiness";
+  private static final String READINESS_FILE = MountPaths.TMP + "/readiness";
 
   private Probes() {}
 
@@ -47,21 +47,21 @@ public final class Probes {
    */
   static Probe startupProbe(Cluster cluster, Pool pool) {
     int minutes = 15;
-    long reading = Quantity.of(pool.storage().size()).mebibytes() / MEBIBYTES_PER_MINUTE;
+    long reading = Quantity.of(pool.storage().size()).mebibytes() / SLOW_DISK_MIB_PER_MINUTE;
     // Increase the timeout by doubling it, so that a small volume expansion usually leaves the
     // probe unchanged and does not restart the pods.
-    while (minutes < reading + MINUTES_TO_REGISTER && minutes < MAX_MINUTES) {
+    while (minutes < reading + REGISTRATION_TIMEOUT_MINUTES && minutes < MAX_STARTUP_MINUTES) {
       minutes *= 2;
     }
     return tcpProbe(portName(cluster, pool), 5, 2, minutes * 60 / 5);
   }
 
   static Probe readinessProbe(Cluster cluster, Pool pool) {
-    if (!waitsForReplicas(cluster, pool)) {
+    if (!readinessWaitsForReplicas(cluster, pool)) {
       return portReadinessProbe(cluster, pool);
     }
     Probe probe = new Probe();
-    probe.setExec(new ExecAction(InSyncProbe.command(READINESS)));
+    probe.setExec(new ExecAction(InSyncProbe.command(READINESS_FILE)));
     return applyTimings(probe, 5, 10, 3);
   }
 
@@ -74,11 +74,11 @@ public final class Probes {
     return InSyncProbe.agentJvmOption(
         MountPaths.CONFIG,
         MountPaths.configFilePath(ConfigMapRenderer.propertiesKey("$(POD_NAME)")),
-        READINESS);
+        READINESS_FILE);
   }
 
   /** Returns whether the pool's pods are ready only once their replicas are in sync. */
-  public static boolean waitsForReplicas(Cluster cluster, Pool pool) {
+  public static boolean readinessWaitsForReplicas(Cluster cluster, Pool pool) {
     return pool.has(Role.BROKER) && cluster.brokers().size() > 1;
   }
 

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,9 +29,9 @@ import java.util.Map;
  * readiness.
  */
 public final class ProvisionRenderer {
-  public static final String CONTAINER = "provision";
+  public static final String PROVISION_CONTAINER_NAME = "provision";
 
-  private static final String MOVER = "mover";
+  private static final String MOVER_CONTAINER_NAME = "mover";
   private static final String MAIN_CLASS = "io.github.kafkak3s.provision.Provision";
 
   /**
@@ -40,12 +40,12 @@ public final class ProvisionRenderer {
    */
   private static final String RUN_THEN_IDLE = "\"$@\" && exec tail -f /dev/null";
 
-  private static final int MAX_WAIT_SECONDS = 7 * 24 * 60 * 60;
+  private static final int PROGRESS_DEADLINE_SECONDS = 7 * 24 * 60 * 60;
 
   private ProvisionRenderer() {}
 
   /** Returns the name of the Deployment and of the ConfigMap with the desired state. */
-  public static String name(Cluster cluster) {
+  public static String deploymentName(Cluster cluster) {
     return cluster.name() + "-provision";
   }
 
@@ -53,19 +53,19 @@ public final class ProvisionRenderer {
    * Returns the name of the ConfigMap that holds one part of the desired state. Parts are numbered
    * from 0.
    */
-  static String stateName(Cluster cluster, int part) {
-    return name(cluster) + (part == 0 ? "" : "-" + (part + 1));
+  static String stateConfigMapName(Cluster cluster, int part) {
+    return deploymentName(cluster) + (part == 0 ? "" : "-" + (part + 1));
   }
 
-  static String programName(Cluster cluster) {
-    return ProgramRenderer.configMapName(cluster, Program.PROVISION);
+  static String jarConfigMapName(Cluster cluster) {
+    return JarConfigMapRenderer.configMapName(cluster, BundledProgram.PROVISION);
   }
 
   /** Returns the ConfigMaps that the Deployment mounts. */
   static List<ConfigMap> renderConfigMaps(Cluster cluster) {
     List<ConfigMap> maps = new ArrayList<>();
-    maps.add(ProgramRenderer.render(cluster, Program.PROVISION));
-    for (String part : ProvisionState.splitIntoParts(cluster)) {
+    maps.add(JarConfigMapRenderer.render(cluster, BundledProgram.PROVISION));
+    for (String part : ProvisionState.renderDesiredStateParts(cluster)) {
       maps.add(renderStateConfigMap(cluster, maps.size() - 1, part));
     }
     return maps;
@@ -75,9 +75,9 @@ public final class ProvisionRenderer {
     Map<String, String> data = new LinkedHashMap<>();
     data.put(ProvisionState.STATE_KEY, text);
     if (part == 0) {
-      data.put(ProvisionState.CLIENT_KEY, ProvisionState.renderClientProperties(cluster));
+      data.put(ProvisionState.CLIENT_PROPERTIES_KEY, ProvisionState.renderClientProperties(cluster));
     }
-    return ConfigMapRenderer.of(cluster, stateName(cluster, part), data);
+    return ConfigMapRenderer.createConfigMap(cluster, stateConfigMapName(cluster, part), data);
   }
 
   /**
@@ -96,7 +96,7 @@ public final class ProvisionRenderer {
     idle.setCommand(List.of("tail", "-f", "/dev/null"));
     idle.setResources(Containers.createResourceRequirements(
         Map.of("cpu", "1m", "memory", "16Mi"), Containers.helperLimits(cluster, "100m", "32Mi")));
-    PodSpec pod = renderPodSpec(cluster, states, programName(cluster));
+    PodSpec pod = renderPodSpec(cluster, states, jarConfigMapName(cluster));
     pod.setInitContainers(List.of(provision));
     pod.setContainers(List.of(idle, renderMoverContainer(cluster)));
     // Lower ndots, because the bootstrap host name has only four dots. With the default of 5, the
@@ -112,27 +112,27 @@ public final class ProvisionRenderer {
     RollingUpdateDeployment update = new RollingUpdateDeployment();
     update.setMaxSurge(new IntOrString(0));
     update.setMaxUnavailable(new IntOrString(1));
-    Map<String, String> annotations = Map.of(PodTemplateRenderer.CHECKSUM, checksum);
+    Map<String, String> annotations = Map.of(PodTemplateRenderer.CHECKSUM_ANNOTATION, checksum);
     Deployment deployment = PodTemplateRenderer.renderHelperDeployment(
-        cluster, name(cluster), Labels.PROVISION, annotations, pod);
+        cluster, deploymentName(cluster), Labels.PROVISIONER_LABEL, annotations, pod);
     DeploymentSpec spec = deployment.getSpec();
     spec.setStrategy(new DeploymentStrategy(update, "RollingUpdate"));
     spec.setRevisionHistoryLimit(1);
 
     // The progress deadline is long, because brokers and Secrets can become available late and that
     // should not fail the rollout.
-    spec.setProgressDeadlineSeconds(MAX_WAIT_SECONDS);
+    spec.setProgressDeadlineSeconds(PROGRESS_DEADLINE_SECONDS);
     return deployment;
   }
 
   private static Container renderMoverContainer(Cluster cluster) {
     Container mover = renderContainer(cluster, MountPaths.CONFIG);
-    mover.setName(MOVER);
-    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", RUN_THEN_IDLE, MOVER));
+    mover.setName(MOVER_CONTAINER_NAME);
+    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", RUN_THEN_IDLE, MOVER_CONTAINER_NAME));
     command.addAll(buildCommand(cluster, "--move"));
     mover.setCommand(command);
     // The mover container does not manage users, so it gets no passwords.
-    mover.setArgs(List.of(MountPaths.CONFIG, MountPaths.configFilePath(ProvisionState.CLIENT_KEY)));
+    mover.setArgs(List.of(MountPaths.CONFIG, MountPaths.configFilePath(ProvisionState.CLIENT_PROPERTIES_KEY)));
     mover.getVolumeMounts().removeIf(mount -> mount.getMountPath().equals(MountPaths.PASSWORDS));
     mover.setResources(containerResources(cluster));
     return mover;
@@ -149,11 +149,11 @@ public final class ProvisionRenderer {
 
   private static List<String> buildCommand(Cluster cluster, String... options) {
     List<String> command = new ArrayList<>(List.of(
-        Containers.ENV,
+        Containers.ENV_BINARY,
         "LOG_DIR=" + MountPaths.TMP,
         "KAFKA_HEAP_OPTS=-Xmx64m",
         "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-        "CLASSPATH=" + MountPaths.PROGRAM + "/" + Program.PROVISION.fileName(),
+        "CLASSPATH=" + MountPaths.PROVISIONER_JAR_DIRECTORY + "/" + BundledProgram.PROVISION.fileName(),
         cluster.image().kind().toolPath("kafka-run-class"),
         MAIN_CLASS));
     command.addAll(List.of(options));
@@ -163,7 +163,7 @@ public final class ProvisionRenderer {
   /** Returns the provisioner's pod spec, without containers. */
   public static PodSpec renderPodSpec(Cluster cluster, List<String> states, String program) {
     PodSpec spec = PodTemplateRenderer.createRestrictedPodSpec(cluster);
-    Placement.applyPodFields(PodSpecFields.provisionerSchedulingFields(cluster.spec()), spec);
+    SchedulingRenderer.applyPodFields(PodSpecFields.provisionerSchedulingFields(cluster.spec()), spec);
     spec.setVolumes(Volumes.provisionerVolumes(cluster, states, program));
     return spec;
   }
@@ -174,13 +174,13 @@ public final class ProvisionRenderer {
    * @param state the path of the desired state
    */
   public static Container renderContainer(Cluster cluster, String state) {
-    Container container = Containers.createWithKafkaImage(CONTAINER, cluster);
+    Container container = Containers.createWithKafkaImage(PROVISION_CONTAINER_NAME, cluster);
     container.setTerminationMessagePolicy("FallbackToLogsOnError");
     container.setCommand(buildCommand(cluster));
     List<String> arguments = new ArrayList<>();
     arguments.add(state);
-    arguments.add(MountPaths.configFilePath(ProvisionState.CLIENT_KEY));
-    if (cluster.hasPasswords()) {
+    arguments.add(MountPaths.configFilePath(ProvisionState.CLIENT_PROPERTIES_KEY));
+    if (cluster.hasPasswordUsers()) {
       arguments.add(MountPaths.PASSWORDS);
       arguments.add(ProvisionState.clientBootstrapServers(cluster));
     }

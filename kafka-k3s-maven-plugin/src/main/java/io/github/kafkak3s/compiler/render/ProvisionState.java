@@ -20,10 +20,10 @@ import java.util.Map;
 /** Renders the provisioner's input files: the desired state and the client properties. */
 public final class ProvisionState {
   public static final String STATE_KEY = "cluster.state";
-  public static final String CLIENT_KEY = "client.properties";
+  public static final String CLIENT_PROPERTIES_KEY = "client.properties";
 
   private static final String MIN_ISR = "min.insync.replicas";
-  private static final int MAX_SERVERS = 3;
+  private static final int MAX_BOOTSTRAP_SERVERS = 3;
   private static final int MAX_PART_LENGTH = 200_000;
 
   private ProvisionState() {}
@@ -33,7 +33,7 @@ public final class ProvisionState {
    * because {@code kubectl apply} and Argo CD copy each object into an annotation, and annotations
    * are limited to 256 KiB.
    */
-  static List<String> splitIntoParts(Cluster cluster) {
+  static List<String> renderDesiredStateParts(Cluster cluster) {
     List<String> parts = new ArrayList<>();
     StringBuilder part = new StringBuilder();
     for (String line : renderDesiredState(cluster).split("(?<=\n)")) {
@@ -66,7 +66,7 @@ public final class ProvisionState {
       text.append("backup enabled\n");
       backup.restoreId().ifPresent(id -> text.append("restore ").append(id).append('\n'));
     });
-    addMoves(cluster, text);
+    appendReplicaMoves(cluster, text);
     for (Topic topic : cluster.topics()) {
       text.append("topic ").append(topic.name()).append(topic.isAbsent() ? " absent" : "");
       topic.partitions().ifPresent(count -> text.append(" partitions=").append(count));
@@ -80,16 +80,16 @@ public final class ProvisionState {
     return text.toString();
   }
 
-  private static void addMoves(Cluster cluster, StringBuilder text) {
+  private static void appendReplicaMoves(Cluster cluster, StringBuilder text) {
     ReplicaMoves moves = ReplicaMoves.of(cluster);
-    if (moves.raisesInternalTopics() && !cluster.isScaledUp()) {
-      ScaleUpState.addInternalTopics(cluster, text);
+    if (moves.raisesInternalTopicReplication() && !cluster.isScaledUp()) {
+      ScaleUpState.appendInternalTopicReplication(cluster, text);
     }
-    moves.added().forEach(id -> text.append("added " + id + "\n"));
-    moves.draining().forEach(id -> text.append("drain " + id + "\n"));
-    moves.removed().forEach(id -> text.append("removed " + id + "\n"));
+    moves.addedNodeIds().forEach(id -> text.append("added " + id + "\n"));
+    moves.drainingNodeIds().forEach(id -> text.append("drain " + id + "\n"));
+    moves.removedNodeIds().forEach(id -> text.append("removed " + id + "\n"));
     moves
-        .shrinking()
+        .formerReplicationFactors()
         .forEach((topic, former) -> text.append("shrink " + topic + " from=" + former + "\n"));
     cluster
         .spec()
@@ -130,7 +130,7 @@ public final class ProvisionState {
   static String renderClientProperties(Cluster cluster) {
     int port = cluster.mostSecureListener(Listener.Purpose.BROKERS).port();
     List<String> servers = cluster.brokers().stream()
-        .limit(MAX_SERVERS)
+        .limit(MAX_BOOTSTRAP_SERVERS)
         .map(node -> node.host() + ":" + port)
         .toList();
     Map<String, String> client = new LinkedHashMap<>();
@@ -139,7 +139,7 @@ public final class ProvisionState {
       client.put("security.protocol", "SSL");
       client.putAll(SecurityOptions.certificateProperties());
     }
-    return PropertiesText.write(client);
+    return PropertiesText.serialize(client);
   }
 
   /** Returns the bootstrap servers for regular clients. */

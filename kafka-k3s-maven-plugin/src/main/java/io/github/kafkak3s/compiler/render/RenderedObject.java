@@ -11,11 +11,11 @@ import java.util.Map;
  * @param tree the object as maps, lists and scalars; quantities are strings
  */
 public record RenderedObject(String fileName, Map<String, Object> tree) {
-  public String text() {
+  public String toYaml() {
     StringBuilder comment = new StringBuilder();
-    ProgramRenderer.fileHeaderComment(tree)
+    JarConfigMapRenderer.fileHeaderComment(tree)
         .lines()
         .forEach(line -> comment.append("# " + line + "\n"));
-    return comment + YamlWriter.write(CanonicalOrder.of(tree));
+    return comment + YamlWriter.write(CanonicalOrder.sortKeys(tree));
   }
 }

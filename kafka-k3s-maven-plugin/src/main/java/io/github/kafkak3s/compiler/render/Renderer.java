@@ -2,12 +2,12 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.github.kafkak3s.compiler.cluster.Budget;
+import io.github.kafkak3s.compiler.cluster.ResolvedDisruptionBudget;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
@@ -30,11 +30,11 @@ public final class Renderer {
   private static final int HASH_LENGTH = 10;
 
   private final Cluster cluster;
-  private final Patches patches;
-  private final Compatibility compatibility;
+  private final PatchApplier patches;
+  private final LegacyOutputHooks compatibility;
   private final List<RenderedObject> rendered = new ArrayList<>();
 
-  private Renderer(Cluster cluster, Patches patches, Compatibility compatibility) {
+  private Renderer(Cluster cluster, PatchApplier patches, LegacyOutputHooks compatibility) {
     this.compatibility = compatibility;
     this.cluster = cluster;
     this.patches = patches;
@@ -49,15 +49,15 @@ public final class Renderer {
    */
   public static List<RenderedObject> render(
       Cluster cluster, List<ObjectPatch> patches, Findings findings) {
-    return render(cluster, patches, Compatibility.NONE, findings);
+    return render(cluster, patches, LegacyOutputHooks.NONE, findings);
   }
 
   /** Returns a cluster's objects, adjusted for a bundle with older defaults. */
   public static List<RenderedObject> render(
-      Cluster cluster, List<ObjectPatch> patches, Compatibility compatibility, Findings findings) {
+      Cluster cluster, List<ObjectPatch> patches, LegacyOutputHooks compatibility, Findings findings) {
     Renderer renderer = new Renderer(
         cluster,
-        new Patches(patches, compatibility.appendsPatchedVariables(), findings),
+        new PatchApplier(patches, compatibility.appendsPatchedVariables(), findings),
         compatibility);
     renderer.renderAll();
     renderer.patches.reportMissingTargets();
@@ -65,29 +65,29 @@ public final class Renderer {
   }
 
   private void renderAll() {
-    if (cluster.createNamespace()) {
-      add(cluster.name(), NamespaceRenderer.render(cluster));
+    if (cluster.includesNamespaceObject()) {
+      patchAndAddObject(cluster.name(), NamespaceRenderer.render(cluster));
     }
-    add(ServiceAccountRenderer.render(cluster));
-    add(NetworkPolicyRenderer.render(cluster));
-    for (Budget budget : cluster.budgets()) {
-      add(DisruptionBudgetRenderer.render(cluster, budget));
+    addObject(ServiceAccountRenderer.render(cluster));
+    addObject(NetworkPolicyRenderer.render(cluster));
+    for (ResolvedDisruptionBudget budget : cluster.budgets()) {
+      addObject(DisruptionBudgetRenderer.render(cluster, budget));
     }
-    add(ServiceRenderer.renderHeadless(cluster));
-    add(ServiceRenderer.renderBootstrap(cluster));
+    addObject(ServiceRenderer.renderHeadless(cluster));
+    addObject(ServiceRenderer.renderBootstrap(cluster));
     for (Listener listener : cluster.listenersFor(Listener.Purpose.EXTERNAL)) {
-      ExternalAccessRenderer.renderServices(cluster, listener).forEach(this::add);
-      ExternalAccessRenderer.renderTraefikRoute(cluster, listener).ifPresent(this::add);
+      ExternalAccessRenderer.renderServices(cluster, listener).forEach(this::addObject);
+      ExternalAccessRenderer.renderTraefikRoute(cluster, listener).ifPresent(this::addObject);
     }
-    if (ProgramRenderer.needsNodeJar(cluster)) {
+    if (JarConfigMapRenderer.needsNodeJar(cluster)) {
       // The dot keeps this file name distinct from the file names of pools.
-      add(
-          cluster.name() + "-" + Program.NODE.fileName(),
-          ProgramRenderer.render(cluster, Program.NODE));
+      patchAndAddObject(
+          cluster.name() + "-" + BundledProgram.NODE.fileName(),
+          JarConfigMapRenderer.render(cluster, BundledProgram.NODE));
     }
     for (Pool pool : cluster.pools()) {
       String checksum = addConfigMap(pool);
-      add(
+      addPatchedTree(
           pool.objectName(),
           patches.applyTo(toAdjustedTree(
               StatefulSetRenderer.render(cluster, pool, checksum), Optional.of(pool))));
@@ -102,11 +102,11 @@ public final class Renderer {
     }
     if (cluster.backup().isPresent()) {
       new BackupRenderer(cluster, cluster.backup().get())
-          .render(this::add, this::addWithHashedName);
+          .render(this::addObject, this::addWithHashedName);
     }
     if (cluster.hasAdmissionPolicy()) {
-      add(cluster.name(), AdmissionPolicyRenderer.renderPolicy(cluster));
-      add(cluster.name(), AdmissionPolicyRenderer.renderBinding(cluster));
+      patchAndAddObject(cluster.name(), AdmissionPolicyRenderer.renderPolicy(cluster));
+      patchAndAddObject(cluster.name(), AdmissionPolicyRenderer.renderBinding(cluster));
     }
   }
 
@@ -116,36 +116,36 @@ public final class Renderer {
     for (ConfigMap map : ProvisionRenderer.renderConfigMaps(cluster)) {
       String name = map.getMetadata().getName();
       Map<String, Object> patched = patches.applyTo(toAdjustedTree(map, Optional.empty()));
-      checksum.add(YamlWriter.write(CanonicalOrder.of(patched)));
-      add(name, patched);
-      if (!name.equals(ProvisionRenderer.programName(cluster))) {
+      checksum.add(YamlWriter.write(CanonicalOrder.sortKeys(patched)));
+      addPatchedTree(name, patched);
+      if (!name.equals(ProvisionRenderer.jarConfigMapName(cluster))) {
         states.add(name);
       }
     }
-    add(ProvisionRenderer.renderDeployment(cluster, states, checksum.hex()));
+    addObject(ProvisionRenderer.renderDeployment(cluster, states, checksum.toHexAndReset()));
   }
 
   private void addCertificates(Security security) {
-    add(CertificateRenderer.renderNodeCertificate(cluster, security));
+    addObject(CertificateRenderer.renderNodeCertificate(cluster, security));
     if (cluster.hasExporter()
         && cluster.mostSecureListener(Listener.Purpose.CLIENTS).requiresCertificate()) {
-      add(CertificateRenderer.renderUserCertificate(cluster, security, Metrics.USER));
+      addObject(CertificateRenderer.renderUserCertificate(cluster, security, Metrics.EXPORTER_USER));
     }
   }
 
   private void addMetrics(Metrics metrics) {
-    if (metrics.exporter().isPresent()) {
-      add(ExporterRenderer.render(cluster, metrics));
-      add(NetworkPolicyRenderer.renderExporterPolicy(cluster, metrics));
+    if (metrics.exporterImage().isPresent()) {
+      addObject(ExporterRenderer.render(cluster, metrics));
+      addObject(NetworkPolicyRenderer.renderExporterPolicy(cluster, metrics));
     }
     if (metrics.hasPodMonitor()) {
-      add(MonitoringRenderer.renderPodMonitor(cluster));
+      addObject(MonitoringRenderer.renderPodMonitor(cluster));
     }
     if (metrics.spec().value(MetricsSpec.ALERTS)) {
-      add(MonitoringRenderer.renderAlerts(cluster));
+      addObject(MonitoringRenderer.renderAlerts(cluster));
     }
     if (metrics.spec().value(MetricsSpec.DASHBOARD)) {
-      add(MonitoringRenderer.renderDashboard(cluster));
+      addObject(MonitoringRenderer.renderDashboard(cluster));
     }
   }
 
@@ -158,11 +158,11 @@ public final class Renderer {
         new LinkedHashMap<>(patches.applyTo(toAdjustedTree(object, Optional.empty())));
     Map<String, Object> metadata = Annotations.copyOf((Map<?, ?>) tree.get("metadata"));
     String name = (String) metadata.get("name");
-    String hash = new Checksum().add(YamlWriter.write(CanonicalOrder.of(tree))).hex();
+    String hash = new Checksum().add(YamlWriter.write(CanonicalOrder.sortKeys(tree))).toHexAndReset();
     String named = name + "-" + hash.substring(0, HASH_LENGTH);
     metadata.put("name", named);
     tree.put("metadata", metadata);
-    add(name, tree);
+    addPatchedTree(name, tree);
     return named;
   }
 
@@ -171,32 +171,32 @@ public final class Renderer {
     Map<String, Object> map =
         toAdjustedTree(ConfigMapRenderer.render(cluster, pool), Optional.of(pool));
     Map<String, Object> patched = patches.applyTo(map);
-    add(pool.objectName(), patched);
-    return ConfigChecksum.of(cluster, pool, map, patched, compatibility.checksumsFormatScript());
+    addPatchedTree(pool.objectName(), patched);
+    return ConfigChecksum.compute(cluster, pool, map, patched, compatibility.includesFormatScriptInChecksum());
   }
 
   /** Adds an object to the bundle, in a file that is named after the object. */
-  private void add(HasMetadata object) {
-    add(object.getMetadata().getName(), object);
+  private void addObject(HasMetadata object) {
+    patchAndAddObject(object.getMetadata().getName(), object);
   }
 
-  private void add(String owner, HasMetadata object) {
+  private void patchAndAddObject(String owner, HasMetadata object) {
     if (compatibility.includes(object)) {
-      add(owner, patches.applyTo(toAdjustedTree(object, Optional.empty())));
+      addPatchedTree(owner, patches.applyTo(toAdjustedTree(object, Optional.empty())));
     }
   }
 
   private Map<String, Object> toAdjustedTree(HasMetadata object, Optional<Pool> pool) {
-    compatibility.adjust(object, pool);
+    compatibility.adjustBeforePatches(object, pool);
     return ObjectTree.of(object);
   }
 
-  private void add(String owner, Map<String, Object> patched) {
+  private void addPatchedTree(String owner, Map<String, Object> patched) {
     Map<String, Object> tree = new LinkedHashMap<>(patched);
-    FluxExemption.disableSubstitutionIfNeeded(tree);
-    DefaultsAnnotation.add(cluster.defaults(), tree);
+    FluxSubstitutionOptOut.disableSubstitutionIfNeeded(tree);
+    DefaultsAnnotation.annotateIfStatefulSet(cluster.defaults(), tree);
     if (cluster.spec().value(KafkaSpec.STOPPED)) {
-      StoppedPods.apply(tree);
+      StoppedClusterScaler.scaleToZero(tree);
     }
     if (cluster.hasAdmissionPolicy()) {
       AdmissionPolicyRenderer.annotate(cluster, compatibility, tree);

@@ -32,10 +32,10 @@ final class ScaleUpState {
     }
     Map<String, String> options = cluster.brokers().get(0).options();
     appendReplicationLine(text, "*", options.get("default.replication.factor"), null);
-    addInternalTopics(cluster, text);
+    appendInternalTopicReplication(cluster, text);
   }
 
-  static void addInternalTopics(Cluster cluster, StringBuilder text) {
+  static void appendInternalTopicReplication(Cluster cluster, StringBuilder text) {
     Map<String, String> options = cluster.brokers().get(0).options();
     appendReplicationLine(
         text, "__consumer_offsets", options.get("offsets.topic.replication.factor"), null);

@@ -32,7 +32,7 @@ final class ServiceRenderer {
   static Service renderBootstrap(Cluster cluster) {
     ServiceSpec spec = new ServiceSpec();
     spec.setType("ClusterIP");
-    selectBrokers(cluster, spec);
+    setBrokerSelector(cluster, spec);
     spec.setPorts(toServicePorts(cluster.listenersFor(Listener.Purpose.CLIENTS)));
     return createService(cluster, bootstrapName(cluster), spec);
   }
@@ -41,7 +41,7 @@ final class ServiceRenderer {
    * Makes a Service select all brokers, including unready brokers that are catching up but can
    * serve clients. Otherwise new clients would find no broker after a full outage.
    */
-  static void selectBrokers(Cluster cluster, ServiceSpec spec) {
+  static void setBrokerSelector(Cluster cluster, ServiceSpec spec) {
     spec.setSelector(Labels.kafkaNodeMatchLabels(cluster, Optional.of(Role.BROKER)));
     spec.setPublishNotReadyAddresses(true);
   }

@@ -15,7 +15,7 @@ import io.github.kafkak3s.compiler.cluster.Exposure;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.Program;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.Storage;
@@ -35,10 +35,10 @@ import java.util.Map;
  * whose init container fails picks up a corrected config.
  */
 public final class Volumes {
-  public static final String COPY = "config-copy";
+  public static final String CONFIG_COPY_VOLUME = "config-copy";
 
   private static final String CONFIG = "config";
-  private static final String PROGRAM = "program";
+  private static final String PROVISIONER_JAR_VOLUME = "program";
   private static final String LOGS = "logs";
   private static final String TMP = "tmp";
   private static final String TLS = "tls";
@@ -53,14 +53,14 @@ public final class Volumes {
     volumes.add(emptyDirVolume(LOGS, "128Mi"));
     volumes.add(emptyDirVolume(TMP, "64Mi"));
     cluster.security().ifPresent(security -> volumes.add(tlsSecretVolume(security)));
-    for (Listener listener : listenersWithOwnCertificate(cluster, pool)) {
+    for (Listener listener : listenersWithCustomCertificate(cluster, pool)) {
       String secret = listener.exposure().flatMap(Exposure::certificate).orElseThrow();
       volumes.add(
           createVolume(TLS + "-" + listener.portName(), "secret", Map.of("secretName", secret)));
     }
     // The config copy volume is added last, so that the list indexes in users' patches stay valid.
     // Its size limit is ample, because a ConfigMap holds at most 1 MiB.
-    volumes.add(emptyDirVolume(COPY, "16Mi"));
+    volumes.add(emptyDirVolume(CONFIG_COPY_VOLUME, "16Mi"));
     return volumes;
   }
 
@@ -69,29 +69,29 @@ public final class Volumes {
    * pool's pods run it.
    */
   private static Volume poolConfigVolume(Cluster cluster, Pool pool) {
-    if (!ProgramRenderer.needsNodeJar(cluster, pool)) {
+    if (!JarConfigMapRenderer.needsNodeJar(cluster, pool)) {
       return configMapVolume(CONFIG, pool.configMapName());
     }
     List<Object> sources = List.of(
         Map.of("configMap", Map.of("name", pool.configMapName())),
-        Map.of("configMap", Map.of("name", ProgramRenderer.configMapName(cluster, Program.NODE))));
+        Map.of("configMap", Map.of("name", JarConfigMapRenderer.configMapName(cluster, BundledProgram.NODE))));
     return createVolume(CONFIG, "projected", Map.of("sources", sources));
   }
 
   static List<VolumeMount> formatContainerMounts(Cluster cluster, Pool pool) {
     List<VolumeMount> mounts = commonMounts(cluster, pool, CONFIG);
-    mounts.add(createMount(COPY, MountPaths.COPY));
+    mounts.add(createMount(CONFIG_COPY_VOLUME, MountPaths.CONFIG_COPY));
     return mounts;
   }
 
   static List<VolumeMount> kafkaContainerMounts(Cluster cluster, Pool pool) {
-    return commonMounts(cluster, pool, COPY);
+    return commonMounts(cluster, pool, CONFIG_COPY_VOLUME);
   }
 
   private static List<VolumeMount> commonMounts(Cluster cluster, Pool pool, String config) {
     List<VolumeMount> mounts = new ArrayList<>();
     mounts.add(readOnlyMount(config, MountPaths.CONFIG));
-    for (String claim : pool.storage().claimNames()) {
+    for (String claim : pool.storage().pvcTemplateNames()) {
       mounts.add(createMount(claim, Storage.mountPath(claim)));
     }
     mounts.add(createMount(LOGS, MountPaths.LOGS));
@@ -99,13 +99,13 @@ public final class Volumes {
     if (cluster.security().isPresent()) {
       mounts.add(readOnlyMount(TLS, SecurityOptions.TLS_PATH));
     }
-    for (Listener listener : listenersWithOwnCertificate(cluster, pool)) {
+    for (Listener listener : listenersWithCustomCertificate(cluster, pool)) {
       mounts.add(readOnlyMount(TLS + "-" + listener.portName(), SecurityOptions.tlsPath(listener)));
     }
     return mounts;
   }
 
-  static List<Listener> listenersWithOwnCertificate(Cluster cluster, Pool pool) {
+  static List<Listener> listenersWithCustomCertificate(Cluster cluster, Pool pool) {
     return cluster.listenersOf(pool.roles()).stream()
         .filter(listener -> listener.exposure().flatMap(Exposure::certificate).isPresent())
         .toList();
@@ -119,10 +119,10 @@ public final class Volumes {
     List<Volume> volumes = new ArrayList<>();
     volumes.add(
         states.size() == 1 ? configMapVolume(CONFIG, states.get(0)) : desiredStateVolume(states));
-    volumes.add(configMapVolume(PROGRAM, program));
+    volumes.add(configMapVolume(PROVISIONER_JAR_VOLUME, program));
     volumes.add(emptyDirVolume(TMP, "64Mi"));
     cluster.security().ifPresent(security -> volumes.add(tlsSecretVolume(security)));
-    if (cluster.hasPasswords()) {
+    if (cluster.hasPasswordUsers()) {
       volumes.add(userPasswordsVolume(cluster));
     }
     return volumes;
@@ -145,12 +145,12 @@ public final class Volumes {
   static List<VolumeMount> provisionerMounts(Cluster cluster) {
     List<VolumeMount> mounts = new ArrayList<>();
     mounts.add(readOnlyMount(CONFIG, MountPaths.CONFIG));
-    mounts.add(readOnlyMount(PROGRAM, MountPaths.PROGRAM));
+    mounts.add(readOnlyMount(PROVISIONER_JAR_VOLUME, MountPaths.PROVISIONER_JAR_DIRECTORY));
     mounts.add(createMount(TMP, MountPaths.TMP));
     if (cluster.security().isPresent()) {
       mounts.add(readOnlyMount(TLS, SecurityOptions.TLS_PATH));
     }
-    if (cluster.hasPasswords()) {
+    if (cluster.hasPasswordUsers()) {
       mounts.add(readOnlyMount(PASSWORDS, MountPaths.PASSWORDS));
     }
     return mounts;
@@ -170,7 +170,7 @@ public final class Volumes {
     for (String key : isKnown ? List.of("ca.crt", "tls.crt", "tls.key") : List.of("ca.crt")) {
       items.add(Map.of("key", key, "path", key));
     }
-    String secret = isKnown ? User.secretName(cluster.name(), Metrics.USER) : security.secretName();
+    String secret = isKnown ? User.secretName(cluster.name(), Metrics.EXPORTER_USER) : security.secretName();
     return List.of(createVolume(TLS, "secret", Map.of("secretName", secret, "items", items)));
   }
 
@@ -228,7 +228,7 @@ public final class Volumes {
    */
   static List<PersistentVolumeClaim> renderPvcTemplates(Cluster cluster, Pool pool) {
     List<PersistentVolumeClaim> claims = new ArrayList<>();
-    for (String name : pool.storage().claimNames()) {
+    for (String name : pool.storage().pvcTemplateNames()) {
       PersistentVolumeClaim claim = renderPvcTemplate(name, pool.storage());
 
       // Include the default status, because kubectl apply compares the list of PVC templates as a

@@ -6,11 +6,11 @@ import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.Authentication;
-import io.github.kafkak3s.core.certificates.Authority;
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.certificates.Passwords;
 import io.github.kafkak3s.core.kafka.ClientOptions;
-import io.github.kafkak3s.core.kafka.JaasText;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,16 +23,16 @@ import javax.security.auth.x500.X500Principal;
 
 /** Generates the Secret manifests of one cluster. */
 final class ClusterSecrets {
-  static final String CA = "ca.crt";
-  static final String CERTIFICATE = "tls.crt";
-  static final String KEY = "tls.key";
-  private static final String TLS = "kubernetes.io/tls";
+  static final String CA_CERTIFICATE_ENTRY = "ca.crt";
+  static final String CERTIFICATE_ENTRY = "tls.crt";
+  static final String PRIVATE_KEY_ENTRY = "tls.key";
+  private static final String TLS_SECRET_TYPE = "kubernetes.io/tls";
 
   /**
    * The path at which a client must mount the CA certificate if the client's Secret does not
    * contain it.
    */
-  private static final String MOUNTED_CA = "/etc/kafka-ca/ca.crt";
+  private static final String MOUNTED_CA_PATH = "/etc/kafka-ca/ca.crt";
 
   private final Cluster cluster;
   private final Security security;
@@ -43,12 +43,12 @@ final class ClusterSecrets {
     this.security = cluster.security().orElseThrow();
   }
 
-  String cluster() {
+  String clusterName() {
     return cluster.name();
   }
 
   /** Returns whether the plugin, rather than cert-manager, issues the brokers' certificate. */
-  boolean needsOwnCa() {
+  boolean needsGeneratedCa() {
     return security.issuer().isEmpty();
   }
 
@@ -68,7 +68,7 @@ final class ClusterSecrets {
   /** Returns the kubectl command that exports the Secrets from the running cluster. */
   String fetchSecretsCommand() {
     Set<String> names = new LinkedHashSet<>();
-    if (needsOwnCa()) {
+    if (needsGeneratedCa()) {
       names.add(caSecretName());
     }
     // Always request the brokers' certificate Secret. Every TLS cluster has it, so an empty result
@@ -82,11 +82,11 @@ final class ClusterSecrets {
   /** Returns the kubectl command that prints the CA certificate of the running cluster. */
   String fetchCaCommand() {
     return "kubectl -n %s get secret %s -o 'go-template={{index .data \"%s\" | base64decode}}'"
-        .formatted(cluster.namespace(), nodeSecretName(), CA);
+        .formatted(cluster.namespace(), nodeSecretName(), CA_CERTIFICATE_ENTRY);
   }
 
-  String generateManifest(Authority authority) throws GeneralSecurityException {
-    return renderSecret(caSecretName(), TLS, certificateAndKeyEntries(authority.identity()));
+  String generateCaManifest(CertificateAuthority authority) throws GeneralSecurityException {
+    return renderSecret(caSecretName(), TLS_SECRET_TYPE, certificateAndKeyEntries(authority.identity()));
   }
 
   /**
@@ -94,20 +94,20 @@ final class ClusterSecrets {
    *
    * @param text a generated manifest or kubectl output
    */
-  Authority parseCaSecret(String text) throws GeneralSecurityException {
-    Optional<String> certificate = SecretManifest.read(text, CERTIFICATE);
-    Optional<String> key = SecretManifest.read(text, KEY);
+  CertificateAuthority parseCaSecret(String text) throws GeneralSecurityException {
+    Optional<String> certificate = SecretManifest.readValue(text, CERTIFICATE_ENTRY);
+    Optional<String> key = SecretManifest.readValue(text, PRIVATE_KEY_ENTRY);
     if (certificate.isEmpty() || key.isEmpty()) {
       throw new GeneralSecurityException(
-          "it is not a Secret with a readable " + CERTIFICATE + " and " + KEY);
+          "it is not a Secret with a readable " + CERTIFICATE_ENTRY + " and " + PRIVATE_KEY_ENTRY);
     }
-    return Authority.read(certificate.get(), key.get());
+    return CertificateAuthority.fromPem(certificate.get(), key.get());
   }
 
   /** Returns the names of all Secrets except the CA, in display order. */
   List<String> secretNamesExceptCa() {
     List<String> names = new ArrayList<>();
-    if (needsOwnCa()) {
+    if (needsGeneratedCa()) {
       names.add(security.secretName());
     }
     if (security.authentication() == Authentication.NONE) {
@@ -121,7 +121,7 @@ final class ClusterSecrets {
     return names;
   }
 
-  boolean hasPassword(String name) {
+  boolean isPasswordSecret(String name) {
     return security.authentication() == Authentication.SCRAM_SHA_512
         && !name.equals(security.secretName());
   }
@@ -130,7 +130,7 @@ final class ClusterSecrets {
    * Returns a map from the name of a user's Secret to the other namespace that needs a copy of that
    * Secret.
    */
-  Map<String, String> copyNamespacesBySecret() {
+  Map<String, String> targetNamespaceBySecretName() {
     Map<String, String> copies = new LinkedHashMap<>();
     for (User user : security.presentUsers()) {
       user.namespace()
@@ -156,7 +156,7 @@ final class ClusterSecrets {
    */
   String generateManifest(
       String name,
-      Optional<Authority> authority,
+      Optional<CertificateAuthority> authority,
       Optional<String> issuerCa,
       Optional<String> providedPassword)
       throws GeneralSecurityException {
@@ -164,15 +164,15 @@ final class ClusterSecrets {
       return generateNodeSecret(authority.orElseThrow());
     }
     Map<String, String> data = new LinkedHashMap<>();
-    Map<String, String> client = connectionOptions();
+    Map<String, String> client = baseClientProperties();
     Optional<String> trusted = authority.isPresent()
-        ? Optional.of(Identity.toPem(authority.get().certificate()))
+        ? Optional.of(TlsIdentity.toPem(authority.get().certificate()))
         : issuerCa;
     if (trusted.isPresent()) {
-      data.put(CA, trusted.get());
+      data.put(CA_CERTIFICATE_ENTRY, trusted.get());
       client.put("ssl.truststore.certificates", trusted.get());
     } else {
-      client.put("ssl.truststore.location", MOUNTED_CA);
+      client.put("ssl.truststore.location", MOUNTED_CA_PATH);
     }
     String type = "Opaque";
     if (!name.equals(clientSecretName())) {
@@ -184,21 +184,21 @@ final class ClusterSecrets {
       if (security.authentication() == Authentication.OAUTH) {
         client.putAll(security.oauth().orElseThrow().clientProperties(user));
       } else if (security.authentication() == Authentication.SCRAM_SHA_512) {
-        addTokenClient(user, client, data);
+        addOAuthClientFiles(user, client, data);
         type = "kubernetes.io/basic-auth";
-        setPassword(user, providedPassword.orElseGet(Passwords::random), data, client);
+        addScramCredentials(user, providedPassword.orElseGet(Passwords::random), data, client);
       } else {
-        type = TLS;
-        setCertificate(user, authority.orElseThrow(), data, client);
+        type = TLS_SECRET_TYPE;
+        addClientCertificate(user, authority.orElseThrow(), data, client);
       }
     }
     data.putAll(new ClientOptions(client).renderClientFiles(""));
-    data.putAll(externalFiles(client));
+    data.putAll(externalClientFiles(client));
     return renderSecret(name, type, data);
   }
 
   /** Returns the properties that every client has, in a map that the caller may modify. */
-  Map<String, String> connectionOptions() {
+  Map<String, String> baseClientProperties() {
     Listener inside = cluster.mostSecureListener(Listener.Purpose.CLIENTS);
     Map<String, String> client = new LinkedHashMap<>();
     client.put("bootstrap.servers", bootstrapAddress(inside));
@@ -218,7 +218,7 @@ final class ClusterSecrets {
   }
 
   /** Returns a client's files for the external listeners that accept its credentials. */
-  Map<String, String> externalFiles(Map<String, String> client) {
+  Map<String, String> externalClientFiles(Map<String, String> client) {
     Listener inside = cluster.mostSecureListener(Listener.Purpose.CLIENTS);
     Map<String, String> data = new LinkedHashMap<>();
     for (Listener listener : cluster.listenersFor(Listener.Purpose.EXTERNAL)) {
@@ -241,7 +241,7 @@ final class ClusterSecrets {
    * Adds the client files for OAuth authentication to a user's Secret, if a client listener accepts
    * tokens.
    */
-  private void addTokenClient(String user, Map<String, String> client, Map<String, String> data) {
+  private void addOAuthClientFiles(String user, Map<String, String> client, Map<String, String> data) {
     cluster.listenersFor(Listener.Purpose.CLIENTS).stream()
         .filter(security::acceptsTokens)
         .findFirst()
@@ -253,15 +253,15 @@ final class ClusterSecrets {
         });
   }
 
-  private String generateNodeSecret(Authority authority) throws GeneralSecurityException {
-    Identity identity = authority.issue(
+  private String generateNodeSecret(CertificateAuthority authority) throws GeneralSecurityException {
+    TlsIdentity identity = authority.issue(
         toX500Subject(cluster.name()), cluster.hostNames(), cluster.certificateIpAddresses());
     Map<String, String> data = certificateAndKeyEntries(identity);
-    data.put(CA, Identity.toPem(authority.certificate()));
-    return renderSecret(security.secretName(), TLS, data);
+    data.put(CA_CERTIFICATE_ENTRY, TlsIdentity.toPem(authority.certificate()));
+    return renderSecret(security.secretName(), TLS_SECRET_TYPE, data);
   }
 
-  private static void setPassword(
+  private static void addScramCredentials(
       String user, String password, Map<String, String> data, Map<String, String> client) {
     Map<String, String> login = new LinkedHashMap<>();
     login.put("username", user);
@@ -269,22 +269,22 @@ final class ClusterSecrets {
     data.putAll(login);
     client.put("security.protocol", "SASL_SSL");
     client.put("sasl.mechanism", "SCRAM-SHA-512");
-    client.put("sasl.jaas.config", JaasText.Module.of("SCRAM-SHA-512", login).toPropertyValue());
+    client.put("sasl.jaas.config", ParsedJaasConfig.LoginModuleEntry.forMechanism("SCRAM-SHA-512", login).toPropertyValue());
   }
 
-  private static void setCertificate(
-      String user, Authority authority, Map<String, String> data, Map<String, String> client)
+  private static void addClientCertificate(
+      String user, CertificateAuthority authority, Map<String, String> data, Map<String, String> client)
       throws GeneralSecurityException {
-    Identity identity = authority.issue(toX500Subject(user), List.of(), List.of());
+    TlsIdentity identity = authority.issue(toX500Subject(user), List.of(), List.of());
     data.putAll(certificateAndKeyEntries(identity));
     client.putAll(identity.keystoreProperties());
   }
 
-  private static Map<String, String> certificateAndKeyEntries(Identity identity)
+  private static Map<String, String> certificateAndKeyEntries(TlsIdentity identity)
       throws GeneralSecurityException {
     Map<String, String> data = new LinkedHashMap<>();
-    data.put(CERTIFICATE, identity.chainPem());
-    data.put(KEY, identity.keyPem(Optional.empty()));
+    data.put(CERTIFICATE_ENTRY, identity.chainPem());
+    data.put(PRIVATE_KEY_ENTRY, identity.keyPem(Optional.empty()));
     return data;
   }
 
@@ -293,6 +293,6 @@ final class ClusterSecrets {
   }
 
   private String renderSecret(String name, String type, Map<String, String> data) {
-    return SecretManifest.write(cluster.namespace(), name, cluster.name(), Optional.of(type), data);
+    return SecretManifest.render(cluster.namespace(), name, cluster.name(), Optional.of(type), data);
   }
 }

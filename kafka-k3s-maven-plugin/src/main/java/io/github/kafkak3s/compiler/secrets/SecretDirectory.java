@@ -1,10 +1,10 @@
 package io.github.kafkak3s.compiler.secrets;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.core.certificates.Authority;
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.certificates.PrivateDirectory;
-import io.github.kafkak3s.core.kafka.JaasText;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,27 +28,27 @@ public final class SecretDirectory {
 
   private final Path path;
   private final ClusterSecrets secrets;
-  private final CommittedAuthority committed;
+  private final CommittedCaState committed;
 
   /**
    * The result of generating Secrets.
    *
-   * @param written the Secrets that were created
-   * @param kept the Secrets that already existed
-   * @param newAuthority the name of the CA Secret, if it was created
-   * @param isCommittable whether the public CA certificate was written and should be committed
-   * @param untrusted existing Secrets that trust a different CA
-   * @param inconsistent existing Secrets whose client files do not match their {@code password} key
+   * @param createdSecrets the Secrets that were created
+   * @param existingSecrets the Secrets that already existed
+   * @param createdCaSecret the name of the CA Secret, if it was created
+   * @param wroteCaCertificate whether the public CA certificate was written and should be committed
+   * @param secretsWithOtherCa existing Secrets that trust a different CA
+   * @param passwordMismatches existing Secrets whose client files do not match their {@code password} key
    * @param lacksCa whether the client Secrets have no CA certificate, because the CA of the
    *     cert-manager issuer has not been fetched
    */
   public record Result(
-      List<String> written,
-      List<String> kept,
-      Optional<String> newAuthority,
-      boolean isCommittable,
-      List<String> untrusted,
-      List<String> inconsistent,
+      List<String> createdSecrets,
+      List<String> existingSecrets,
+      Optional<String> createdCaSecret,
+      boolean wroteCaCertificate,
+      List<String> secretsWithOtherCa,
+      List<String> passwordMismatches,
       boolean lacksCa) {}
 
   /**
@@ -58,7 +58,7 @@ public final class SecretDirectory {
    * @param cluster a cluster with {@code tls}
    * @param committed the state of the cluster's CA in Git
    */
-  public SecretDirectory(Path path, Cluster cluster, CommittedAuthority committed) {
+  public SecretDirectory(Path path, Cluster cluster, CommittedCaState committed) {
     this.path = path;
     this.secrets = new ClusterSecrets(cluster);
     this.committed = committed;
@@ -66,21 +66,21 @@ public final class SecretDirectory {
 
   /** Returns whether the directory has none of the cluster's Secrets. */
   public boolean isEmpty() {
-    return !exists(secrets.caSecretName())
-        && secrets.secretNamesExceptCa().stream().noneMatch(this::exists);
+    return !hasCompleteSecret(secrets.caSecretName())
+        && secrets.secretNamesExceptCa().stream().noneMatch(this::hasCompleteSecret);
   }
 
   /**
    * Returns whether the cluster's existing Secrets must be fetched before new Secrets are
    * generated.
    */
-  public boolean mustFetchFirst() {
-    return committed.isInUse() && isEmpty() && !Files.exists(path.resolve(FETCHED_SECRETS_FILE));
+  public boolean mustFetchExistingSecrets() {
+    return committed.hasExistingSecrets() && isEmpty() && !Files.exists(path.resolve(FETCHED_SECRETS_FILE));
   }
 
   /** Returns the other namespaces that get a copy of a user's Secret. */
-  public List<String> otherNamespaces() {
-    return secrets.copyNamespacesBySecret().values().stream().distinct().toList();
+  public List<String> userSecretNamespaces() {
+    return secrets.targetNamespaceBySecretName().values().stream().distinct().toList();
   }
 
   /** Creates the directory if needed, with owner-only permissions and ignored by Git. */
@@ -104,7 +104,7 @@ public final class SecretDirectory {
    * @param quotedPath the directory path, quoted for a shell
    */
   public String fetchCaCommand(String quotedPath) {
-    return secrets.fetchCaCommand() + " > " + quotedPath + "/" + ClusterSecrets.CA;
+    return secrets.fetchCaCommand() + " > " + quotedPath + "/" + ClusterSecrets.CA_CERTIFICATE_ENTRY;
   }
 
   /**
@@ -123,37 +123,37 @@ public final class SecretDirectory {
       }
     }
     PrivateDirectory directory = PrivateDirectory.openOrCreate(path);
-    if (mustFetchFirst()) {
+    if (mustFetchExistingSecrets()) {
       throw new GeneralSecurityException(
-          secrets.needsOwnCa()
+          secrets.needsGeneratedCa()
               ? "the cluster has a certificate authority, and its key is not there"
               : "the cluster has users, and their passwords are not there");
     }
     importFetched(directory);
     Optional<String> issuerCa =
-        secrets.needsOwnCa() ? Optional.empty() : new IssuerAuthority(directory).read();
+        secrets.needsGeneratedCa() ? Optional.empty() : new IssuerCaFile(directory).readPem();
     List<String> missing = new ArrayList<>();
     List<String> kept = new ArrayList<>();
     for (String name : secrets.secretNamesExceptCa()) {
-      (exists(name) && !needsIssuerCaUpdate(name, issuerCa) ? kept : missing).add(name);
+      (hasCompleteSecret(name) && !needsIssuerCaUpdate(name, issuerCa) ? kept : missing).add(name);
     }
     Optional<String> newAuthority = Optional.empty();
-    Optional<Authority> authority = Optional.empty();
+    Optional<CertificateAuthority> authority = Optional.empty();
     boolean isCommittable = false;
-    if (secrets.needsOwnCa()) {
+    if (secrets.needsGeneratedCa()) {
       String name = secrets.caSecretName();
-      if (exists(name)) {
-        authority = missing.isEmpty() ? findAuthority(name) : Optional.of(readCa(name));
+      if (hasCompleteSecret(name)) {
+        authority = missing.isEmpty() ? tryReadCa(name) : Optional.of(readCa(name));
         isCommittable =
-            authority.isPresent() && committed.verifyOrWrite(authority.get().certificate());
+            authority.isPresent() && committed.verifyOrWriteCertificate(authority.get().certificate());
       } else if (!missing.isEmpty()) {
         // Brokers and clients must trust the same CA, so a missing CA is never regenerated.
         if (!kept.isEmpty()) {
           throw new GeneralSecurityException(
               name + SUFFIX + " is missing: it holds the CA that signed the other Secrets");
         }
-        Authority made = Authority.createForCluster(secrets.cluster());
-        directory.create(name + SUFFIX, secrets.generateManifest(made));
+        CertificateAuthority made = CertificateAuthority.createForCluster(secrets.clusterName());
+        directory.create(name + SUFFIX, secrets.generateCaManifest(made));
         committed.write(made.certificate());
         newAuthority = Optional.of(name);
         authority = Optional.of(made);
@@ -179,7 +179,7 @@ public final class SecretDirectory {
         isCommittable,
         findSecretsWithOtherCa(kept, authority),
         findPasswordMismatches(kept),
-        !secrets.needsOwnCa()
+        !secrets.needsGeneratedCa()
             && issuerCa.isEmpty()
             && !secrets.secretNamesExceptCa().isEmpty());
   }
@@ -194,8 +194,8 @@ public final class SecretDirectory {
     }
     String text = readSecretFile(name);
     return SecretManifest.readClientProperties(text).containsKey("bootstrap.servers")
-        && (!secrets.hasPassword(name) || parsePassword(text).isPresent())
-        && !SecretManifest.read(text, ClusterSecrets.CA).equals(issuerCa);
+        && (!secrets.isPasswordSecret(name) || parsePassword(text).isPresent())
+        && !SecretManifest.readValue(text, ClusterSecrets.CA_CERTIFICATE_ENTRY).equals(issuerCa);
   }
 
   /**
@@ -204,7 +204,7 @@ public final class SecretDirectory {
    */
   private void writeNamespaceCopies(PrivateDirectory directory, List<String> written)
       throws IOException {
-    for (Map.Entry<String, String> each : secrets.copyNamespacesBySecret().entrySet()) {
+    for (Map.Entry<String, String> each : secrets.targetNamespaceBySecretName().entrySet()) {
       String original = each.getKey();
       String name = each.getValue() + "_" + original;
       Optional<String> copy = Files.exists(secretFileOf(original))
@@ -225,17 +225,17 @@ public final class SecretDirectory {
     if (!Files.exists(fetched)) {
       return;
     }
-    Map<String, String> found = SecretManifest.split(Files.readString(fetched));
-    if (found.isEmpty() && !committed.isNew()) {
+    Map<String, String> found = SecretManifest.splitKubectlOutput(Files.readString(fetched));
+    if (found.isEmpty() && !committed.isDeclaredNew()) {
       throw new GeneralSecurityException(FETCHED_SECRETS_FILE
           + " has no Secret: kubectl failed, or its context is another cluster");
     }
     List<String> names = new ArrayList<>(secrets.secretNamesExceptCa());
-    if (secrets.needsOwnCa()) {
+    if (secrets.needsGeneratedCa()) {
       names.add(0, secrets.caSecretName());
-      requireSameAuthority(found.getOrDefault(secrets.caSecretName(), ""));
+      requireMatchingCa(found.getOrDefault(secrets.caSecretName(), ""));
     } else {
-      new IssuerAuthority(directory).importFrom(found.getOrDefault(secrets.nodeSecretName(), ""));
+      new IssuerCaFile(directory).importFromBrokerSecret(found.getOrDefault(secrets.nodeSecretName(), ""));
     }
     for (String name : names) {
       if (found.containsKey(name) && !Files.exists(secretFileOf(name))) {
@@ -245,13 +245,13 @@ public final class SecretDirectory {
     Files.delete(fetched);
   }
 
-  private void requireSameAuthority(String fetched) throws IOException, GeneralSecurityException {
+  private void requireMatchingCa(String fetched) throws IOException, GeneralSecurityException {
     String name = secrets.caSecretName();
-    Optional<String> certificate = SecretManifest.read(fetched, ClusterSecrets.CERTIFICATE);
+    Optional<String> certificate = SecretManifest.readValue(fetched, ClusterSecrets.CERTIFICATE_ENTRY);
     if (certificate.isPresent()
-        && exists(name)
+        && hasCompleteSecret(name)
         && !certificate.equals(
-            SecretManifest.read(readSecretFile(name), ClusterSecrets.CERTIFICATE))) {
+            SecretManifest.readValue(readSecretFile(name), ClusterSecrets.CERTIFICATE_ENTRY))) {
       throw new GeneralSecurityException(
           name + SUFFIX + " holds a different certificate authority than the cluster uses");
     }
@@ -269,13 +269,13 @@ public final class SecretDirectory {
    * Returns whether a Secret's file exists and is complete, as opposed to a hand-written file that
    * contains only a password.
    */
-  private boolean exists(String name) {
+  private boolean hasCompleteSecret(String name) {
     return Files.exists(secretFileOf(name)) && readUserProvidedPassword(name).isEmpty();
   }
 
   /** Returns the password of a hand-written Secret that contains only credentials. */
   private Optional<String> readUserProvidedPassword(String name) {
-    if (!secrets.hasPassword(name) || !Files.exists(secretFileOf(name))) {
+    if (!secrets.isPasswordSecret(name) || !Files.exists(secretFileOf(name))) {
       return Optional.empty();
     }
     try {
@@ -291,7 +291,7 @@ public final class SecretDirectory {
 
   /** Returns the Secret's password, or empty if it is encrypted. */
   private static Optional<String> parsePassword(String text) {
-    return SecretManifest.read(text, "password").filter(each -> !each.startsWith("ENC["));
+    return SecretManifest.readValue(text, "password").filter(each -> !each.startsWith("ENC["));
   }
 
   /**
@@ -301,11 +301,11 @@ public final class SecretDirectory {
   private List<String> findPasswordMismatches(List<String> names) throws IOException {
     List<String> inconsistent = new ArrayList<>();
     for (String name : names) {
-      if (secrets.hasPassword(name)) {
+      if (secrets.isPasswordSecret(name)) {
         String text = readSecretFile(name);
         Optional<String> password = parsePassword(text);
         Properties client = SecretManifest.readClientProperties(text);
-        Optional<String> ofClient = JaasText.parsePropertyValue(
+        Optional<String> ofClient = ParsedJaasConfig.parsePropertyValue(
                 client.getProperty("sasl.jaas.config", ""))
             .flatMap(jaas -> jaas.sections().stream().findFirst())
             .flatMap(section -> section.modules().stream().findFirst())
@@ -318,7 +318,7 @@ public final class SecretDirectory {
     return inconsistent;
   }
 
-  private Authority readCa(String name) throws IOException, GeneralSecurityException {
+  private CertificateAuthority readCa(String name) throws IOException, GeneralSecurityException {
     try {
       return secrets.parseCaSecret(readSecretFile(name));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
@@ -330,7 +330,7 @@ public final class SecretDirectory {
    * Reads the CA, or returns empty if it is unreadable. An encrypted CA Secret is acceptable when
    * no certificate needs to be signed.
    */
-  private Optional<Authority> findAuthority(String name) throws IOException {
+  private Optional<CertificateAuthority> tryReadCa(String name) throws IOException {
     try {
       return Optional.of(readCa(name));
     } catch (GeneralSecurityException e) {
@@ -339,17 +339,17 @@ public final class SecretDirectory {
   }
 
   /** Returns the Secrets that do not trust the cluster's CA. */
-  private List<String> findSecretsWithOtherCa(List<String> names, Optional<Authority> authority)
+  private List<String> findSecretsWithOtherCa(List<String> names, Optional<CertificateAuthority> authority)
       throws IOException {
     List<String> untrusted = new ArrayList<>();
     for (String name : authority.isEmpty() ? List.<String>of() : names) {
       // Skip encrypted Secrets, whose CA is unreadable.
-      Optional<String> trusted = SecretManifest.read(readSecretFile(name), ClusterSecrets.CA)
+      Optional<String> trusted = SecretManifest.readValue(readSecretFile(name), ClusterSecrets.CA_CERTIFICATE_ENTRY)
           .filter(text -> text.contains("BEGIN CERTIFICATE"));
       try {
         if (trusted.isPresent()
-            && !CommittedAuthority.isKeyInCaList(
-                authority.get().certificate(), Identity.parseCertificates(trusted.get()))) {
+            && !CommittedCaState.isKeyInCaList(
+                authority.get().certificate(), TlsIdentity.parseCertificates(trusted.get()))) {
           untrusted.add(name);
         }
       } catch (GeneralSecurityException e) {

@@ -26,14 +26,14 @@ import java.util.TreeSet;
 final class SecretManifest {
   private SecretManifest() {}
 
-  static String write(
+  static String render(
       String namespace,
       String name,
       String cluster,
       Optional<String> type,
       Map<String, String> data) {
     Map<String, Object> metadata = Json.object(
-        "name", name, "namespace", namespace, "labels", Map.of(KafkaCluster.LABEL, cluster));
+        "name", name, "namespace", namespace, "labels", Map.of(KafkaCluster.CLUSTER_NAME_LABEL, cluster));
     Map<String, Object> secret = new LinkedHashMap<>(
         Json.object("apiVersion", "v1", "kind", "Secret", "metadata", metadata));
     type.ifPresent(each -> secret.put("type", each));
@@ -45,9 +45,9 @@ final class SecretManifest {
    * Splits {@code kubectl get} output into Secret manifests by name, without server-generated
    * fields.
    */
-  static Map<String, String> split(String text) {
+  static Map<String, String> splitKubectlOutput(String text) {
     Map<String, String> secrets = new TreeMap<>();
-    YamlNode answer = parse(text);
+    YamlNode answer = parseMapOrNull(text);
     if (answer == null) {
       return secrets;
     }
@@ -68,7 +68,7 @@ final class SecretManifest {
     Map<String, Object> chosen = new LinkedHashMap<>();
     for (String key : keys) {
       if (node.at(key) != null) {
-        chosen.put(key, YamlTrees.of(node.at(key)));
+        chosen.put(key, YamlTrees.toSortedTree(node.at(key)));
       }
     }
     return chosen;
@@ -76,7 +76,7 @@ final class SecretManifest {
 
   /** Returns a copy of the Secret for another namespace, or empty if it is encrypted. */
   static Optional<String> copyToNamespace(String namespace, String text) {
-    YamlNode secret = parse(text);
+    YamlNode secret = parseMapOrNull(text);
     if (secret == null || secret.at("sops") != null) {
       return Optional.empty();
     }
@@ -90,7 +90,7 @@ final class SecretManifest {
   /** Returns the keys in a Secret's {@code data} and {@code stringData}. */
   static Set<String> readKeys(String text) {
     Set<String> keys = new TreeSet<>();
-    YamlNode secret = parse(text);
+    YamlNode secret = parseMapOrNull(text);
     for (String field : List.of("data", "stringData")) {
       if (secret != null && secret.at(field) instanceof YamlMap map) {
         keys.addAll(map.byName().keySet());
@@ -100,8 +100,8 @@ final class SecretManifest {
   }
 
   /** Returns a value from a Secret's {@code stringData} or, decoded, from its {@code data}. */
-  static Optional<String> read(String text, String key) {
-    YamlNode secret = parse(text);
+  static Optional<String> readValue(String text, String key) {
+    YamlNode secret = parseMapOrNull(text);
     if (secret == null) {
       return Optional.empty();
     }
@@ -123,13 +123,13 @@ final class SecretManifest {
   /** Returns the Secret's {@code client.properties}; empty if it has none. */
   static Properties readClientProperties(String text) throws IOException {
     Properties client = new Properties();
-    client.load(new StringReader(read(text, "client.properties").orElse("")));
+    client.load(new StringReader(readValue(text, "client.properties").orElse("")));
     return client;
   }
 
   /** Parses the text as a YAML map, or returns null if it is not a map. */
-  private static YamlNode parse(String text) {
-    return YamlReader.readOne("Secret", text, YamlLimits.MANIFESTS, new Findings())
+  private static YamlNode parseMapOrNull(String text) {
+    return YamlReader.readSingleDocument("Secret", text, YamlLimits.MANIFESTS, new Findings())
         .filter(YamlMap.class::isInstance)
         .orElse(null);
   }

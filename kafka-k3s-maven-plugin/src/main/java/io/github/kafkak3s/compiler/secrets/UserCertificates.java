@@ -39,10 +39,10 @@ public record UserCertificates(Cluster cluster) {
   }
 
   /** Writes one file for each user and namespace, and returns the file names. */
-  public List<String> write(Path path) throws IOException {
+  public List<String> writeManifests(Path path) throws IOException {
     PrivateDirectory directory = PrivateDirectory.openOrCreate(path);
     Map<String, String> files = new LinkedHashMap<>();
-    for (User user : users()) {
+    for (User user : usersExceptExporter()) {
       String name = User.secretName(cluster.name(), user.name()) + ".yaml";
       files.put(name, renderManifest(user, cluster.namespace()));
       otherNamespace(user)
@@ -61,7 +61,7 @@ public record UserCertificates(Cluster cluster) {
    */
   public List<String> namespacesWithoutIssuer() {
     return cluster.security().flatMap(Security::issuer).orElseThrow().isNamespaced()
-        ? users().stream()
+        ? usersExceptExporter().stream()
             .flatMap(user -> otherNamespace(user).stream())
             .distinct()
             .toList()
@@ -69,9 +69,9 @@ public record UserCertificates(Cluster cluster) {
   }
 
   /** Returns the users, except for the exporter, whose Certificate is in the bundle. */
-  private List<User> users() {
+  private List<User> usersExceptExporter() {
     return cluster.security().orElseThrow().presentUsers().stream()
-        .filter(user -> !(cluster.hasExporter() && user.name().equals(Metrics.USER)))
+        .filter(user -> !(cluster.hasExporter() && user.name().equals(Metrics.EXPORTER_USER)))
         .toList();
   }
 
@@ -84,19 +84,19 @@ public record UserCertificates(Cluster cluster) {
         new ClientOptions(clientPropertiesFor(MOUNT_PATH)).renderClientFiles(""));
     // Use relative paths for external clients, which keep the certificate files in their working
     // directory.
-    data.putAll(new ClusterSecrets(cluster).externalFiles(clientPropertiesFor("")));
+    data.putAll(new ClusterSecrets(cluster).externalClientFiles(clientPropertiesFor("")));
     String name = User.secretName(cluster.name(), user.name());
     // The Secret manifest has no type, so that it can also be applied on top of a Secret that
     // cert-manager has already created.
-    return SecretManifest.write(namespace, name, cluster.name(), Optional.empty(), data)
+    return SecretManifest.render(namespace, name, cluster.name(), Optional.empty(), data)
         + "---\n"
         + YamlWriter.write(
             CertificateRenderer.renderClientCertificate(cluster, user.name(), namespace));
   }
 
   private Map<String, String> clientPropertiesFor(String directory) {
-    Map<String, String> options = new ClusterSecrets(cluster).connectionOptions();
-    options.put("ssl.truststore.location", directory + ClusterSecrets.CA);
+    Map<String, String> options = new ClusterSecrets(cluster).baseClientProperties();
+    options.put("ssl.truststore.location", directory + ClusterSecrets.CA_CERTIFICATE_ENTRY);
     options.put("ssl.keystore.type", "PEM");
     options.put("ssl.keystore.location", directory + COMBINED_PEM_KEY);
     return options;

@@ -7,59 +7,59 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The {@code backup} section: scheduled backups to a restic repository. */
-public final class BackupSpec extends Fields<BackupSpec> {
+public final class BackupSpec extends SpecSection<BackupSpec> {
   private static final String NEVER = "never";
   private static final String DEFAULT_IMAGE = "docker.io/restic/restic:0.18.1";
 
-  static final RecordType<BackupSpec> SHAPE = new RecordType<>("backups", BackupSpec::new);
+  static final SectionType<BackupSpec> SECTION_TYPE = new SectionType<>("backups", BackupSpec::new);
 
-  public static final Field<BackupSpec, String> REPOSITORY = SHAPE.required(
+  public static final Field<BackupSpec, String> REPOSITORY = SECTION_TYPE.required(
       "repository",
-      Types.text(
+      ValueTypes.text(
           "a restic repository such as s3:https://s3.example.com/bucket/kafka",
           "(?:s3|b2|azure|gs|swift|rest):[!-~]+"),
       "The restic repository, which the first backup creates. Keep it outside the cluster's"
           + " failure domain.");
-  public static final Field<BackupSpec, String> SECRET = SHAPE.optional(
+  public static final Field<BackupSpec, String> SECRET = SECTION_TYPE.optional(
       "secret",
       FieldTypes.DNS_NAME,
       "none",
       "The name of a Secret with the environment variables that restic needs to access the"
           + " storage, such as `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`.");
-  public static final Field<BackupSpec, String> EVERY = SHAPE.optional(
+  public static final Field<BackupSpec, String> EVERY = SECTION_TYPE.optional(
       "every",
-      Types.oneOf("5m", "10m", "15m", "30m", "1h", "2h", "3h", "6h", "12h", "24h", NEVER),
+      ValueTypes.oneOf("5m", "10m", "15m", "30m", "1h", "2h", "3h", "6h", "12h", "24h", NEVER),
       "1h",
       "1h",
       "How often each broker is backed up. Use `never` if the cluster only restores from the"
           + " repository.");
-  public static final Field<BackupSpec, String> KEEP = SHAPE.optional(
+  public static final Field<BackupSpec, String> KEEP = SECTION_TYPE.optional(
       "keep",
-      Types.text("a number of days such as 14d", "[1-9][0-9]{0,3}d"),
+      ValueTypes.text("a number of days such as 14d", "[1-9][0-9]{0,3}d"),
       "14d",
       "14d",
       "How long backups are kept, counted back from the newest backup.");
-  public static final Field<BackupSpec, List<Located<String>>> EXCLUDE = SHAPE.optional(
+  public static final Field<BackupSpec, List<Located<String>>> EXCLUDE = SECTION_TYPE.optional(
       "exclude",
-      Types.listOf(
-          Types.text("a topic name, or a prefix that ends with *", "[a-zA-Z0-9._-]{1,249}\\*?")),
+      ValueTypes.listOf(
+          ValueTypes.text("a topic name, or a prefix that ends with *", "[a-zA-Z0-9._-]{1,249}\\*?")),
       List.of(),
       "none",
       "Topics that are not backed up. Topics with tiered storage must be listed here.");
-  public static final Field<BackupSpec, String> IMAGE = SHAPE.optional(
+  public static final Field<BackupSpec, String> IMAGE = SECTION_TYPE.optional(
       "image",
-      Types.text("an image with a tag or digest", MetricsSpec.IMAGE_PATTERN),
+      ValueTypes.text("an image with a tag or digest", MetricsSpec.IMAGE_PATTERN),
       DEFAULT_IMAGE,
       DEFAULT_IMAGE,
       "The restic image. It must contain `cp`, and a statically linked restic 0.17.1 or later in"
           + " `/usr/bin`.");
-  public static final Field<BackupSpec, Resources> RESOURCES = SHAPE.optional(
+  public static final Field<BackupSpec, Resources> RESOURCES = SECTION_TYPE.optional(
       "resources",
-      Resources.SHAPE,
+      Resources.SECTION_TYPE,
       "see below",
       "CPU and memory of the pods that back up, prune and restore.");
 
-  private BackupSpec(Values values) {
+  private BackupSpec(ParsedEntries values) {
     super(values);
   }
 
@@ -80,34 +80,34 @@ public final class BackupSpec extends Fields<BackupSpec> {
   }
 
   public boolean excludes(String topic) {
-    return Located.values(value(EXCLUDE)).stream()
+    return Located.withoutLocations(value(EXCLUDE)).stream()
         .anyMatch(pattern -> pattern.endsWith("*")
             ? topic.startsWith(pattern.substring(0, pattern.length() - 1))
             : topic.equals(pattern));
   }
 
   /** The {@code backup.resources} section, as in Kubernetes. */
-  public static final class Resources extends Fields<Resources> {
-    private static final ValueType<Map<String, Located<Quantity>>> AMOUNTS =
-        Types.mapOf(Types.oneOf("cpu", "memory", "ephemeral-storage"), FieldTypes.QUANTITY);
+  public static final class Resources extends SpecSection<Resources> {
+    private static final ValueType<Map<String, Located<Quantity>>> QUANTITY_MAP_TYPE =
+        ValueTypes.mapOf(ValueTypes.oneOf("cpu", "memory", "ephemeral-storage"), FieldTypes.QUANTITY);
 
-    private static final RecordType<Resources> SHAPE =
-        new RecordType<>("CPU and memory of the backup pods", Resources::new);
+    private static final SectionType<Resources> SECTION_TYPE =
+        new SectionType<>("CPU and memory of the backup pods", Resources::new);
 
-    public static final Field<Resources, Map<String, Located<Quantity>>> REQUESTS = SHAPE.optional(
+    public static final Field<Resources, Map<String, Located<Quantity>>> REQUESTS = SECTION_TYPE.optional(
         "requests",
-        AMOUNTS,
+        QUANTITY_MAP_TYPE,
         Map.of(),
         "cpu 100m; memory 256Mi",
         "The resource requests of the backup pods. Omitted resources keep their defaults.");
-    public static final Field<Resources, Map<String, Located<Quantity>>> LIMITS = SHAPE.optional(
+    public static final Field<Resources, Map<String, Located<Quantity>>> LIMITS = SECTION_TYPE.optional(
         "limits",
-        AMOUNTS,
+        QUANTITY_MAP_TYPE,
         Map.of(),
         "memory 1Gi, and cpu 1 if a pool has a CPU limit",
         "The resource limits of the backup pods. Omitted resources keep their defaults.");
 
-    private Resources(Values values) {
+    private Resources(ParsedEntries values) {
       super(values);
     }
   }

@@ -6,31 +6,31 @@ import java.util.Map;
 /**
  * The {@code expose} section of a listener, which configures access for clients outside Kubernetes.
  */
-public final class ExposeSpec extends Fields<ExposeSpec> {
-  static final RecordType<ExposeSpec> SHAPE = new RecordType<>("external access", ExposeSpec::new);
+public final class ExposeSpec extends SpecSection<ExposeSpec> {
+  static final SectionType<ExposeSpec> SECTION_TYPE = new SectionType<>("external access", ExposeSpec::new);
 
-  public static final Field<ExposeSpec, Type> TYPE = SHAPE.required(
+  public static final Field<ExposeSpec, Type> TYPE = SECTION_TYPE.required(
       "type",
-      Types.choice(typesByYamlName()),
+      ValueTypes.choice(typesByYamlName()),
       "How clients reach the brokers. `NodePort` opens ports from 30000 upwards on every"
           + " Kubernetes node. `LoadBalancer` opens ports of your choice on every node through"
           + " K3s ServiceLB; with `target.loadBalancer: other`, it gives each broker its own"
           + " address instead. `Traefik` uses one shared port and a separate host name for each"
           + " broker, and requires `tls`.");
-  public static final Field<ExposeSpec, String> HOST = SHAPE.required(
+  public static final Field<ExposeSpec, String> HOST = SECTION_TYPE.required(
       "host",
       FieldTypes.HOST,
       "The bootstrap host, as a DNS name or IP address. With `Traefik` or per-broker"
           + " addresses, each broker advertises `<pod>.<host>`, such as"
           + " `kafka-0.kafka.example.com`.");
-  public static final Field<ExposeSpec, Integer> PORT = SHAPE.optional(
+  public static final Field<ExposeSpec, Integer> PORT = SECTION_TYPE.optional(
       "port",
-      Types.integer(1, 65535),
+      ValueTypes.integer(1, 65535),
       "443 for `Traefik`; the listener's port for `LoadBalancer`",
       "The bootstrap port. Required for `NodePort`. If brokers share a host, each broker uses the"
           + " port `<port> + 1 + <node id>`.");
 
-  private ExposeSpec(Values values) {
+  private ExposeSpec(ParsedEntries values) {
     super(values);
   }
 

@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.spec;
 import java.util.Optional;
 
 /**
- * A kafka.yaml field. It is declared in a {@link RecordType} and serves as the key for reading its
+ * A kafka.yaml field. It is declared in a {@link SectionType} and serves as the key for reading its
  * value.
  *
  * @param <M> the section that contains the field

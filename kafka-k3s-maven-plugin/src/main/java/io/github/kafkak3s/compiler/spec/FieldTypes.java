@@ -19,62 +19,62 @@ import java.util.regex.Pattern;
 
 /** Value types specific to kafka.yaml, including the naming rules of Kubernetes and Kafka. */
 final class FieldTypes {
-  private static final String LABEL = "[a-z0-9](?:[-a-z0-9]*[a-z0-9])?";
-  private static final String QUALIFIED = "[A-Za-z0-9](?:[-A-Za-z0-9_.]*[A-Za-z0-9])?";
+  private static final String DNS_LABEL_REGEX = "[a-z0-9](?:[-a-z0-9]*[a-z0-9])?";
+  private static final String QUALIFIED_NAME_REGEX = "[A-Za-z0-9](?:[-A-Za-z0-9_.]*[A-Za-z0-9])?";
 
   /** Matches a DNS subdomain, the format of most Kubernetes names. */
-  static final String SUBDOMAIN = LABEL + "(?:\\." + LABEL + ")*";
+  static final String DNS_SUBDOMAIN_REGEX = DNS_LABEL_REGEX + "(?:\\." + DNS_LABEL_REGEX + ")*";
 
   private FieldTypes() {}
 
   /**
    * A DNS label (RFC 1123): lower-case letters, digits and inner hyphens, at most 63 characters.
    */
-  static final ValueType<String> DNS_LABEL = Types.name(
+  static final ValueType<String> DNS_LABEL = ValueTypes.name(
       "a DNS label",
       "lower-case letters, digits and inner hyphens, at most 63 characters",
-      LABEL,
+      DNS_LABEL_REGEX,
       63);
 
   /** A DNS subdomain: DNS labels separated by dots, at most 253 characters in total. */
-  static final ValueType<String> DNS_NAME = Types.name(
+  static final ValueType<String> DNS_NAME = ValueTypes.name(
       "a DNS name",
       "lower-case letters, digits, inner hyphens and dots, at most 253 characters",
-      SUBDOMAIN,
+      DNS_SUBDOMAIN_REGEX,
       253);
 
   /** A DNS name or an IPv4 address. */
-  static final ValueType<String> HOST = Types.name(
+  static final ValueType<String> HOST = ValueTypes.name(
       "a host",
       "a DNS name or an IPv4 address",
-      "(?![0-9.]+$)" + SUBDOMAIN + "|(?:(?:25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])(?:\\.(?!$)|$)){4}",
+      "(?![0-9.]+$)" + DNS_SUBDOMAIN_REGEX + "|(?:(?:25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])(?:\\.(?!$)|$)){4}",
       253);
 
   /** The key of a label or annotation. */
-  static final ValueType<String> LABEL_KEY = Types.name(
+  static final ValueType<String> LABEL_KEY = ValueTypes.name(
       "a label key",
       "an optional DNS prefix and a slash, then letters, digits, '-', '_' and '.'",
-      "(?:" + SUBDOMAIN + "/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?",
+      "(?:" + DNS_SUBDOMAIN_REGEX + "/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?",
       317);
 
   /** The value of a label. */
-  static final ValueType<String> LABEL_VALUE = Types.name(
+  static final ValueType<String> LABEL_VALUE = ValueTypes.name(
       "a label value",
       "letters, digits, '-', '_' and '.', at most 63 characters",
-      "(?:" + QUALIFIED + ")?",
+      "(?:" + QUALIFIED_NAME_REGEX + ")?",
       63);
 
   /** A Kafka listener name. */
-  static final ValueType<String> LISTENER_NAME = Types.name(
+  static final ValueType<String> LISTENER_NAME = ValueTypes.name(
       "a listener name",
       "upper-case letters, digits and inner single '_', a letter first",
       "[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)*",
       63);
 
-  static final ValueType<Map<String, Located<String>>> LABELS = Types.mapOf(LABEL_KEY, LABEL_VALUE);
+  static final ValueType<Map<String, Located<String>>> LABELS = ValueTypes.mapOf(LABEL_KEY, LABEL_VALUE);
 
   static final ValueType<Map<String, Located<String>>> ANNOTATIONS =
-      Types.mapOf(LABEL_KEY, Types.text());
+      ValueTypes.mapOf(LABEL_KEY, ValueTypes.text());
 
   /** A Kubernetes quantity. */
   static final ValueType<Quantity> QUANTITY = new QuantityType();
@@ -83,17 +83,17 @@ final class FieldTypes {
   static final ValueType<Integer> HEAP = new HeapType();
 
   /** Kafka config properties, whose values are strings, numbers, booleans or lists of these. */
-  static final ValueType<Map<String, Option>> OPTIONS = new OptionsType();
+  static final ValueType<Map<String, Option>> CONFIG_PROPERTIES = new ConfigPropertiesType();
 
   private record QuantityType() implements ValueType.Scalar<Quantity> {
-    private static final Pattern BYTES =
+    private static final Pattern SIZE_WITH_UNIT =
         Pattern.compile("([0-9]+(?:[.,][0-9]+)?) ?([KkMmGgTt])[Ii]?[Bb]?");
 
     @Override
     public Optional<Quantity> parse(YamlScalar scalar, Findings findings) {
       Optional<Quantity> quantity = Quantity.parse(scalar.text());
       if (quantity.isEmpty() || quantity.get().amount().signum() == 0) {
-        return Types.reportInvalid(
+        return ValueTypes.reportInvalid(
             scalar, description(), suggestKubernetesNotation(scalar.text()), WRONG_TYPE, findings);
       }
       return quantity;
@@ -101,7 +101,7 @@ final class FieldTypes {
 
     /** Suggests the Kubernetes notation for a size such as {@code 10 GB}. */
     private static String suggestKubernetesNotation(String text) {
-      Matcher matcher = BYTES.matcher(text);
+      Matcher matcher = SIZE_WITH_UNIT.matcher(text);
       return matcher.matches()
           ? "write " + matcher.group(1).replace(',', '.')
               + matcher.group(2).toUpperCase(Locale.ROOT) + "i"
@@ -134,7 +134,7 @@ final class FieldTypes {
       int size = matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
       boolean giga = matcher.matches() && matcher.group(2).equalsIgnoreCase("g");
       if (size == 0 || giga && size > 1024) {
-        return Types.reportInvalid(
+        return ValueTypes.reportInvalid(
             scalar,
             description(),
             scalar.text().endsWith("i") ? "the JVM does not know Mi and Gi: use m or g" : "",
@@ -155,13 +155,13 @@ final class FieldTypes {
     }
   }
 
-  private record OptionsType() implements ValueType<Map<String, Option>> {
+  private record ConfigPropertiesType() implements ValueType<Map<String, Option>> {
     private static final Pattern OPTION_NAME = Pattern.compile("[A-Za-z0-9_.$-]{1,200}");
 
     @Override
     public Optional<Map<String, Option>> read(YamlNode node, Findings findings) {
       if (!(node instanceof YamlMap map)) {
-        return Types.reportWrongType(node, description(), findings);
+        return ValueTypes.reportWrongType(node, description(), findings);
       }
       Map<String, Option> options = new TreeMap<>();
       for (YamlMap.Entry entry : map.entries()) {
@@ -194,7 +194,7 @@ final class FieldTypes {
       }
       String help =
           node instanceof YamlMap ? "write the full name on one line: log.retention.hours: 72" : "";
-      return Types.reportWrongType(
+      return ValueTypes.reportWrongType(
           node, "a string, a number, true or false, or a list of them", help, findings);
     }
 

@@ -33,7 +33,7 @@ public final class KafkaFileReader {
   /** The field with the per-environment overrides. */
   static final String ENVIRONMENTS = "environments";
 
-  private static final String MANIFEST =
+  private static final String MANIFEST_INPUT_HELP =
       "to check it, run mvn kafka-k3s:lint -Dkafka-k3s.manifests=%s. To make a kafka.yaml of it,"
           + " rename it, and run mvn kafka-k3s:init -Dkafka-k3s.manifests=<its new name>";
 
@@ -44,20 +44,20 @@ public final class KafkaFileReader {
    * The top level of kafka.yaml without {@code environments}, optionally with one environment
    * merged in.
    */
-  static final class Document extends Fields<Document> {
-    static final RecordType<Document> SHAPE = new RecordType<>("a cluster", Document::new);
+  static final class Document extends SpecSection<Document> {
+    static final SectionType<Document> SECTION_TYPE = new SectionType<>("a cluster", Document::new);
 
     static {
-      SHAPE.required("apiVersion", Types.text(), "`" + API_VERSION + "`.");
-      SHAPE.required("kind", Types.text(), "`" + KIND + "`.");
+      SECTION_TYPE.required("apiVersion", ValueTypes.text(), "`" + API_VERSION + "`.");
+      SECTION_TYPE.required("kind", ValueTypes.text(), "`" + KIND + "`.");
     }
 
-    private static final Field<Document, Metadata> METADATA = SHAPE.required(
-        "metadata", Metadata.SHAPE, "The cluster's name, namespace, labels and annotations.");
+    private static final Field<Document, Metadata> METADATA = SECTION_TYPE.required(
+        "metadata", Metadata.SECTION_TYPE, "The cluster's name, namespace, labels and annotations.");
     private static final Field<Document, KafkaSpec> SPEC =
-        SHAPE.required("spec", KafkaSpec.SHAPE, "The Kafka cluster's configuration.");
+        SECTION_TYPE.required("spec", KafkaSpec.SECTION_TYPE, "The Kafka cluster's configuration.");
 
-    private Document(Values values) {
+    private Document(ParsedEntries values) {
       super(values);
     }
   }
@@ -74,8 +74,8 @@ public final class KafkaFileReader {
    */
   public static Optional<List<KafkaFile>> read(String file, String text, Findings findings) {
     int before = findings.errorCount();
-    List<YamlNode> documents = YamlReader.readAll(file, text, YamlLimits.LANGUAGE, findings);
-    if (findings.errorCount() > before || hasManifest(file, documents, findings)) {
+    List<YamlNode> documents = YamlReader.readAll(file, text, YamlLimits.KAFKA_YAML, findings);
+    if (findings.errorCount() > before || reportIfKubernetesManifest(file, documents, findings)) {
       return Optional.empty();
     }
     Optional<YamlNode> root = YamlReader.requireSingleDocument(file, documents, findings);
@@ -83,7 +83,7 @@ public final class KafkaFileReader {
       return Optional.empty();
     }
     if (!(root.get() instanceof YamlMap map)) {
-      return Types.reportWrongType(root.get(), "a map that starts with apiVersion", findings);
+      return ValueTypes.reportWrongType(root.get(), "a map that starts with apiVersion", findings);
     }
     if (!hasSupportedApiVersionAndKind(map, findings)) {
       return Optional.empty();
@@ -91,7 +91,7 @@ public final class KafkaFileReader {
     List<KafkaFile> files = new ArrayList<>();
     Map<String, YamlMap.Entry> baseEntries = new LinkedHashMap<>(map.byName());
     YamlMap.Entry environments = baseEntries.remove(ENVIRONMENTS);
-    YamlMap base = map.with(baseEntries);
+    YamlMap base = map.withEntries(baseEntries);
     if (environments == null
         || environments.value() instanceof YamlScalar scalar && scalar.isNull()) {
       parseCluster("", Place.ofFile(file), base, findings).ifPresent(files::add);
@@ -99,13 +99,13 @@ public final class KafkaFileReader {
       for (YamlMap.Entry entry : named.entries()) {
         parseEnvironment(base, entry, findings).ifPresent(files::add);
       }
-      rejectSameClusterId(files, findings);
+      rejectDuplicateClusterIds(files, findings);
       if (named.entries().isEmpty()) {
         findings.add(
             WRONG_TYPE, named.place(), "no environment is declared", "remove \"environments\"");
       }
     } else {
-      Types.reportWrongType(
+      ValueTypes.reportWrongType(
           environments.value(),
           "a map from a name to a merge patch",
           "write each environment below its name: dev: {spec: {…}}",
@@ -113,15 +113,15 @@ public final class KafkaFileReader {
     }
     boolean complete = findings.errorCount() == before;
     // Check for plaintext secrets last, so that they do not hide other errors.
-    PlaintextSecrets.find(map, findings);
+    PlaintextSecrets.reportAll(map, findings);
     return complete ? Optional.of(List.copyOf(files)) : Optional.empty();
   }
 
   /** Reports an error and returns true if any document in kafka.yaml is a Kubernetes manifest. */
-  private static boolean hasManifest(String file, List<YamlNode> documents, Findings findings) {
+  private static boolean reportIfKubernetesManifest(String file, List<YamlNode> documents, Findings findings) {
     for (YamlNode document : documents) {
       String version = document.textAt("apiVersion");
-      if (version.isEmpty() || NearestName.of(version, List.of(API_VERSION)).isPresent()) {
+      if (version.isEmpty() || NearestName.findAmong(version, List.of(API_VERSION)).isPresent()) {
         continue;
       }
       boolean isFirst = document == documents.get(0);
@@ -134,7 +134,7 @@ public final class KafkaFileReader {
                   KIND,
                   API_VERSION),
           isFirst
-              ? MANIFEST.formatted(file)
+              ? MANIFEST_INPUT_HELP.formatted(file)
               : "move it to a file of its own, and name that file under spec.extraManifests");
       return true;
     }
@@ -161,7 +161,7 @@ public final class KafkaFileReader {
     return true;
   }
 
-  private static void rejectSameClusterId(List<KafkaFile> files, Findings findings) {
+  private static void rejectDuplicateClusterIds(List<KafkaFile> files, Findings findings) {
     Map<String, List<KafkaFile>> byId = new LinkedHashMap<>();
     for (KafkaFile file : files) {
       Optional<String> id = file.spec().optionalValue(KafkaSpec.CLUSTER_ID);
@@ -192,7 +192,7 @@ public final class KafkaFileReader {
             && spec != null
             && spec.value() instanceof YamlMap fields
             && !nameAndNamespaceOf(base).equals(nameAndNamespaceOf(merged))
-        ? merged.with(spec.key(), fields.without("clusterId"))
+        ? merged.withEntry(spec.key(), fields.without("clusterId"))
         : merged;
   }
 
@@ -211,10 +211,10 @@ public final class KafkaFileReader {
           : Optional.empty();
     }
     if (!(entry.value() instanceof YamlMap patch)) {
-      return Types.reportWrongType(entry.value(), "a merge patch, a map", findings);
+      return ValueTypes.reportWrongType(entry.value(), "a merge patch, a map", findings);
     }
     int before = findings.errorCount();
-    UnknownFields.report(Document.SHAPE, patch, findings);
+    UnknownFieldReporter.report(Document.SECTION_TYPE, patch, findings);
     YamlMap merged = dropInheritedClusterId(base, patch, MergePatch.apply(base, patch));
     if (findings.errorCount() > before
         || !hasSupportedApiVersionAndKind(merged, findings)
@@ -231,7 +231,7 @@ public final class KafkaFileReader {
    */
   private static Optional<KafkaFile> parseCluster(
       String environment, Place place, YamlMap tree, Findings findings) {
-    Optional<Document> document = Document.SHAPE.read(tree, findings);
+    Optional<Document> document = Document.SECTION_TYPE.read(tree, findings);
     if (document.isEmpty()) {
       return Optional.empty();
     }

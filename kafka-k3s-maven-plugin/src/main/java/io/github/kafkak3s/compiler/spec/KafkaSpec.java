@@ -6,29 +6,29 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The {@code spec} section of kafka.yaml. */
-public final class KafkaSpec extends Fields<KafkaSpec> {
-  static final RecordType<KafkaSpec> SHAPE = new RecordType<>("the cluster", KafkaSpec::new);
+public final class KafkaSpec extends SpecSection<KafkaSpec> {
+  static final SectionType<KafkaSpec> SECTION_TYPE = new SectionType<>("the cluster", KafkaSpec::new);
 
-  public static final Field<KafkaSpec, String> VERSION = SHAPE.required(
+  public static final Field<KafkaSpec, String> VERSION = SECTION_TYPE.required(
       "version",
-      Types.text("a Kafka release such as 4.3.1", "[0-9]+(?:\\.[0-9]+)*"),
+      ValueTypes.text("a Kafka release such as 4.3.1", "[0-9]+(?:\\.[0-9]+)*"),
       "The Kafka version to run.");
-  public static final Field<KafkaSpec, String> METADATA_VERSION = SHAPE.optional(
+  public static final Field<KafkaSpec, String> METADATA_VERSION = SECTION_TYPE.optional(
       "metadataVersion",
-      Types.text("a metadata version such as 4.3-IV0 or 4.3", "[0-9]+\\.[0-9]+(?:-IV[0-9]+)?"),
+      ValueTypes.text("a metadata version such as 4.3-IV0 or 4.3", "[0-9]+\\.[0-9]+(?:-IV[0-9]+)?"),
       "the default of the Kafka release",
       "The `metadata.version` for newly formatted disks. If the cluster has `topics`, a running"
           + " cluster is also upgraded to this version, but never downgraded. Without `topics`,"
           + " disks that are already formatted keep their version.");
-  public static final Field<KafkaSpec, String> CLUSTER_ID = SHAPE.optional(
+  public static final Field<KafkaSpec, String> CLUSTER_ID = SECTION_TYPE.optional(
       "clusterId",
-      Types.text(),
+      ValueTypes.text(),
       "derived from namespace, name and environment",
       "The cluster id that disks are formatted with: 16 bytes in base64url (22 characters)."
           + " `init` generates a random id. It must never change.");
-  public static final Field<KafkaSpec, Boolean> BOOTSTRAP = SHAPE.optional(
+  public static final Field<KafkaSpec, Boolean> BOOTSTRAP = SECTION_TYPE.optional(
       "bootstrap",
-      Types.bool(),
+      ValueTypes.bool(),
       true,
       "true",
       "Whether controllers with empty disks may form a new cluster. If false, they can still join"
@@ -36,148 +36,148 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
           + " Kafka 4.1, set it to false once the cluster has formed; otherwise two of three"
           + " controllers, if their disks are empty, could elect a leader and erase the metadata."
           + " If a pool has only brokers, set it to false on later versions too.");
-  public static final Field<KafkaSpec, List<Located<String>>> REFORMAT = SHAPE.optional(
+  public static final Field<KafkaSpec, List<Located<String>>> REFORMAT = SECTION_TYPE.optional(
       "reformat",
-      Types.listOf(FieldTypes.DNS_LABEL),
+      ValueTypes.listOf(FieldTypes.DNS_LABEL),
       List.of(),
       "none",
       "The pods that may format an empty disk even though `bootstrap` is false. Only needed"
           + " before Kafka 4.1.");
-  public static final Field<KafkaSpec, String> CLUSTER_DOMAIN = SHAPE.optional(
+  public static final Field<KafkaSpec, String> CLUSTER_DOMAIN = SECTION_TYPE.optional(
       "clusterDomain",
       FieldTypes.DNS_NAME,
       "cluster.local",
       "cluster.local",
       "The DNS domain of the Kubernetes cluster.");
-  public static final Field<KafkaSpec, ImageSpec> IMAGE = SHAPE.optional(
+  public static final Field<KafkaSpec, ImageSpec> IMAGE = SECTION_TYPE.optional(
       "image",
-      ImageSpec.SHAPE,
+      ImageSpec.SECTION_TYPE,
       "docker.io/apache/kafka, tagged with `spec.version`",
       "The image of every Kafka container.");
-  public static final Field<KafkaSpec, Map<String, Option>> CONFIG = SHAPE.optional(
+  public static final Field<KafkaSpec, Map<String, Option>> CONFIG = SECTION_TYPE.optional(
       "config",
-      FieldTypes.OPTIONS,
+      FieldTypes.CONFIG_PROPERTIES,
       Map.of(),
       "none",
       "Kafka config properties for all brokers and controllers, validated against the Kafka"
           + " version. Replication defaults are derived from the broker count, and the default"
           + " retention size from the volume size.");
   public static final Field<KafkaSpec, LoggingSpec> LOGGING =
-      SHAPE.optional("logging", LoggingSpec.SHAPE, "INFO", "Log levels and log format.");
-  public static final Field<KafkaSpec, String> RESTART = SHAPE.optional(
+      SECTION_TYPE.optional("logging", LoggingSpec.SECTION_TYPE, "INFO", "Log levels and log format.");
+  public static final Field<KafkaSpec, String> RESTART = SECTION_TYPE.optional(
       "restart",
-      Types.text(),
+      ValueTypes.text(),
       "none",
       "An arbitrary string. Changing it triggers a rolling restart of all pods, like `kubectl"
           + " rollout restart` but through a Git commit.");
-  public static final Field<KafkaSpec, Boolean> STOPPED = SHAPE.optional(
+  public static final Field<KafkaSpec, Boolean> STOPPED = SECTION_TYPE.optional(
       "stopped",
-      Types.bool(),
+      ValueTypes.bool(),
       false,
       "false",
       "Set to `true` to scale all pods to zero, for example overnight. PVCs and volumes are"
           + " kept. Remove it to start the cluster again.");
-  public static final Field<KafkaSpec, Map<String, Located<PoolSpec>>> NODE_POOLS = SHAPE.required(
+  public static final Field<KafkaSpec, Map<String, Located<PoolSpec>>> NODE_POOLS = SECTION_TYPE.required(
       "nodePools",
-      Types.mapOf(FieldTypes.DNS_LABEL, PoolSpec.SHAPE),
+      ValueTypes.mapOf(FieldTypes.DNS_LABEL, PoolSpec.SECTION_TYPE),
       "Groups of brokers and controllers, by name. Each pool becomes a StatefulSet named"
           + " `<cluster>-<pool>`, or `<cluster>` if the pool has the cluster's name.");
-  public static final Field<KafkaSpec, List<Located<String>>> DRAIN = SHAPE.optional(
+  public static final Field<KafkaSpec, List<Located<String>>> DRAIN = SECTION_TYPE.optional(
       "drain",
-      Types.listOf(FieldTypes.DNS_LABEL),
+      ValueTypes.listOf(FieldTypes.DNS_LABEL),
       List.of(),
       "none",
       "The broker pods whose replicas are moved to the other brokers. Drain a broker before you"
           + " remove it or discard its disk. See [scaling.md](scaling.md).");
-  public static final Field<KafkaSpec, RebalanceSpec> REBALANCE = SHAPE.optional(
+  public static final Field<KafkaSpec, RebalanceSpec> REBALANCE = SECTION_TYPE.optional(
       "rebalance",
-      Types.lazy(() -> RebalanceSpec.SHAPE),
+      ValueTypes.lazy(() -> RebalanceSpec.SECTION_TYPE),
       "`{throttle: 50Mi}`",
       "Throttles the copying of replicas when brokers are added or drained, or when a replication"
           + " factor is increased.");
   public static final Field<KafkaSpec, Map<String, Located<ListenerSpec>>> LISTENERS =
-      SHAPE.optional(
+      SECTION_TYPE.optional(
           "listeners",
-          Types.mapOf(FieldTypes.LISTENER_NAME, ListenerSpec.SHAPE),
+          ValueTypes.mapOf(FieldTypes.LISTENER_NAME, ListenerSpec.SECTION_TYPE),
           Map.of(),
           "REPLICATION 9091, CLIENT 9092, CONTROLLER 9093",
           "The Kafka listeners, by name. If no listener is declared for brokers, for clients or"
               + " for controllers, a default listener is added for that purpose.");
-  public static final Field<KafkaSpec, TlsSpec> TLS = SHAPE.optional(
+  public static final Field<KafkaSpec, TlsSpec> TLS = SECTION_TYPE.optional(
       "tls",
-      Types.lazy(() -> TlsSpec.SHAPE),
+      ValueTypes.lazy(() -> TlsSpec.SECTION_TYPE),
       "plaintext",
       "The certificate of the brokers and controllers. Setting it enables TLS on all"
           + " listeners and mutual TLS between Kafka nodes. Decide on TLS before the first"
           + " deployment.");
-  public static final Field<KafkaSpec, Authentication> AUTHENTICATION = SHAPE.optional(
+  public static final Field<KafkaSpec, Authentication> AUTHENTICATION = SECTION_TYPE.optional(
       "authentication",
-      Types.choice(Authentication.values()),
+      ValueTypes.choice(Authentication.values()),
       Authentication.NONE,
       "none",
       "How clients authenticate: `scram-sha-512` (user name and password), `mutual-tls`"
           + " (client certificate), `oauth` (tokens from a provider such as Keycloak) or `none`."
           + " Authentication requires `tls` and enables the authorizer, so clients get only the"
           + " permissions declared under `users`.");
-  public static final Field<KafkaSpec, OAuthSpec> OAUTH = SHAPE.optional(
+  public static final Field<KafkaSpec, OAuthSpec> OAUTH = SECTION_TYPE.optional(
       "oauth",
-      Types.lazy(() -> OAuthSpec.SHAPE),
+      ValueTypes.lazy(() -> OAuthSpec.SECTION_TYPE),
       "none",
       "The OpenID Connect provider for token authentication. With `authentication: oauth`,"
           + " clients must use tokens; with `scram-sha-512`, they can use tokens or passwords."
           + " Brokers do not start while the provider is unreachable.");
-  public static final Field<KafkaSpec, Map<String, Located<TopicSpec>>> TOPICS = SHAPE.optional(
+  public static final Field<KafkaSpec, Map<String, Located<TopicSpec>>> TOPICS = SECTION_TYPE.optional(
       "topics",
-      Types.lazy(() -> Types.mapOf(TopicSpec.NAME, TopicSpec.SHAPE)),
+      ValueTypes.lazy(() -> ValueTypes.mapOf(TopicSpec.NAME, TopicSpec.SECTION_TYPE)),
       Map.of(),
       "none",
       "The topics to create and update in the running cluster, by name. Undeclared topics"
           + " are left unchanged.");
-  public static final Field<KafkaSpec, Map<String, Located<UserSpec>>> USERS = SHAPE.optional(
+  public static final Field<KafkaSpec, Map<String, Located<UserSpec>>> USERS = SECTION_TYPE.optional(
       "users",
-      Types.lazy(() -> Types.mapOf(UserSpec.NAME, UserSpec.SHAPE)),
+      ValueTypes.lazy(() -> ValueTypes.mapOf(UserSpec.NAME, UserSpec.SECTION_TYPE)),
       Map.of(),
       "none",
       "The users to create and update in the running cluster, with their ACLs and quotas,"
           + " by name.");
-  public static final Field<KafkaSpec, BackupSpec> BACKUP = SHAPE.optional(
+  public static final Field<KafkaSpec, BackupSpec> BACKUP = SECTION_TYPE.optional(
       "backup",
-      Types.lazy(() -> BackupSpec.SHAPE),
+      ValueTypes.lazy(() -> BackupSpec.SECTION_TYPE),
       "none",
       "Scheduled backups of topics and consumer group offsets: see [backup.md](backup.md).");
-  public static final Field<KafkaSpec, RestoreSpec> RESTORE = SHAPE.optional(
+  public static final Field<KafkaSpec, RestoreSpec> RESTORE = SECTION_TYPE.optional(
       "restore",
-      Types.lazy(() -> RestoreSpec.SHAPE),
+      ValueTypes.lazy(() -> RestoreSpec.SECTION_TYPE),
       "none",
       "Runs a one-time restore of missing topics from `backup.repository`. Remove this section"
           + " after the restore.");
-  public static final Field<KafkaSpec, NamespaceSpec> NAMESPACE = SHAPE.optional(
+  public static final Field<KafkaSpec, NamespaceSpec> NAMESPACE = SECTION_TYPE.optional(
       "namespace",
-      NamespaceSpec.SHAPE,
+      NamespaceSpec.SECTION_TYPE,
       "`{create: true}`",
       "Controls whether the Namespace object is generated.");
-  public static final Field<KafkaSpec, NetworkPolicySpec> NETWORK_POLICY = SHAPE.optional(
+  public static final Field<KafkaSpec, NetworkPolicySpec> NETWORK_POLICY = SECTION_TYPE.optional(
       "networkPolicy",
-      NetworkPolicySpec.SHAPE,
+      NetworkPolicySpec.SECTION_TYPE,
       "every namespace may connect to client listeners",
       "The namespaces that may connect to the client listeners. The inter-broker and"
           + " controller listeners only accept the cluster's own pods.");
-  public static final Field<KafkaSpec, MetricsSpec> METRICS = SHAPE.optional(
+  public static final Field<KafkaSpec, MetricsSpec> METRICS = SECTION_TYPE.optional(
       "metrics",
-      Types.lazy(() -> MetricsSpec.SHAPE),
+      ValueTypes.lazy(() -> MetricsSpec.SECTION_TYPE),
       "none",
       "Prometheus metrics. `metrics: {}` deploys an exporter with default settings.");
-  public static final Field<KafkaSpec, BudgetSpec> BUDGET = SHAPE.optional(
+  public static final Field<KafkaSpec, DisruptionBudgetSpec> BUDGET = SECTION_TYPE.optional(
       "podDisruptionBudget",
-      BudgetSpec.TYPE,
-      BudgetSpec.AUTO,
+      DisruptionBudgetSpec.TYPE,
+      DisruptionBudgetSpec.AUTO,
       "auto",
       "The number of pods that `kubectl drain` may evict at a time. `auto` computes it from the"
           + " replication factors, min.insync.replicas and the quorum size; `none` generates no"
           + " PodDisruptionBudget.");
-  public static final Field<KafkaSpec, Boolean> ADMISSION_POLICY = SHAPE.optional(
+  public static final Field<KafkaSpec, Boolean> ADMISSION_POLICY = SECTION_TYPE.optional(
       "validatingAdmissionPolicy",
-      Types.bool(),
+      ValueTypes.bool(),
       false,
       "false",
       "Whether to generate a ValidatingAdmissionPolicy that blocks changes that would stop"
@@ -185,45 +185,45 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
           + " `kubectl scale`) and deleting the Namespace, StatefulSets or PVCs. Requires"
           + " Kubernetes 1.30 or later and permission to create cluster-scoped objects. See"
           + " [protection.md](protection.md).");
-  public static final Field<KafkaSpec, TargetSpec> TARGET = SHAPE.optional(
+  public static final Field<KafkaSpec, TargetSpec> TARGET = SECTION_TYPE.optional(
       "target",
-      Types.lazy(() -> TargetSpec.SHAPE),
+      ValueTypes.lazy(() -> TargetSpec.SECTION_TYPE),
       "unknown",
       "Describes the K3s cluster that Kafka is deployed to. Used by lint and by `expose`.");
-  public static final Field<KafkaSpec, GuaranteesSpec> GUARANTEES = SHAPE.optional(
+  public static final Field<KafkaSpec, GuaranteesSpec> GUARANTEES = SECTION_TYPE.optional(
       "guarantees",
-      Types.lazy(() -> GuaranteesSpec.SHAPE),
+      ValueTypes.lazy(() -> GuaranteesSpec.SECTION_TYPE),
       "none",
       "The Kubernetes node or zone failures that the cluster must tolerate. Lint verifies"
           + " this for every possible placement of replicas and pods (KK3508).");
-  public static final Field<KafkaSpec, LintSpec> LINT = SHAPE.optional(
+  public static final Field<KafkaSpec, LintSpec> LINT = SECTION_TYPE.optional(
       "lint",
-      LintSpec.SHAPE,
+      LintSpec.SECTION_TYPE,
       "errors fail the build",
       "Rule severity overrides, and the severity that fails the build. Only used by lint.");
-  public static final Field<KafkaSpec, List<Located<PatchSpec>>> PATCHES = SHAPE.optional(
+  public static final Field<KafkaSpec, List<Located<PatchSpec>>> PATCHES = SECTION_TYPE.optional(
       "patches",
-      Types.listOf(Types.lazy(() -> PatchSpec.SHAPE)),
+      ValueTypes.listOf(ValueTypes.lazy(() -> PatchSpec.SECTION_TYPE)),
       List.of(),
       "none",
       "JSON patches for generated objects. Use them for settings that have no field in"
           + " kafka.yaml.");
-  public static final Field<KafkaSpec, List<Located<String>>> EXTRA_MANIFESTS = SHAPE.optional(
+  public static final Field<KafkaSpec, List<Located<String>>> EXTRA_MANIFESTS = SECTION_TYPE.optional(
       "extraManifests",
-      Types.listOf(Types.text()),
+      ValueTypes.listOf(ValueTypes.text()),
       List.of(),
       "none",
       "Glob patterns (`*`, `**`, `?`) for additional manifests, relative to kafka.yaml."
           + " Matching files are copied into the bundle and listed in its kustomization.");
 
-  private KafkaSpec(Values values) {
+  private KafkaSpec(ParsedEntries values) {
     super(values);
   }
 
   /** Returns the name of the first pool with the given role. */
   public Optional<String> firstPoolWithRole(Role role) {
     for (Map.Entry<String, Located<PoolSpec>> pool : value(NODE_POOLS).entrySet()) {
-      if (Located.values(pool.getValue().value().roles().value()).contains(role)) {
+      if (Located.withoutLocations(pool.getValue().value().roles().value()).contains(role)) {
         return Optional.of(pool.getKey());
       }
     }
@@ -240,19 +240,19 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
   }
 
   /** The {@code namespace} section, which controls whether the Namespace object is generated. */
-  public static final class NamespaceSpec extends Fields<NamespaceSpec> {
-    private static final RecordType<NamespaceSpec> SHAPE =
-        new RecordType<>("the Namespace object", NamespaceSpec::new);
+  public static final class NamespaceSpec extends SpecSection<NamespaceSpec> {
+    private static final SectionType<NamespaceSpec> SECTION_TYPE =
+        new SectionType<>("the Namespace object", NamespaceSpec::new);
 
-    public static final Field<NamespaceSpec, Boolean> CREATE = SHAPE.optional(
+    public static final Field<NamespaceSpec, Boolean> CREATE = SECTION_TYPE.optional(
         "create",
-        Types.bool(),
+        ValueTypes.bool(),
         true,
         "true",
         "Whether to generate the Namespace. Set it to false if the namespace is shared or"
             + " you lack permission to create it. `default` and `kube-*` are never generated.");
 
-    private NamespaceSpec(Values values) {
+    private NamespaceSpec(ParsedEntries values) {
       super(values);
     }
   }

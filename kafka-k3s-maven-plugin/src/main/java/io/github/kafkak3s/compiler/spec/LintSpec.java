@@ -3,24 +3,24 @@ package io.github.kafkak3s.compiler.spec;
 import java.util.Map;
 
 /** The {@code lint} section. It does not affect the generated manifests. */
-public final class LintSpec extends Fields<LintSpec> {
-  static final RecordType<LintSpec> SHAPE = new RecordType<>("lint settings", LintSpec::new);
+public final class LintSpec extends SpecSection<LintSpec> {
+  static final SectionType<LintSpec> SECTION_TYPE = new SectionType<>("lint settings", LintSpec::new);
 
-  public static final Field<LintSpec, FailOn> FAIL_ON = SHAPE.optional(
+  public static final Field<LintSpec, FailOn> FAIL_ON = SECTION_TYPE.optional(
       "failOn",
-      Types.choice(FailOn.values()),
+      ValueTypes.choice(FailOn.values()),
       FailOn.ERROR,
       "error",
       "The lowest severity that fails the build.");
-  public static final Field<LintSpec, Map<String, Located<RuleOverride>>> RULES = SHAPE.optional(
+  public static final Field<LintSpec, Map<String, Located<RuleOverride>>> RULES = SECTION_TYPE.optional(
       "rules",
-      Types.mapOf(
-          Types.text("a rule id or slug", "KK[0-9]{4}|[a-z][a-z0-9-]*"), RuleOverride.SHAPE),
+      ValueTypes.mapOf(
+          ValueTypes.text("a rule id or slug", "KK[0-9]{4}|[a-z][a-z0-9-]*"), RuleOverride.SECTION_TYPE),
       Map.of(),
       "none",
       "Severity overrides by rule id or slug, such as `KK7007: {severity: off, reason: …}`.");
 
-  private LintSpec(Values values) {
+  private LintSpec(ParsedEntries values) {
     super(values);
   }
 
@@ -49,20 +49,20 @@ public final class LintSpec extends Fields<LintSpec> {
   }
 
   /** The settings of one rule. */
-  public static final class RuleOverride extends Fields<RuleOverride> {
-    static final RecordType<RuleOverride> SHAPE =
-        new RecordType<>("the settings of a rule", RuleOverride::new);
+  public static final class RuleOverride extends SpecSection<RuleOverride> {
+    static final SectionType<RuleOverride> SECTION_TYPE =
+        new SectionType<>("the settings of a rule", RuleOverride::new);
 
-    public static final Field<RuleOverride, Level> SEVERITY = SHAPE.required(
+    public static final Field<RuleOverride, Level> SEVERITY = SECTION_TYPE.required(
         "severity",
-        Types.choice(Level.values()),
+        ValueTypes.choice(Level.values()),
         "The severity of the rule's findings. `off` disables the rule.");
-    public static final Field<RuleOverride, String> REASON = SHAPE.required(
+    public static final Field<RuleOverride, String> REASON = SECTION_TYPE.required(
         "reason",
-        Types.text("a reason", "(?s).*\\S.*"),
+        ValueTypes.text("a reason", "(?s).*\\S.*"),
         "The reason for the override. An override without a reason has no effect.");
 
-    private RuleOverride(Values values) {
+    private RuleOverride(ParsedEntries values) {
       super(values);
     }
   }

@@ -1,38 +1,38 @@
 package io.github.kafkak3s.compiler.spec;
 
 /** An entry of {@code spec.listeners}. */
-public final class ListenerSpec extends Fields<ListenerSpec> {
-  static final RecordType<ListenerSpec> SHAPE = new RecordType<>("a listener", ListenerSpec::new);
+public final class ListenerSpec extends SpecSection<ListenerSpec> {
+  static final SectionType<ListenerSpec> SECTION_TYPE = new SectionType<>("a listener", ListenerSpec::new);
 
-  public static final Field<ListenerSpec, Integer> PORT = SHAPE.required(
-      "port", Types.integer(1, 65535), "The TCP port. It must be unique among all listeners.");
-  public static final Field<ListenerSpec, Purpose> FOR = SHAPE.required(
+  public static final Field<ListenerSpec, Integer> PORT = SECTION_TYPE.required(
+      "port", ValueTypes.integer(1, 65535), "The TCP port. It must be unique among all listeners.");
+  public static final Field<ListenerSpec, Purpose> FOR = SECTION_TYPE.required(
       "for",
-      Types.choice(Purpose.values()),
+      ValueTypes.choice(Purpose.values()),
       "The listener's purpose: `brokers` (inter-broker traffic), `clients` or"
           + " `controllers`. There is exactly one listener each for `brokers` and `controllers`.");
-  public static final Field<ListenerSpec, ListenerTls> TLS = SHAPE.optional(
+  public static final Field<ListenerSpec, ListenerTls> TLS = SECTION_TYPE.optional(
       "tls",
       ListenerTls.TYPE,
       "true if `spec.tls` is set",
       "Set to `false` for a plaintext listener in a cluster with `spec.tls`. On a listener"
           + " with `expose`, `{secret: <name>}` selects a separate certificate that external"
           + " clients trust.");
-  public static final Field<ListenerSpec, Authentication> AUTHENTICATION = SHAPE.optional(
+  public static final Field<ListenerSpec, Authentication> AUTHENTICATION = SECTION_TYPE.optional(
       "authentication",
-      Types.choice(Authentication.NONE, Authentication.OAUTH),
+      ValueTypes.choice(Authentication.NONE, Authentication.OAUTH),
       "`spec.authentication`",
       "Overrides the cluster's authentication. `oauth` accepts only tokens. `none` gives"
           + " every client of this listener full access, and is meant for migrating clients to an"
           + " authenticated listener.");
-  public static final Field<ListenerSpec, ExposeSpec> EXPOSE = SHAPE.optional(
+  public static final Field<ListenerSpec, ExposeSpec> EXPOSE = SECTION_TYPE.optional(
       "expose",
-      ExposeSpec.SHAPE,
+      ExposeSpec.SECTION_TYPE,
       "not exposed",
       "Exposes this listener to clients outside Kubernetes. Clients inside Kubernetes use a"
           + " different listener.");
 
-  private ListenerSpec(Values values) {
+  private ListenerSpec(ParsedEntries values) {
     super(values);
   }
 

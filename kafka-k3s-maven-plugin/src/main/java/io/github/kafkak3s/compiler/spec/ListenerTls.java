@@ -18,27 +18,27 @@ public record ListenerTls(boolean isEncrypted, Optional<Located<String>> secret)
   static final ValueType<ListenerTls> TYPE = new Type();
 
   /** The map form of {@code tls}, which names a listener-specific certificate. */
-  private static final class CustomCertificate extends Fields<CustomCertificate> {
-    private static final RecordType<CustomCertificate> SHAPE =
-        new RecordType<>("the certificate of a listener", CustomCertificate::new);
-    private static final Field<CustomCertificate, String> SECRET = SHAPE.required(
+  private static final class CustomCertificate extends SpecSection<CustomCertificate> {
+    private static final SectionType<CustomCertificate> SECTION_TYPE =
+        new SectionType<>("the certificate of a listener", CustomCertificate::new);
+    private static final Field<CustomCertificate, String> SECRET = SECTION_TYPE.required(
         "secret",
         FieldTypes.DNS_NAME,
         "The name of a Secret with the full certificate chain in `tls.crt` and the key in"
             + " `tls.key`.");
 
-    private CustomCertificate(Values values) {
+    private CustomCertificate(ParsedEntries values) {
       super(values);
     }
   }
 
   private record Type() implements ValueType<ListenerTls> {
-    private static final ValueType<Boolean> BOOLEAN_TYPE = Types.bool();
+    private static final ValueType<Boolean> BOOLEAN_TYPE = ValueTypes.bool();
 
     @Override
     public Optional<ListenerTls> read(YamlNode node, Findings findings) {
       return node instanceof YamlMap
-          ? CustomCertificate.SHAPE
+          ? CustomCertificate.SECTION_TYPE
               .read(node, findings)
               .map(own -> new ListenerTls(true, own.find(CustomCertificate.SECRET)))
           : BOOLEAN_TYPE.read(node, findings).map(is -> new ListenerTls(is, Optional.empty()));
@@ -47,7 +47,7 @@ public record ListenerTls(boolean isEncrypted, Optional<Located<String>> secret)
     @Override
     public Map<String, Object> schema(boolean partial) {
       return Map.of(
-          "anyOf", List.of(BOOLEAN_TYPE.schema(partial), CustomCertificate.SHAPE.schema(partial)));
+          "anyOf", List.of(BOOLEAN_TYPE.schema(partial), CustomCertificate.SECTION_TYPE.schema(partial)));
     }
 
     @Override
@@ -56,8 +56,8 @@ public record ListenerTls(boolean isEncrypted, Optional<Located<String>> secret)
     }
 
     @Override
-    public Map<String, RecordType<?>> nestedSections() {
-      return CustomCertificate.SHAPE.nestedSections();
+    public Map<String, SectionType<?>> nestedSections() {
+      return CustomCertificate.SECTION_TYPE.nestedSections();
     }
   }
 }

@@ -21,7 +21,7 @@ public record Located<T>(T value, Place place, boolean isExplicit) {
   }
 
   /** Strips the source locations from a list. */
-  public static <T> List<T> values(List<Located<T>> located) {
+  public static <T> List<T> withoutLocations(List<Located<T>> located) {
     List<T> values = new ArrayList<>(located.size());
     for (Located<T> each : located) {
       values.add(each.value());
@@ -33,7 +33,7 @@ public record Located<T>(T value, Place place, boolean isExplicit) {
    * Strips the source locations from a map and sorts it by key, since file order is not
    * significant.
    */
-  public static <T> Map<String, T> values(Map<String, Located<T>> located) {
+  public static <T> Map<String, T> withoutLocations(Map<String, Located<T>> located) {
     Map<String, T> values = new TreeMap<>();
     for (Map.Entry<String, Located<T>> entry : located.entrySet()) {
       values.put(entry.getKey(), entry.getValue().value());

@@ -4,29 +4,29 @@ import java.util.List;
 import java.util.Optional;
 
 /** The {@code networkPolicy} section, which lists the namespaces that may connect. */
-public final class NetworkPolicySpec extends Fields<NetworkPolicySpec> {
-  static final RecordType<NetworkPolicySpec> SHAPE =
-      new RecordType<>("which namespaces may connect", NetworkPolicySpec::new);
+public final class NetworkPolicySpec extends SpecSection<NetworkPolicySpec> {
+  static final SectionType<NetworkPolicySpec> SECTION_TYPE =
+      new SectionType<>("which namespaces may connect", NetworkPolicySpec::new);
 
-  public static final Field<NetworkPolicySpec, List<Located<Client>>> CLIENTS = SHAPE.optional(
+  public static final Field<NetworkPolicySpec, List<Located<Client>>> CLIENTS = SECTION_TYPE.optional(
       "clients",
-      Types.listOf(Client.SHAPE),
+      ValueTypes.listOf(Client.SECTION_TYPE),
       "every namespace",
       "The namespaces that may connect to the client listeners. All others are blocked,"
           + " including Kafka's own namespace unless it is listed.");
 
-  private NetworkPolicySpec(Values values) {
+  private NetworkPolicySpec(ParsedEntries values) {
     super(values);
   }
 
   /** A namespace that a NetworkPolicy allows to connect. */
-  public static final class Client extends Fields<Client> {
-    static final RecordType<Client> SHAPE = new RecordType<>("a namespace", Client::new);
+  public static final class Client extends SpecSection<Client> {
+    static final SectionType<Client> SECTION_TYPE = new SectionType<>("a namespace", Client::new);
 
     public static final Field<Client, String> NAMESPACE =
-        SHAPE.required("namespace", FieldTypes.DNS_LABEL, "A namespace whose pods may connect.");
+        SECTION_TYPE.required("namespace", FieldTypes.DNS_LABEL, "A namespace whose pods may connect.");
 
-    private Client(Values values) {
+    private Client(ParsedEntries values) {
       super(values);
     }
 

@@ -18,34 +18,34 @@ import java.util.Map;
 import java.util.Optional;
 
 /** An entry of {@code spec.patches}: JSON Patch operations (RFC 6902) for one generated object. */
-public final class PatchSpec extends Fields<PatchSpec> {
-  static final RecordType<PatchSpec> SHAPE =
-      new RecordType<>("a JSON patch for one generated object", PatchSpec::new);
+public final class PatchSpec extends SpecSection<PatchSpec> {
+  static final SectionType<PatchSpec> SECTION_TYPE =
+      new SectionType<>("a JSON patch for one generated object", PatchSpec::new);
 
   public static final Field<PatchSpec, Target> TARGET =
-      SHAPE.required("target", Target.SHAPE, "The object to change, by kind and name.");
-  public static final Field<PatchSpec, List<Located<PatchOperation>>> PATCH = SHAPE.required(
+      SECTION_TYPE.required("target", Target.SECTION_TYPE, "The object to change, by kind and name.");
+  public static final Field<PatchSpec, List<Located<PatchOperation>>> PATCH = SECTION_TYPE.required(
       "patch",
-      Types.listOf(new OperationType()),
+      ValueTypes.listOf(new OperationType()),
       "The JSON Patch operations (RFC 6902) to apply in order, each with `op`, `path` and,"
           + " if needed, `value` or `from`.");
 
-  private PatchSpec(Values values) {
+  private PatchSpec(ParsedEntries values) {
     super(values);
   }
 
   /** The object that a patch changes. */
-  public static final class Target extends Fields<Target> {
-    static final RecordType<Target> SHAPE = new RecordType<>("the object to change", Target::new);
+  public static final class Target extends SpecSection<Target> {
+    static final SectionType<Target> SECTION_TYPE = new SectionType<>("the object to change", Target::new);
 
-    public static final Field<Target, String> KIND = SHAPE.required(
+    public static final Field<Target, String> KIND = SECTION_TYPE.required(
         "kind",
-        Types.text("a kind such as StatefulSet", "[A-Z][A-Za-z0-9]*"),
+        ValueTypes.text("a kind such as StatefulSet", "[A-Z][A-Za-z0-9]*"),
         "The kind of the object.");
     public static final Field<Target, String> NAME =
-        SHAPE.required("name", FieldTypes.DNS_NAME, "The name of the object.");
+        SECTION_TYPE.required("name", FieldTypes.DNS_NAME, "The name of the object.");
 
-    private Target(Values values) {
+    private Target(ParsedEntries values) {
       super(values);
     }
   }
@@ -54,12 +54,12 @@ public final class PatchSpec extends Fields<PatchSpec> {
     private static final List<String> FIELDS = List.of("op", "path", "from", "value");
     private static final List<String> OPS =
         List.of("add", "remove", "replace", "move", "copy", "test");
-    private static final String POINTER = "(?:/(?:[^~/]|~[01])*)*";
+    private static final String JSON_POINTER_REGEX = "(?:/(?:[^~/]|~[01])*)*";
 
     @Override
     public Optional<PatchOperation> read(YamlNode node, Findings findings) {
       if (!(node instanceof YamlMap map)) {
-        return Types.reportWrongType(node, description(), findings);
+        return ValueTypes.reportWrongType(node, description(), findings);
       }
       int before = findings.errorCount();
       for (YamlMap.Entry entry : map.entries()) {
@@ -95,12 +95,12 @@ public final class PatchSpec extends Fields<PatchSpec> {
               PatchOperation.Kind.valueOf(op.toUpperCase(Locale.ROOT)),
               path,
               from == null ? "" : from,
-              map.get("value").map(YamlTrees::of).orElse(null)));
+              map.get("value").map(YamlTrees::toSortedTree).orElse(null)));
     }
 
     private static String readJsonPointer(YamlMap map, String name, Findings findings) {
       String text = readTextField(map, name, findings);
-      if (text != null && !text.matches(POINTER)) {
+      if (text != null && !text.matches(JSON_POINTER_REGEX)) {
         findings.add(
             WRONG_TYPE,
             map.get(name).orElse(map).place(),
@@ -119,7 +119,7 @@ public final class PatchSpec extends Fields<PatchSpec> {
       if (value == null) {
         reportMissingField(map, name, findings);
       } else {
-        Types.reportWrongType(value, "text", findings);
+        ValueTypes.reportWrongType(value, "text", findings);
       }
       return null;
     }

@@ -23,7 +23,7 @@ public final class PlaintextSecrets {
           + "|connection[-_.]?string)";
   private static final String SECRET_ARGUMENT =
       "(?i).*(?:password|passwd|passphrase|token|secret)=[^\\s$].*";
-  private static final String REFERENCE = "(?s).*\\$\\{[A-Za-z0-9_.-]+:[^}]*}.*";
+  private static final String PROVIDER_REFERENCE_REGEX = "(?s).*\\$\\{[A-Za-z0-9_.-]+:[^}]*}.*";
 
   /**
    * The lower-case suffixes of property names that hold secrets. Checking them first avoids running
@@ -43,33 +43,33 @@ public final class PlaintextSecrets {
   private PlaintextSecrets() {}
 
   /** Reports each plaintext secret in a YAML tree. */
-  static void find(YamlNode root, Findings findings) {
-    find(root, "", root.place(), findings, Collections.newSetFromMap(new IdentityHashMap<>()));
+  static void reportAll(YamlNode root, Findings findings) {
+    scanNode(root, "", root.place(), findings, Collections.newSetFromMap(new IdentityHashMap<>()));
   }
 
-  private static void find(
+  private static void scanNode(
       YamlNode node, String name, Place keyPlace, Findings findings, Set<YamlNode> seen) {
     if (node instanceof YamlMap map && seen.add(node)) {
       for (YamlMap.Entry entry : map.entries()) {
-        find(entry.value(), entry.name(), entry.keyPlace(), findings, seen);
+        scanNode(entry.value(), entry.name(), entry.keyPlace(), findings, seen);
       }
     } else if (node instanceof YamlList list && seen.add(node)) {
       for (YamlNode item : list.items()) {
-        find(item, "", item.place(), findings, seen);
+        scanNode(item, "", item.place(), findings, seen);
       }
     } else if (node instanceof YamlScalar scalar && !scalar.isNull()) {
       boolean isKey = scalar.text().contains("PRIVATE KEY-----");
-      if (isKey || isSecret(name) && !isReference(scalar.text())) {
-        report(name, keyPlace, findings);
+      if (isKey || isSecretName(name) && !isProviderReferenceOrEmpty(scalar.text())) {
+        reportSecret(name, keyPlace, findings);
       } else if (name.isEmpty()
           && scalar.text().indexOf('=') >= 0
           && scalar.text().matches(SECRET_ARGUMENT)) {
-        report(scalar.text().substring(0, scalar.text().indexOf('=')), keyPlace, findings);
+        reportSecret(scalar.text().substring(0, scalar.text().indexOf('=')), keyPlace, findings);
       }
     }
   }
 
-  private static boolean isSecret(String name) {
+  private static boolean isSecretName(String name) {
     String lowerCase = name.toLowerCase(Locale.ROOT);
     for (String ending : SECRET_SUFFIXES) {
       if (lowerCase.endsWith(ending)) {
@@ -83,11 +83,11 @@ public final class PlaintextSecrets {
    * Returns whether a value refers to a secret through one of Kafka's config providers, or is
    * empty.
    */
-  public static boolean isReference(String text) {
-    return text.isBlank() || text.matches(REFERENCE);
+  public static boolean isProviderReferenceOrEmpty(String text) {
+    return text.isBlank() || text.matches(PROVIDER_REFERENCE_REGEX);
   }
 
-  public static void report(String name, Place place, Findings findings) {
+  public static void reportSecret(String name, Place place, Findings findings) {
     findings.add(
         PLAIN_SECRET,
         place,

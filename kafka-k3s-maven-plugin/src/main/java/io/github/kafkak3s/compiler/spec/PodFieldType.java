@@ -31,8 +31,8 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
   /** Returns the Kubernetes schema of a pod spec. */
   static ApiFields.Type podSpecSchema() {
     return ApiFields.instance()
-        .kind("apps/v1", "StatefulSet")
-        .map(type -> type.field("spec").field("template").field("spec"))
+        .findSchema("apps/v1", "StatefulSet")
+        .map(type -> type.fieldType("spec").fieldType("template").fieldType("spec"))
         .orElseThrow();
   }
 
@@ -42,14 +42,14 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
     strictType.ifPresent(type -> type.read(node, findings));
     Object tree = findings.errorCount() > before
         ? null
-        : parseValue(node, podSpecSchema().field(name), findings);
+        : parseValue(node, podSpecSchema().fieldType(name), findings);
     return findings.errorCount() > before ? Optional.empty() : Optional.ofNullable(tree);
   }
 
   private static Object parseValue(YamlNode node, ApiFields.Type type, Findings findings) {
     ApiFields.Shape shape = type.shape();
     if (shape == ApiFields.Shape.ANY) {
-      return YamlTrees.of(node);
+      return YamlTrees.toSortedTree(node);
     }
     boolean isMap = shape == ApiFields.Shape.OBJECT || shape == ApiFields.Shape.MAP;
     if (isMap && node instanceof YamlMap map) {
@@ -61,14 +61,14 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
     }
     return !isMap && !isList && node instanceof YamlScalar scalar && !scalar.isNull()
         ? parseScalar(scalar, shape, findings)
-        : Types.reportWrongType(node, describeShape(shape), findings).orElse(null);
+        : ValueTypes.reportWrongType(node, describeShape(shape), findings).orElse(null);
   }
 
   private static Map<String, Object> parseFields(
       YamlMap map, ApiFields.Type type, Findings findings) {
     Map<String, Object> fields = new TreeMap<>();
     for (YamlMap.Entry entry : map.entries()) {
-      ApiFields.Type field = type.field(entry.name());
+      ApiFields.Type field = type.fieldType(entry.name());
       if (field == null) {
         findings.add(
             UNKNOWN_FIELD,
@@ -91,7 +91,7 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
   }
 
   private static Object parseScalar(YamlScalar scalar, ApiFields.Shape shape, Findings findings) {
-    Object typed = YamlTrees.of(scalar);
+    Object typed = YamlTrees.toSortedTree(scalar);
     Object value = switch (shape) {
       case INTEGER -> typed instanceof Long ? typed : null;
       case NUMBER -> typed instanceof Number ? typed : null;
@@ -100,7 +100,7 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
       default -> scalar.text();
     };
     if (value == null) {
-      Types.reportInvalid(scalar, describeShape(shape), "", WRONG_TYPE, findings);
+      ValueTypes.reportInvalid(scalar, describeShape(shape), "", WRONG_TYPE, findings);
     }
     return value;
   }
@@ -120,20 +120,20 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
   public Map<String, Object> schema(boolean partial) {
     return strictType.isPresent()
         ? strictType.get().schema(partial)
-        : schema(podSpecSchema().field(name));
+        : toJsonSchema(podSpecSchema().fieldType(name));
   }
 
-  private static Map<String, Object> schema(ApiFields.Type type) {
+  private static Map<String, Object> toJsonSchema(ApiFields.Type type) {
     return switch (type.shape()) {
       case OBJECT -> {
         Map<String, Object> properties = new LinkedHashMap<>();
-        type.fields().forEach((name, field) -> properties.put(name, schema(field)));
+        type.fields().forEach((name, field) -> properties.put(name, toJsonSchema(field)));
         yield Json.object(
             "type", "object", "additionalProperties", false, "properties", properties);
       }
       case MAP ->
-        Json.object("type", "object", "additionalProperties", schema(type.item().orElseThrow()));
-      case LIST -> Json.object("type", "array", "items", schema(type.item().orElseThrow()));
+        Json.object("type", "object", "additionalProperties", toJsonSchema(type.item().orElseThrow()));
+      case LIST -> Json.object("type", "array", "items", toJsonSchema(type.item().orElseThrow()));
       case INTEGER -> Map.of("type", "integer");
       case NUMBER -> Map.of("type", "number");
       case BOOLEAN -> Map.of("type", "boolean");
@@ -146,7 +146,7 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
   public String description() {
     return strictType
         .map(ValueType::description)
-        .orElseGet(() -> describeShape(podSpecSchema().field(name).shape()) + ", as in a pod spec");
+        .orElseGet(() -> describeShape(podSpecSchema().fieldType(name).shape()) + ", as in a pod spec");
   }
 
   @Override
@@ -157,7 +157,7 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
   }
 
   @Override
-  public Map<String, RecordType<?>> nestedSections() {
+  public Map<String, SectionType<?>> nestedSections() {
     return strictType.map(ValueType::nestedSections).orElse(Map.of());
   }
 }

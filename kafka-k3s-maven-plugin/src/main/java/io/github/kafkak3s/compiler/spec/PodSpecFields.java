@@ -8,22 +8,22 @@ import java.util.Optional;
 /**
  * The kafka.yaml fields that are copied unchanged into pod specs. Node pools have all of them;
  * other sections, such as {@code metrics}, can {@link #declare} a subset. Renderers and the source
- * map read them from {@link Fields#podFields}.
+ * map read them from {@link SpecSection#podFields}.
  */
 public final class PodSpecFields {
-  private static final List<Row> ALL = List.of(
-      new Row(
+  private static final List<FieldDefinition> ALL = List.of(
+      new FieldDefinition(
           "nodeSelector",
           FieldTypes.LABELS,
           "The labels that a Kubernetes node must have to run the pods."),
-      new Row(
+      new FieldDefinition(
           "tolerations",
-          Types.listOf(TolerationSpec.SHAPE),
+          ValueTypes.listOf(TolerationSpec.SECTION_TYPE),
           "Tolerations for the pods, in addition to the tolerations generated for"
               + " node-local volumes."),
-      new Row("priorityClassName", FieldTypes.DNS_NAME, "The priority class of the pods."),
-      new Row("hostAliases", null, "Additional entries for `/etc/hosts` in the pods."),
-      new Row(
+      new FieldDefinition("priorityClassName", FieldTypes.DNS_NAME, "The priority class of the pods."),
+      new FieldDefinition("hostAliases", null, "Additional entries for `/etc/hosts` in the pods."),
+      new FieldDefinition(
           "topologySpreadConstraints",
           null,
           "Constraints that spread the pods across zones or other topology domains, in"
@@ -34,19 +34,19 @@ public final class PodSpecFields {
    *
    * @param strictType a type with stricter checks; may be null
    */
-  private record Row(String name, ValueType<?> strictType, String doc) {}
+  private record FieldDefinition(String name, ValueType<?> strictType, String doc) {}
 
   private PodSpecFields() {}
 
   /** Returns the names of all fields that are copied into pod specs. */
   public static List<String> names() {
-    return ALL.stream().map(Row::name).toList();
+    return ALL.stream().map(FieldDefinition::name).toList();
   }
 
   /** Adds the named pod spec fields to a section. */
-  static void declare(RecordType<?> map, List<String> names) {
+  static void declare(SectionType<?> map, List<String> names) {
     for (String name : names) {
-      Row row = ALL.get(names().indexOf(name));
+      FieldDefinition row = ALL.get(names().indexOf(name));
       map.optional(
           name, new PodFieldType(name, Optional.ofNullable(row.strictType())), "none", row.doc());
     }

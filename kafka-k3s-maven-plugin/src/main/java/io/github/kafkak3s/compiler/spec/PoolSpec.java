@@ -6,93 +6,93 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** An entry of {@code spec.nodePools}: Kafka nodes with the same roles and settings. */
-public final class PoolSpec extends Fields<PoolSpec> {
-  static final RecordType<PoolSpec> SHAPE =
-      new RecordType<>("pods with the same roles and volumes", PoolSpec::new);
+public final class PoolSpec extends SpecSection<PoolSpec> {
+  static final SectionType<PoolSpec> SECTION_TYPE =
+      new SectionType<>("pods with the same roles and volumes", PoolSpec::new);
 
-  public static final Field<PoolSpec, List<Located<Role>>> ROLES = SHAPE.optional(
+  public static final Field<PoolSpec, List<Located<Role>>> ROLES = SECTION_TYPE.optional(
       "roles",
-      Types.listOf(Types.choice(Role.CONTROLLER, Role.BROKER)),
+      ValueTypes.listOf(ValueTypes.choice(Role.CONTROLLER, Role.BROKER)),
       "[controller, broker]",
       "The KRaft roles of the pool's Kafka nodes.");
   public static final Field<PoolSpec, Integer> REPLICAS =
-      SHAPE.required("replicas", Types.integer(1, 1000), "The number of pods.");
-  public static final Field<PoolSpec, Integer> FIRST_NODE_ID = SHAPE.optional(
+      SECTION_TYPE.required("replicas", ValueTypes.integer(1, 1000), "The number of pods.");
+  public static final Field<PoolSpec, Integer> FIRST_NODE_ID = SECTION_TYPE.optional(
       "firstNodeId",
-      Types.integer(0, 1_000_000_000),
+      ValueTypes.integer(0, 1_000_000_000),
       "0 if there is one pool; otherwise required",
       "The Kafka node id of the first pod. The other pods get consecutive ids. Node ids must"
           + " never change.");
-  public static final Field<PoolSpec, String> ZONE = SHAPE.optional(
+  public static final Field<PoolSpec, String> ZONE = SECTION_TYPE.optional(
       "zone",
       FieldTypes.LABEL_VALUE,
       "none",
       "The zone of the pool's pods. It sets `broker.rack` and schedules the pods on"
           + " Kubernetes nodes with a matching topology.kubernetes.io/zone label.");
   public static final Field<PoolSpec, StorageSpec> STORAGE =
-      SHAPE.required("storage", StorageSpec.SHAPE, "The volumes of each pod.");
-  public static final Field<PoolSpec, Integer> RUN_AS_USER = SHAPE.optional(
+      SECTION_TYPE.required("storage", StorageSpec.SECTION_TYPE, "The volumes of each pod.");
+  public static final Field<PoolSpec, Integer> RUN_AS_USER = SECTION_TYPE.optional(
       "runAsUser",
-      Types.integer(1, Integer.MAX_VALUE),
+      ValueTypes.integer(1, Integer.MAX_VALUE),
       "1000, as in the image",
       "The user and group id of the containers. If you reuse existing volumes, it must"
           + " match the owner of their files.");
-  public static final Field<PoolSpec, ResourcesSpec> RESOURCES = SHAPE.optional(
-      "resources", ResourcesSpec.SHAPE, "see below", "CPU and memory of the Kafka container.");
-  public static final Field<PoolSpec, Integer> HEAP = SHAPE.optional(
+  public static final Field<PoolSpec, ResourcesSpec> RESOURCES = SECTION_TYPE.optional(
+      "resources", ResourcesSpec.SECTION_TYPE, "see below", "CPU and memory of the Kafka container.");
+  public static final Field<PoolSpec, Integer> HEAP = SECTION_TYPE.optional(
       "heap",
       FieldTypes.HEAP,
       "half the memory limit in whole MiB, at least 256m and at most 6g",
       "The JVM heap size. The rest of the memory limit is left for the page cache and JVM"
           + " overhead.");
-  public static final Field<PoolSpec, List<Located<String>>> JVM_OPTIONS = SHAPE.optional(
+  public static final Field<PoolSpec, List<Located<String>>> JVM_OPTIONS = SECTION_TYPE.optional(
       "jvmOptions",
-      Types.listOf(
-          Types.text("a JVM option", "starts with '-', no space, no '$'", "-[^\\s$\\p{Cntrl}]+")),
+      ValueTypes.listOf(
+          ValueTypes.text("a JVM option", "starts with '-', no space, no '$'", "-[^\\s$\\p{Cntrl}]+")),
       List.of(),
       "none",
       "Additional JVM options, such as -XX:+ExitOnOutOfMemoryError.");
-  public static final Field<PoolSpec, Map<String, Option>> CONFIG = SHAPE.optional(
+  public static final Field<PoolSpec, Map<String, Option>> CONFIG = SECTION_TYPE.optional(
       "config",
-      FieldTypes.OPTIONS,
+      FieldTypes.CONFIG_PROPERTIES,
       Map.of(),
       "none",
       "Kafka config properties for this pool only. They override `spec.config`.");
-  public static final Field<PoolSpec, Spread> SPREAD = SHAPE.optional(
+  public static final Field<PoolSpec, Spread> SPREAD = SECTION_TYPE.optional(
       "spread",
-      Types.choice(Spread.values()),
+      ValueTypes.choice(Spread.values()),
       Spread.REQUIRED,
       "required",
       "Pod anti-affinity between pods with the same role. `required` never schedules two such"
           + " pods on the same Kubernetes node, `preferred` does so only if no other node is"
           + " available, and `none` disables anti-affinity.");
-  public static final Field<PoolSpec, Integer> GRACE = SHAPE.optional(
+  public static final Field<PoolSpec, Integer> TERMINATION_GRACE_PERIOD = SECTION_TYPE.optional(
       "terminationGracePeriodSeconds",
-      Types.integer(1, 3600),
+      ValueTypes.integer(1, 3600),
       120,
       "120",
       "The number of seconds allowed for a controlled shutdown before the kubelet kills the"
           + " container.");
-  public static final Field<PoolSpec, Map<String, Located<String>>> POD_LABELS = SHAPE.optional(
+  public static final Field<PoolSpec, Map<String, Located<String>>> POD_LABELS = SECTION_TYPE.optional(
       "podLabels", FieldTypes.LABELS, Map.of(), "none", "Additional labels for the pods.");
   public static final Field<PoolSpec, Map<String, Located<String>>> POD_ANNOTATIONS =
-      SHAPE.optional(
+      SECTION_TYPE.optional(
           "podAnnotations",
           FieldTypes.ANNOTATIONS,
           Map.of(),
           "none",
           "Additional annotations for the pods.");
-  public static final Field<PoolSpec, String> RESTART = SHAPE.optional(
+  public static final Field<PoolSpec, String> RESTART = SECTION_TYPE.optional(
       "restart",
-      Types.text(),
+      ValueTypes.text(),
       "`spec.restart`",
       "An arbitrary string. Changing it triggers a rolling restart of this pool's pods.");
 
   static {
-    PodSpecFields.declare(SHAPE, PodSpecFields.names());
+    PodSpecFields.declare(SECTION_TYPE, PodSpecFields.names());
   }
 
-  private PoolSpec(Values values) {
+  private PoolSpec(ParsedEntries values) {
     super(values);
   }
 

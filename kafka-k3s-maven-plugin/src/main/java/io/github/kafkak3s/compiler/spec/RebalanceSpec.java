@@ -3,11 +3,11 @@ package io.github.kafkak3s.compiler.spec;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 
 /** The {@code rebalance} section, which throttles the copying of replicas between brokers. */
-public final class RebalanceSpec extends Fields<RebalanceSpec> {
-  static final RecordType<RebalanceSpec> SHAPE =
-      new RecordType<>("how replicas are moved", RebalanceSpec::new);
+public final class RebalanceSpec extends SpecSection<RebalanceSpec> {
+  static final SectionType<RebalanceSpec> SECTION_TYPE =
+      new SectionType<>("how replicas are moved", RebalanceSpec::new);
 
-  public static final Field<RebalanceSpec, Quantity> THROTTLE = SHAPE.optional(
+  public static final Field<RebalanceSpec, Quantity> THROTTLE = SECTION_TYPE.optional(
       "throttle",
       FieldTypes.QUANTITY,
       "50Mi",
@@ -15,7 +15,7 @@ public final class RebalanceSpec extends Fields<RebalanceSpec> {
           + " replicas. It must be higher than the rate at which clients write to the partitions"
           + " being moved, or the move never finishes.");
 
-  private RebalanceSpec(Values values) {
+  private RebalanceSpec(ParsedEntries values) {
     super(values);
   }
 }

@@ -15,48 +15,48 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The {@code restore} section, which requests a one-time restore from the backup repository. */
-public final class RestoreSpec extends Fields<RestoreSpec> {
-  static final RecordType<RestoreSpec> SHAPE = new RecordType<>("a restore", RestoreSpec::new);
+public final class RestoreSpec extends SpecSection<RestoreSpec> {
+  static final SectionType<RestoreSpec> SECTION_TYPE = new SectionType<>("a restore", RestoreSpec::new);
 
-  public static final Field<RestoreSpec, String> BEFORE = SHAPE.required(
+  public static final Field<RestoreSpec, String> BEFORE = SECTION_TYPE.required(
       "before",
-      Types.text(
+      ValueTypes.text(
           "a timestamp with a time zone, such as 2026-12-24T09:00:00Z",
           "[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}(?::[0-9]{2})?(?:Z|[-+][0-9]{2}:[0-9]{2})"),
       "The newest backups taken before this time are restored. Choose a time before the data was"
           + " lost.");
-  public static final Field<RestoreSpec, Map<String, Located<Target>>> TOPICS = SHAPE.optional(
+  public static final Field<RestoreSpec, Map<String, Located<Target>>> TOPICS = SECTION_TYPE.optional(
       "topics",
-      Types.mapOf(TopicSpec.NAME, Target.SHAPE),
+      ValueTypes.mapOf(TopicSpec.NAME, Target.SECTION_TYPE),
       Map.of(),
       "all topics in the backup",
       "The topics to restore, keyed by their names in the backup, such as `{orders: {}}`.");
-  public static final Field<RestoreSpec, String> FROM = SHAPE.optional(
+  public static final Field<RestoreSpec, String> FROM = SECTION_TYPE.optional(
       "from",
-      Types.text(
+      ValueTypes.text(
           "namespace/name or namespace/name/environment", "[-a-z0-9]+/[-a-z0-9]+(?:/[-a-z0-9]+)?"),
       "this cluster",
       "The cluster that wrote the backups.");
-  public static final Field<RestoreSpec, Boolean> ALLOW_PARTIAL = SHAPE.optional(
+  public static final Field<RestoreSpec, Boolean> ALLOW_PARTIAL = SECTION_TYPE.optional(
       "allowPartial",
-      Types.bool(),
+      ValueTypes.bool(),
       false,
       "false",
       "Whether to restore a topic even if its retention settings would immediately delete some of"
           + " the records, or if some of its partitions have no backup or only an outdated one.");
 
-  private RestoreSpec(Values values) {
+  private RestoreSpec(ParsedEntries values) {
     super(values);
   }
 
-  public Instant before() {
+  public Instant cutoffTime() {
     return OffsetDateTime.parse(value(BEFORE)).toInstant();
   }
 
   /**
    * Returns a map from the name of each listed topic in the backup to its name after the restore.
    */
-  public SortedMap<String, String> newNames() {
+  public SortedMap<String, String> restoredNamesByTopic() {
     SortedMap<String, String> names = new TreeMap<>();
     value(TOPICS)
         .forEach((name, target) ->
@@ -65,7 +65,7 @@ public final class RestoreSpec extends Fields<RestoreSpec> {
   }
 
   @Override
-  void check(Findings findings) {
+  void checkFieldConflicts(Findings findings) {
     try {
       OffsetDateTime.parse(value(BEFORE));
     } catch (DateTimeParseException e) {
@@ -83,7 +83,7 @@ public final class RestoreSpec extends Fields<RestoreSpec> {
           "add a topic, or remove topics to restore all of them");
     }
     Set<String> taken = new HashSet<>();
-    newNames().forEach((name, newName) -> {
+    restoredNamesByTopic().forEach((name, newName) -> {
       if (!taken.add(newName)) {
         findings.add(
             INVALID_NAME,
@@ -95,18 +95,18 @@ public final class RestoreSpec extends Fields<RestoreSpec> {
   }
 
   /** An entry of {@code restore.topics}. */
-  public static final class Target extends Fields<Target> {
-    private static final RecordType<Target> SHAPE =
-        new RecordType<>("a topic to restore", Target::new);
+  public static final class Target extends SpecSection<Target> {
+    private static final SectionType<Target> SECTION_TYPE =
+        new SectionType<>("a topic to restore", Target::new);
 
-    public static final Field<Target, String> AS = SHAPE.optional(
+    public static final Field<Target, String> AS = SECTION_TYPE.optional(
         "as",
         TopicSpec.NAME,
         "the same name",
         "The name of the restored topic. Consumer group offsets are not restored if the topic is"
             + " renamed.");
 
-    private Target(Values values) {
+    private Target(ParsedEntries values) {
       super(values);
     }
   }

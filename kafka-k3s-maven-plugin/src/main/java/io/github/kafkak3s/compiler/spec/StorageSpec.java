@@ -3,41 +3,41 @@ package io.github.kafkak3s.compiler.spec;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 
 /** The {@code storage} section of a pool, which describes the volumes of each pod. */
-public final class StorageSpec extends Fields<StorageSpec> {
+public final class StorageSpec extends SpecSection<StorageSpec> {
   public static final String LOG_DIR_PATTERN =
       "\\.|[A-Za-z0-9_][A-Za-z0-9._-]*(/[A-Za-z0-9_][A-Za-z0-9._-]*){0,4}(<id>)?";
 
-  static final RecordType<StorageSpec> SHAPE =
-      new RecordType<>("the volumes of each pod", StorageSpec::new);
+  static final SectionType<StorageSpec> SECTION_TYPE =
+      new SectionType<>("the volumes of each pod", StorageSpec::new);
 
-  public static final Field<StorageSpec, Quantity> SIZE = SHAPE.required(
+  public static final Field<StorageSpec, Quantity> SIZE = SECTION_TYPE.required(
       "size",
       FieldTypes.QUANTITY,
       "The size of each volume. The startup probe waits 15 minutes, or longer if the volume is so"
           + " large that recovering it at 100 MiB/s after a crash needs more time.");
-  public static final Field<StorageSpec, String> CLASS = SHAPE.optional(
+  public static final Field<StorageSpec, String> CLASS = SECTION_TYPE.optional(
       "class",
       FieldTypes.DNS_NAME,
       "local-path",
       "local-path",
       "The storage class. `local-path`, the K3s default, stores data in a directory on one"
           + " Kubernetes node and pins the pod to that node.");
-  public static final Field<StorageSpec, Integer> VOLUMES = SHAPE.optional(
+  public static final Field<StorageSpec, Integer> VOLUMES = SECTION_TYPE.optional(
       "volumes",
-      Types.integer(1, 20),
+      ValueTypes.integer(1, 20),
       1,
       "1",
       "The number of volumes per pod. More than one means JBOD. It cannot change later.");
-  public static final Field<StorageSpec, String> LOG_DIR = SHAPE.optional(
+  public static final Field<StorageSpec, String> LOG_DIR = SECTION_TYPE.optional(
       "logDir",
-      Types.text(
+      ValueTypes.text(
           "a directory such as data, kafka/data or kafka-log<id>, or a dot", LOG_DIR_PATTERN),
       "none (the volumes are new)",
       "The existing log directory on each volume. Set it only to reuse the volumes of"
           + " another installation. `<id>` is replaced by the node id, and `.` means the volume"
           + " root (see taking-over-disks.md).");
 
-  private StorageSpec(Values values) {
+  private StorageSpec(ParsedEntries values) {
     super(values);
   }
 }

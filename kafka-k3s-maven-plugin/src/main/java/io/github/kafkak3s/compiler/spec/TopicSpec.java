@@ -8,40 +8,40 @@ import java.util.Optional;
 import java.util.Set;
 
 /** An entry of {@code spec.topics}. */
-public final class TopicSpec extends Fields<TopicSpec> {
+public final class TopicSpec extends SpecSection<TopicSpec> {
   /**
    * A topic name, validated with Kafka's rules ({@code org.apache.kafka.common.internals.Topic}).
    */
-  static final ValueType<String> NAME = new Name();
+  static final ValueType<String> NAME = new TopicNameType();
 
-  static final RecordType<TopicSpec> SHAPE = new RecordType<>("a topic", TopicSpec::new);
+  static final SectionType<TopicSpec> SECTION_TYPE = new SectionType<>("a topic", TopicSpec::new);
 
-  public static final Field<TopicSpec, Integer> PARTITIONS = SHAPE.optional(
+  public static final Field<TopicSpec, Integer> PARTITIONS = SECTION_TYPE.optional(
       "partitions",
-      Types.integer(1, 10_000),
+      ValueTypes.integer(1, 10_000),
       "`num.partitions` when the topic is created",
       "The number of partitions. Increasing it adds partitions to an existing topic."
           + " Decreasing it is an error, because Kafka cannot remove partitions.");
-  public static final Field<TopicSpec, Integer> REPLICATION_FACTOR = SHAPE.optional(
+  public static final Field<TopicSpec, Integer> REPLICATION_FACTOR = SECTION_TYPE.optional(
       "replicationFactor",
-      Types.integer(1, 1000),
+      ValueTypes.integer(1, 1000),
       "`default.replication.factor` when the topic is created",
       "The replication factor. Changing it adds or removes replicas of an existing topic.");
-  public static final Field<TopicSpec, Map<String, Option>> CONFIG = SHAPE.optional(
+  public static final Field<TopicSpec, Map<String, Option>> CONFIG = SECTION_TYPE.optional(
       "config",
-      FieldTypes.OPTIONS,
+      FieldTypes.CONFIG_PROPERTIES,
       Map.of(),
       "none",
       "Topic config properties, validated against the Kafka version. All other properties"
           + " use the cluster's defaults, so overrides set by hand are removed.");
-  public static final Field<TopicSpec, State> STATE = SHAPE.optional(
+  public static final Field<TopicSpec, State> STATE = SECTION_TYPE.optional(
       "state",
-      Types.choice(State.values()),
+      ValueTypes.choice(State.values()),
       "the topic exists",
       "Set to `absent` to delete the topic and its records. Removing a topic from"
           + " kafka.yaml does not delete it.");
 
-  private TopicSpec(Values values) {
+  private TopicSpec(ParsedEntries values) {
     super(values);
   }
 
@@ -51,20 +51,20 @@ public final class TopicSpec extends Fields<TopicSpec> {
     ABSENT
   }
 
-  private record Name() implements ValueType.Scalar<String> {
+  private record TopicNameType() implements ValueType.Scalar<String> {
     private static final String SYNTAX = "[a-zA-Z0-9._-]{1,249}";
     /** Kafka's internal topics, which are configured through broker properties. */
-    private static final Set<String> INTERNAL = Set.of(
+    private static final Set<String> INTERNAL_TOPICS = Set.of(
         "__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata");
 
-    private static final String NAME = "a topic name";
+    private static final String TYPE_NAME = "a topic name";
     private static final String DEFINITION =
         "letters, digits, '.', '_' and '-', at most 249 characters";
 
     @Override
     public Optional<String> parse(YamlScalar scalar, Findings findings) {
       String name = scalar.text();
-      if (INTERNAL.contains(name)) {
+      if (INTERNAL_TOPICS.contains(name)) {
         findings.add(
             TopicRules.INVALID_NAME,
             scalar.place(),
@@ -73,7 +73,7 @@ public final class TopicSpec extends Fields<TopicSpec> {
         return Optional.empty();
       }
       if (!name.matches(SYNTAX) || name.equals(".") || name.equals("..")) {
-        return Types.reportInvalid(
+        return ValueTypes.reportInvalid(
             scalar, description(), suggestValidName(name), TopicRules.INVALID_NAME, findings);
       }
       return Optional.of(name);
@@ -102,12 +102,12 @@ public final class TopicSpec extends Fields<TopicSpec> {
 
     @Override
     public String description() {
-      return NAME + " (" + DEFINITION + ")";
+      return TYPE_NAME + " (" + DEFINITION + ")";
     }
 
     @Override
     public String describeForReferencePage(Map<String, String> types) {
-      return ValueType.registerNamedType(NAME, DEFINITION, types);
+      return ValueType.registerNamedType(TYPE_NAME, DEFINITION, types);
     }
   }
 }

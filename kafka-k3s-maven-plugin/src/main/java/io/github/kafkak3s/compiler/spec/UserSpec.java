@@ -5,64 +5,64 @@ import java.util.Map;
 import java.util.Set;
 
 /** An entry of {@code spec.users}. */
-public final class UserSpec extends Fields<UserSpec> {
+public final class UserSpec extends SpecSection<UserSpec> {
   /** Matches user names that can appear unescaped in a Secret name. */
-  public static final String KUBERNETES_NAME = FieldTypes.SUBDOMAIN;
+  public static final String KUBERNETES_NAME = FieldTypes.DNS_SUBDOMAIN_REGEX;
   /**
    * A user name that is safe in Kafka's tools, file names, certificates and the provisioner's state
    * file.
    */
-  static final ValueType<String> NAME = Types.name(
+  static final ValueType<String> NAME = ValueTypes.name(
       "a user name",
       "letters, digits, '.', '_', '-' and '@', at most 63 characters",
       "[A-Za-z0-9_][A-Za-z0-9._@-]*",
       63);
 
-  private static final ValueType<List<Located<String>>> PATTERNS = Types.listOf(Types.text(
+  private static final ValueType<List<Located<String>>> PATTERNS = ValueTypes.listOf(ValueTypes.text(
       "a name or prefix",
       "a name, `*` for all names, or a prefix followed by `*`, such as `orders.*`",
       "[A-Za-z0-9._-]{1,249}\\*?|\\*"));
-  private static final ValueType<String> GROUP_ID = Types.name(
+  private static final ValueType<String> GROUP_ID = ValueTypes.name(
       "a group id",
       "letters, digits, '.', '_' and '-', at most 200 characters",
       "[A-Za-z0-9._-]+",
       200);
 
-  static final RecordType<UserSpec> SHAPE = new RecordType<>("a user", UserSpec::new);
+  static final SectionType<UserSpec> SECTION_TYPE = new SectionType<>("a user", UserSpec::new);
 
-  public static final Field<UserSpec, List<Located<String>>> READS = SHAPE.optional(
+  public static final Field<UserSpec, List<Located<String>>> READS = SECTION_TYPE.optional(
       "reads",
       PATTERNS,
       List.of(),
       "none",
       "The topics that the user may read. `orders.*` matches every topic whose name starts"
           + " with `orders.`.");
-  public static final Field<UserSpec, List<Located<String>>> WRITES = SHAPE.optional(
+  public static final Field<UserSpec, List<Located<String>>> WRITES = SECTION_TYPE.optional(
       "writes", PATTERNS, List.of(), "none", "The topics that the user may write to.");
-  public static final Field<UserSpec, List<Located<String>>> GROUPS = SHAPE.optional(
+  public static final Field<UserSpec, List<Located<String>>> GROUPS = SECTION_TYPE.optional(
       "groups",
       PATTERNS,
       "the user's name, if it has `reads` but neither `streams` nor `connect`",
       "The consumer groups that the user may join.");
-  public static final Field<UserSpec, List<Located<String>>> TRANSACTIONS = SHAPE.optional(
+  public static final Field<UserSpec, List<Located<String>>> TRANSACTIONS = SECTION_TYPE.optional(
       "transactions", PATTERNS, List.of(), "none", "The transactional ids that the user may use.");
-  public static final Field<UserSpec, String> STREAMS = SHAPE.optional(
+  public static final Field<UserSpec, String> STREAMS = SECTION_TYPE.optional(
       "streams",
       GROUP_ID,
       "none",
       "The `application.id` of a Kafka Streams application. Grants access to its consumer"
           + " group, internal topics and transactional ids. List all other topics under `reads`"
           + " and `writes`.");
-  public static final Field<UserSpec, String> CONNECT = SHAPE.optional(
+  public static final Field<UserSpec, String> CONNECT = SECTION_TYPE.optional(
       "connect",
       GROUP_ID,
       "none",
       "The `group.id` of Kafka Connect workers. Grants access to that group, sink connector"
           + " groups, transactional ids, and the topics `<group.id>-configs`, `-offsets` and"
           + " `-status`. List the connectors' topics under `reads` and `writes`.");
-  public static final Field<UserSpec, String> MIRROR_FROM = SHAPE.optional(
+  public static final Field<UserSpec, String> MIRROR_FROM = SECTION_TYPE.optional(
       "mirrorFrom",
-      Types.name(
+      ValueTypes.name(
           "a cluster alias",
           "letters, digits, '_' and '-', at most 200 characters",
           "[A-Za-z0-9_-]+",
@@ -71,43 +71,43 @@ public final class UserSpec extends Fields<UserSpec> {
       "The alias of the cluster that MirrorMaker 2 copies from. Grants access to MirrorMaker's"
           + " group and internal topics, and read access to the topics in `writes`. List the"
           + " topics to copy under `writes`, and the consumer groups under `groups`.");
-  public static final Field<UserSpec, List<Located<Acl>>> ACLS = SHAPE.optional(
+  public static final Field<UserSpec, List<Located<Acl>>> ACLS = SECTION_TYPE.optional(
       "acls",
-      Types.listOf(Acl.SHAPE),
+      ValueTypes.listOf(Acl.SECTION_TYPE),
       List.of(),
       "none",
       "Additional ACLs, such as `{operations: [describe], resource: group, name: \"*\"}`.");
-  public static final Field<UserSpec, Map<String, Located<Integer>>> QUOTAS = SHAPE.optional(
+  public static final Field<UserSpec, Map<String, Located<Integer>>> QUOTAS = SECTION_TYPE.optional(
       "quotas",
-      Types.mapOf(
-          Types.text(
+      ValueTypes.mapOf(
+          ValueTypes.text(
               "a quota name (producer_byte_rate, consumer_byte_rate, request_percentage or"
                   + " controller_mutation_rate)",
               "producer_byte_rate|consumer_byte_rate|request_percentage|controller_mutation_rate"),
-          Types.integer(1, Integer.MAX_VALUE)),
+          ValueTypes.integer(1, Integer.MAX_VALUE)),
       Map.of(),
       "none",
       "Kafka client quotas, such as `{producer_byte_rate: 10485760}`.");
-  public static final Field<UserSpec, Boolean> SUPER_USER = SHAPE.optional(
+  public static final Field<UserSpec, Boolean> SUPER_USER = SECTION_TYPE.optional(
       "superUser",
-      Types.bool(),
+      ValueTypes.bool(),
       false,
       "false",
       "Whether the user is granted all operations on all resources.");
-  public static final Field<UserSpec, String> NAMESPACE = SHAPE.optional(
+  public static final Field<UserSpec, String> NAMESPACE = SECTION_TYPE.optional(
       "namespace",
       FieldTypes.DNS_LABEL,
       "the cluster's namespace",
       "The namespace of the user's application. `mvn kafka-k3s:secrets` writes a copy of"
           + " the user's Secret for that namespace.");
-  public static final Field<UserSpec, State> STATE = SHAPE.optional(
+  public static final Field<UserSpec, State> STATE = SECTION_TYPE.optional(
       "state",
-      Types.choice(State.values()),
+      ValueTypes.choice(State.values()),
       "the user exists",
       "Set to `absent` to delete the user's credentials, ACLs and quotas. Removing a user"
           + " from kafka.yaml does not delete it.");
 
-  private UserSpec(Values values) {
+  private UserSpec(ParsedEntries values) {
     super(values);
   }
 
@@ -187,39 +187,39 @@ public final class UserSpec extends Fields<UserSpec> {
   }
 
   /** An entry of a user's {@code acls}. */
-  public static final class Acl extends Fields<Acl> {
-    private static final RecordType<Acl> SHAPE = new RecordType<>("an ACL", Acl::new);
+  public static final class Acl extends SpecSection<Acl> {
+    private static final SectionType<Acl> SECTION_TYPE = new SectionType<>("an ACL", Acl::new);
 
-    public static final Field<Acl, PermissionType> TYPE = SHAPE.optional(
+    public static final Field<Acl, PermissionType> TYPE = SECTION_TYPE.optional(
         "type",
-        Types.choice(PermissionType.values()),
+        ValueTypes.choice(PermissionType.values()),
         PermissionType.ALLOW,
         "allow",
         "Whether the ACL allows or denies the operations. `deny` overrides all allow rules,"
             + " including `superUser`.");
-    public static final Field<Acl, List<Located<Operation>>> OPERATIONS = SHAPE.required(
+    public static final Field<Acl, List<Located<Operation>>> OPERATIONS = SECTION_TYPE.required(
         "operations",
-        Types.listOf(Types.choice(Operation.values())),
+        ValueTypes.listOf(ValueTypes.choice(Operation.values())),
         "The Kafka ACL operations. `two-phase-commit` requires Kafka 4.1 or later.");
     public static final Field<Acl, Resource> RESOURCE =
-        SHAPE.required("resource", Types.choice(Resource.values()), "The type of the resource.");
-    public static final Field<Acl, String> RESOURCE_NAME = SHAPE.optional(
+        SECTION_TYPE.required("resource", ValueTypes.choice(Resource.values()), "The type of the resource.");
+    public static final Field<Acl, String> RESOURCE_NAME = SECTION_TYPE.optional(
         "name",
-        Types.text(
+        ValueTypes.text(
             "a name or prefix",
             "a name, `*` for all names, or a prefix followed by `*`, such as `orders.*`",
             "[!-~]+"),
         "*",
         "all resources of the type",
         "The name of the resource.");
-    public static final Field<Acl, String> CLIENT = SHAPE.optional(
+    public static final Field<Acl, String> HOST = SECTION_TYPE.optional(
         "host",
-        Types.text("an IP address", "[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-f:]*:[0-9a-f:]*|\\*"),
+        ValueTypes.text("an IP address", "[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-f:]*:[0-9a-f:]*|\\*"),
         "*",
         "every host",
         "The IP address of the client, as the broker sees it.");
 
-    private Acl(Values values) {
+    private Acl(ParsedEntries values) {
       super(values);
     }
   }

@@ -47,7 +47,7 @@ interface ValueType<T> {
   }
 
   /** Returns the sections nested in this type by relative path, for the reference page. */
-  default Map<String, RecordType<?>> nestedSections() {
+  default Map<String, SectionType<?>> nestedSections() {
     return Map.of();
   }
 
@@ -66,7 +66,7 @@ interface ValueType<T> {
     default Optional<T> read(YamlNode node, Findings findings) {
       return node instanceof YamlScalar scalar && !scalar.isNull()
           ? parse(scalar, findings)
-          : Types.reportWrongType(node, description(), findings);
+          : ValueTypes.reportWrongType(node, description(), findings);
     }
   }
 }

@@ -45,7 +45,7 @@ final class BreakingChanges {
   /**
    * Returns the rule ids that the user accepted in this run and that the manifests do not list yet.
    */
-  Set<String> newlyAccepted() {
+  Set<String> newlyAcceptedRuleIds() {
     return newlyAccepted;
   }
 
@@ -63,16 +63,16 @@ final class BreakingChanges {
    * Reports a breaking change at its location in the committed manifest, and returns whether the
    * change is rejected.
    */
-  boolean add(Rule rule, Place place, String message, String help) {
-    return add(rule, place, message, help, "to continue anyway");
+  boolean reportChange(Rule rule, Place place, String message, String help) {
+    return reportUnlessAccepted(rule, place, message, help, "to continue anyway");
   }
 
   /** Reports a change that is safe only after the user runs a command in the cluster. */
-  void addAfterCommand(Rule rule, Place place, String message, String help) {
-    add(rule, place, message, help, "once that is done, or if nothing runs yet");
+  void reportChangeNeedingCommand(Rule rule, Place place, String message, String help) {
+    reportUnlessAccepted(rule, place, message, help, "once that is done, or if nothing runs yet");
   }
 
-  private boolean add(Rule rule, Place place, String message, String help, String when) {
+  private boolean reportUnlessAccepted(Rule rule, Place place, String message, String help, String when) {
     boolean isError = rule.severity() == Severity.ERROR;
     boolean isAccepted = accepted.contains(rule.id()) || inManifests.contains(rule.id());
     boolean isRejected = isError && !isAccepted;

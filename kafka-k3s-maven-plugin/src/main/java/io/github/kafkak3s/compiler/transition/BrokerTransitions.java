@@ -1,10 +1,10 @@
 package io.github.kafkak3s.compiler.transition;
 
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.DIGEST_KEPT;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.STALE_IMAGE_DIGEST;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.DOWNGRADE;
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.OLD_CLIENTS;
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLL;
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.SIMULTANEOUS_ROLL;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.OLD_CLIENTS_REJECTED;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.SIMULTANEOUS_RESTART;
 
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
@@ -21,13 +21,13 @@ import java.util.Map;
 import java.util.Set;
 
 /** Checks how a change affects the data and availability of running brokers. */
-record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
+record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
   private static final int MAX_LISTED_NAMES = 4;
 
-  void compare() {
-    compareDigests();
-    compareKubernetesNodes();
-    compareReleases();
+  void checkChanges() {
+    checkStaleImageDigests();
+    checkRequiredKubernetesNodeCount();
+    checkKafkaVersionChange();
     checkRollingRestarts();
   }
 
@@ -35,11 +35,11 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * Warns if pod anti-affinity now requires more Kubernetes nodes than before. With too few nodes,
    * one pod stays Pending, and after a restart of all pods, that pod could be a controller.
    */
-  private void compareKubernetesNodes() {
+  private void checkRequiredKubernetesNodeCount() {
     int needed = requiredKubernetesNodeCount(after);
     if (needed > Math.max(1, requiredKubernetesNodeCount(before))) {
       breaking.addStep(
-          ROLL,
+          ROLLING_RESTART,
           "%s pods must be on different Kubernetes nodes now: with fewer nodes than that, one stays Pending, and after a restart of all it may be a controller"
               .formatted(needed));
     }
@@ -49,7 +49,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * Estimates how many Kubernetes nodes the pods need. For each pod it counts the pod itself and
    * all pods that anti-affinity keeps off its node, and returns the largest count.
    */
-  private static int requiredKubernetesNodeCount(ClusterFacts facts) {
+  private static int requiredKubernetesNodeCount(IndexedBundle facts) {
     Collection<KafkaNode> nodes = facts.nodes().values();
     return nodes.stream()
         .mapToInt(node -> (int) nodes.stream()
@@ -60,27 +60,27 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /** Returns whether this is an upgrade to Kafka 4, which drops support for old clients. */
-  private boolean rejectsOldClients() {
-    return before.isBefore(Threshold.NO_OLD_CLIENTS)
+  private boolean upgradeDropsOldClients() {
+    return before.isReleaseBefore(Threshold.NO_OLD_CLIENTS)
         && after.release().isPresent()
-        && !after.isBefore(Threshold.NO_OLD_CLIENTS);
+        && !after.isReleaseBefore(Threshold.NO_OLD_CLIENTS);
   }
 
   /**
    * Reports an image whose tag changed but whose digest did not. The digest determines which image
    * runs, so the new tag has no effect.
    */
-  private void compareDigests() {
+  private void checkStaleImageDigests() {
     Map<String, Container> next = after.containers();
     Set<String> reported = new HashSet<>();
     before.containers().forEach((name, container) -> {
       ImageRef was = container.image();
       ImageRef now = next.getOrDefault(name, container).image();
-      if (now.contradicts(was) && reported.add(now.text())) {
+      if (now.hasSameDigestButOtherVersion(was) && reported.add(now.text())) {
         String old = was.tag().orElse("");
         String tag = now.tag().orElse("");
-        breaking.add(
-            DIGEST_KEPT,
+        breaking.reportChange(
+            STALE_IMAGE_DIGEST,
             container.node().placeOf("image"),
             "%s changes from %s to %s, but its digest stays, which decides what runs: still %s"
                 .formatted(now.repository(), old, tag, old),
@@ -93,10 +93,10 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * Reports upgrades to Kafka 4 and downgrades. Patch downgrades are allowed, since they do not
    * change the metadata format.
    */
-  private void compareReleases() {
-    if (rejectsOldClients()) {
+  private void checkKafkaVersionChange() {
+    if (upgradeDropsOldClients()) {
       breaking.addStep(
-          OLD_CLIENTS,
+          OLD_CLIENTS_REJECTED,
           "before the push, look for old clients: Kafka 4 rejects Java clients before 0.11, and"
               + " supports them from 2.1 on. To find old clients on the running brokers: mvn"
               + " kafka-k3s:explain -Drule=KK9520");
@@ -108,7 +108,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
           && now.isReleaseKnown()
           && now.release().compareTo(was.release()) < 0
           && !now.release().minorVersion().equals(was.release().minorVersion())) {
-        breaking.add(
+        breaking.reportChange(
             DOWNGRADE,
             was.container().node().placeOf("image"),
             ("Kafka is downgraded from %s to %s: an older release does not start on "
@@ -138,13 +138,13 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     }
     if (!sets.isEmpty()) {
       breaking.addStep(
-          ROLL,
+          ROLLING_RESTART,
           "this change restarts the pods of %s: push it while every pod is ready"
               .formatted(joinAbbreviated(sets)));
     }
     Map<String, KafkaNode> voting = before.nodes(Role.CONTROLLER);
-    List<String> controllers = setsContaining(voting, sets);
-    List<String> brokers = setsContaining(before.nodes(Role.BROKER), sets);
+    List<String> controllers = statefulSetsContaining(voting, sets);
+    List<String> brokers = statefulSetsContaining(before.nodes(Role.BROKER), sets);
     int voters = voting.size();
     if (controllers.size() > 1 && controllers.size() > (voters - 1) / 2) {
       reportSimultaneousRestart(
@@ -160,8 +160,8 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   private void reportSimultaneousRestart(List<String> sets, String consequence) {
-    breaking.add(
-        SIMULTANEOUS_ROLL,
+    breaking.reportChange(
+        SIMULTANEOUS_RESTART,
         before.statefulSets().get(sets.get(0)).place(),
         "this change restarts a pod of %s StatefulSets at the same time (%s): %s"
             .formatted(sets.size(), joinAbbreviated(sets), consequence),
@@ -171,7 +171,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /** Returns the StatefulSets whose first pod is in {@code pods}. */
-  private static List<String> setsContaining(Map<String, KafkaNode> pods, List<String> sets) {
+  private static List<String> statefulSetsContaining(Map<String, KafkaNode> pods, List<String> sets) {
     return sets.stream().filter(set -> pods.containsKey(set + "-0")).toList();
   }
 

@@ -8,17 +8,17 @@ import java.util.Set;
  * The differences between the new and the committed bundles. All collections are sorted by bundle
  * directory, which is also the key of the maps.
  *
- * @param added the directories of new clusters
- * @param minIsr the old {@code min.insync.replicas} of each running cluster that will keep this
+ * @param newClusterDirectories the directories of new clusters
+ * @param retainedMinIsr the old {@code min.insync.replicas} of each running cluster that will keep this
  *     value even though the new bundle changes it
  * @param steps the required manual steps
- * @param deletions the command that deletes removed objects, which {@code kubectl apply} does not
+ * @param deleteCommands the command that deletes removed objects, which {@code kubectl apply} does not
  *     prune
- * @param accepted the newly accepted rule ids, to be recorded in the manifests
+ * @param acceptedRuleIds the newly accepted rule ids, to be recorded in the manifests
  */
 public record BundleChanges(
-    Set<String> added,
-    Map<String, Integer> minIsr,
+    Set<String> newClusterDirectories,
+    Map<String, Integer> retainedMinIsr,
     Map<String, List<ManualStep>> steps,
-    Map<String, String> deletions,
-    Map<String, String> accepted) {}
+    Map<String, String> deleteCommands,
+    Map<String, String> acceptedRuleIds) {}

@@ -8,7 +8,7 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlSource;
-import io.github.kafkak3s.manifests.bundle.Ownership;
+import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -32,18 +32,18 @@ public final class CommittedBundles {
   private final String name;
   private final Map<String, Optional<String>> others;
   private final Map<String, String> accepted;
-  private final Map<String, Source> sources;
+  private final Map<String, FileReadResult> sources;
   private final boolean isRenewed;
 
   /** The result of reading a file or directory: its text, if any, and any errors. */
-  private record Source(Optional<String> text, List<Finding> errors) {}
+  private record FileReadResult(Optional<String> text, List<Finding> errors) {}
 
   private CommittedBundles(
       Path output,
       String name,
       Map<String, Optional<String>> others,
       Map<String, String> accepted,
-      Map<String, Source> sources,
+      Map<String, FileReadResult> sources,
       boolean isRenewed) {
     this.output = output;
     this.name = name;
@@ -70,7 +70,7 @@ public final class CommittedBundles {
    * @param changedFiles the files that differ from the disk, by path such as {@code kafka/x.yaml};
    *     an empty value means that the commit lacks the file
    */
-  public CommittedBundles withFiles(String name, Map<String, Optional<String>> changedFiles) {
+  public CommittedBundles ofOtherCommit(String name, Map<String, Optional<String>> changedFiles) {
     Map<String, Optional<String>> ofBundles = new TreeMap<>(changedFiles);
     ofBundles.keySet().removeIf(file -> file.split("/", -1).length != 2);
     return new CommittedBundles(
@@ -94,7 +94,7 @@ public final class CommittedBundles {
     return new CommittedBundles(output, name, others, accepted, sources, true);
   }
 
-  public boolean isRenewed() {
+  public boolean adoptsCurrentDefaults() {
     return isRenewed;
   }
 
@@ -104,11 +104,11 @@ public final class CommittedBundles {
    *
    * @param formerDirectory the directory in which the bundle is currently committed
    */
-  public String accepted(String directory, String formerDirectory) {
+  public String acceptedRuleIds(String directory, String formerDirectory) {
     String before = "";
     for (String file : listFileNames(formerDirectory, file -> file.endsWith("-statefulset.yaml"))) {
       String each =
-          readGeneratedFile(formerDirectory, file).map(AcceptedChanges::read).orElse("");
+          readGeneratedFile(formerDirectory, file).map(AcceptedChanges::readFromManifest).orElse("");
       before = each.length() > before.length() ? each : before;
     }
     return AcceptedChanges.join(before, accepted.getOrDefault(directory, ""));
@@ -143,7 +143,7 @@ public final class CommittedBundles {
     return List.copyOf(names);
   }
 
-  String name(String directory) {
+  String displayNameOf(String directory) {
     return name + "/" + directory;
   }
 
@@ -164,7 +164,7 @@ public final class CommittedBundles {
    * Returns the contents of the generated files in a directory whose names end with the given
    * suffix.
    */
-  public List<String> filesEndingWith(String directory, String suffix) {
+  public List<String> readFilesEndingWith(String directory, String suffix) {
     return listFileNames(directory, file -> file.endsWith(suffix)).stream()
         .flatMap(file -> readGeneratedFile(directory, file).stream())
         .toList();
@@ -181,7 +181,7 @@ public final class CommittedBundles {
   Map<String, String> readGeneratedFiles(String directory, Findings findings) {
     Map<String, String> files = new TreeMap<>();
     for (String file : listFileNames(directory, file -> true)) {
-      Source source = readCached(directory + "/" + file);
+      FileReadResult source = readCached(directory + "/" + file);
       source.errors().forEach(findings::add);
       source.text().ifPresent(text -> files.put(file, text));
     }
@@ -200,10 +200,10 @@ public final class CommittedBundles {
         Finding fault = new Finding(
             InputRules.UNREADABLE_INPUT,
             Severity.ERROR,
-            Place.ofFile(name(directory)),
+            Place.ofFile(displayNameOf(directory)),
             "this cannot be read: " + YamlSource.describeError(e),
             "");
-        sources.put(directory, new Source(Optional.empty(), List.of(fault)));
+        sources.put(directory, new FileReadResult(Optional.empty(), List.of(fault)));
       }
     }
     String prefix = directory + "/";
@@ -214,11 +214,11 @@ public final class CommittedBundles {
     return names;
   }
 
-  private Source readCached(String file) {
-    return sources.computeIfAbsent(file, this::read);
+  private FileReadResult readCached(String file) {
+    return sources.computeIfAbsent(file, this::readFile);
   }
 
-  private Source read(String file) {
+  private FileReadResult readFile(String file) {
     Findings faults = new Findings();
     Path path = output.resolve(file);
     Optional<String> text = Optional.empty();
@@ -227,9 +227,9 @@ public final class CommittedBundles {
     } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
       text = YamlSource.read(path, name + "/" + file, YamlLimits.MANIFESTS, faults);
     }
-    return new Source(
+    return new FileReadResult(
         text.map(each -> each.replace("\r\n", "\n"))
-            .filter(each -> each.startsWith(Ownership.HEADER)),
+            .filter(each -> each.startsWith(GeneratedFileMarkers.HEADER)),
         faults.sorted());
   }
 }

@@ -4,7 +4,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.MIN_ISR_CHANGE
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.NOT_RETROACTIVE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.REPLICATION_CHANGED;
 
-import io.github.kafkak3s.compiler.transition.ClusterFacts.Fact;
+import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
@@ -19,14 +19,14 @@ import java.util.Optional;
  * Checks changes to settings that only take effect when a disk is formatted or a topic is created.
  * A running cluster keeps the old values.
  */
-record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
+record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
   private static final String MIN_ISR = "min.insync.replicas";
   private static final String PARTITIONS = "num.partitions";
-  private static final String TIERED = "remote.log.storage.system.enable";
+  private static final String TIERED_STORAGE_ENABLE = "remote.log.storage.system.enable";
 
-  private static final String FACTOR = "default.replication.factor";
+  private static final String DEFAULT_REPLICATION_FACTOR = "default.replication.factor";
 
-  private static final Map<String, String> INTERNAL = internalTopicsByPrefix();
+  private static final Map<String, String> INTERNAL_TOPICS_BY_PREFIX = internalTopicsByPrefix();
 
   private static Map<String, String> internalTopicsByPrefix() {
     Map<String, String> topics = new LinkedHashMap<>();
@@ -36,10 +36,10 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     return topics;
   }
 
-  void compare() {
-    compareMetadata();
-    compareFactors();
-    INTERNAL.forEach(this::compareTopic);
+  void checkChanges() {
+    compareMetadataVersions();
+    compareReplicationFactors();
+    INTERNAL_TOPICS_BY_PREFIX.forEach(this::compareInternalTopic);
     if (isChanged(PARTITIONS)) {
       breaking.addStep(
           NOT_RETROACTIVE,
@@ -47,13 +47,13 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
           buildToolCommand(
               "kafka-topics", "--alter --topic … --partitions " + settingValue(after, PARTITIONS)));
     }
-    keptMinIsr().ifPresent(this::compareMinIsr);
-    if (settingValue(before, TIERED).equals("true")
-        && !settingValue(after, TIERED).equals("true")) {
-      breaking.add(
+    findRetainedMinIsr().ifPresent(this::compareMinIsr);
+    if (settingValue(before, TIERED_STORAGE_ENABLE).equals("true")
+        && !settingValue(after, TIERED_STORAGE_ENABLE).equals("true")) {
+      breaking.reportChange(
           NOT_RETROACTIVE,
-          before.explicitSetting(TIERED).orElseThrow().place(),
-          TIERED + " is no longer true, but topics stay tiered: brokers do not start while a topic"
+          before.explicitSetting(TIERED_STORAGE_ENABLE).orElseThrow().place(),
+          TIERED_STORAGE_ENABLE + " is no longer true, but topics stay tiered: brokers do not start while a topic"
               + " with remote.storage.enable=true exists",
           "first write remote.storage.enable: false and remote.log.delete.on.disable: true into the"
               + " config of each such topic; this deletes its uploaded records");
@@ -66,7 +66,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
         "kafka-configs",
         "--alter --entity-type brokers --entity-default --add-config %s=%s"
             .formatted(MIN_ISR, now));
-    if (settingValue(before, FACTOR).equals("1") && isChanged(FACTOR)) {
+    if (settingValue(before, DEFAULT_REPLICATION_FACTOR).equals("1") && isChanged(DEFAULT_REPLICATION_FACTOR)) {
       // Raise min ISR last: a new replica counts towards the replication factor immediately, but is
       // not in sync until its data has been copied.
       breaking.addStep(
@@ -76,7 +76,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
           command);
       return;
     }
-    breaking.addAfterCommand(
+    breaking.reportChangeNeedingCommand(
         MIN_ISR_CHANGE_IGNORED,
         before.explicitSetting(MIN_ISR).orElseThrow().place(),
         "%s changes from %s to %s only in the files: a cluster formed by Kafka 4.1 or"
@@ -85,13 +85,13 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
         "set it in the running cluster first: " + command);
   }
 
-  private void compareTopic(String prefix, String topic) {
+  private void compareInternalTopic(String prefix, String topic) {
     String partitions = prefix + "num.partitions";
     if (isChanged(partitions)) {
       before
           .explicitSetting(partitions)
           .or(() -> before.explicitSetting(PARTITIONS))
-          .ifPresent(was -> breaking.add(
+          .ifPresent(was -> breaking.reportChange(
               NOT_RETROACTIVE,
               was.place(),
               "%s changes from %s to %s, but %s keeps the partitions it was created with"
@@ -103,16 +103,16 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
               "leave it as it was: groups and transactions are located by the number of "
                   + "partitions"));
     }
-    compareTopicOption(prefix + "min.isr", topic, MIN_ISR);
-    compareTopicOption(prefix + "segment.bytes", topic, "segment.bytes");
+    compareInternalTopicSetting(prefix + "min.isr", topic, MIN_ISR);
+    compareInternalTopicSetting(prefix + "segment.bytes", topic, "segment.bytes");
   }
 
   /**
    * Adds a manual step if a broker property changes that Kafka copies into an internal topic's
    * config only when it creates the topic.
    */
-  private void compareTopicOption(String option, String topic, String topicProperty) {
-    if (isChanged(option) && !isProvisioned(topic, topicProperty)) {
+  private void compareInternalTopicSetting(String option, String topic, String topicProperty) {
+    if (isChanged(option) && !isUpdatedByProvisioner(topic, topicProperty)) {
       breaking.addStep(
           NOT_RETROACTIVE,
           "set %s of %s, which keeps %s"
@@ -130,12 +130,12 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
    * will update it. The value is stored there if the provisioner has set it, or if the cluster was
    * formed with eligible leader replicas (Kafka 4.1 or later).
    */
-  Optional<Integer> keptMinIsr() {
+  Optional<Integer> findRetainedMinIsr() {
     String provisioned = "default " + MIN_ISR;
-    boolean isFormed = !before.isBefore(Threshold.ELIGIBLE_LEADERS)
+    boolean isFormed = !before.isReleaseBefore(Threshold.ELIGIBLE_LEADERS)
         && before
-            .formatReleaseVersion()
-            .map(Threshold.ELIGIBLE_LEADERS::isInMetadataVersion)
+            .storageFormatReleaseVersion()
+            .map(Threshold.ELIGIBLE_LEADERS::appliesToMetadataVersion)
             .orElse(true);
     boolean isKept = isChanged(MIN_ISR)
         && !after.desiredState().containsKey(provisioned)
@@ -145,7 +145,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   private String buildToolCommand(String tool, String arguments) {
-    return ClusterFacts.toolCommandsFor(before, after).buildCommandLine(tool, "", arguments);
+    return IndexedBundle.toolCommandsFor(before, after).buildCommandLine(tool, "", arguments);
   }
 
   private boolean isChanged(String option) {
@@ -158,15 +158,15 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
    * Returns whether the provisioner updates this setting on existing topics, as it does after a
    * scale-up.
    */
-  private boolean isProvisioned(String topic, String option) {
-    Fact options = after.desiredState().get("replicate " + topic);
+  private boolean isUpdatedByProvisioner(String topic, String option) {
+    LocatedString options = after.desiredState().get("replicate " + topic);
     return options != null && options.text().contains(option + "=");
   }
 
-  private static String settingValue(ClusterFacts facts, String option) {
+  private static String settingValue(IndexedBundle facts, String option) {
     // Bundles set the replication of internal topics explicitly, so fall back to Kafka's default
     // only for their partition count and segment size.
-    boolean hasDefault = INTERNAL.keySet().stream().anyMatch(option::startsWith)
+    boolean hasDefault = INTERNAL_TOPICS_BY_PREFIX.keySet().stream().anyMatch(option::startsWith)
         && (option.endsWith(PARTITIONS) || option.endsWith("segment.bytes"));
     return facts.explicitSetting(option, hasDefault ? facts.defaultOf(option) : "");
   }
@@ -175,16 +175,16 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
    * Adds a manual step if a default replication factor changes, because Kafka applies the new value
    * only to new topics.
    */
-  private void compareFactors() {
-    if (isProvisioned("*", "replicas") && isChanged(FACTOR)) {
+  private void compareReplicationFactors() {
+    if (isUpdatedByProvisioner("*", "replicas") && isChanged(DEFAULT_REPLICATION_FACTOR)) {
       return;
     }
     List<String> kept = new ArrayList<>();
     Map<String, String> factors = new LinkedHashMap<>();
-    INTERNAL.forEach((prefix, topic) -> factors.put(prefix + "replication.factor", topic));
-    factors.put(FACTOR, "topics created with defaults");
+    INTERNAL_TOPICS_BY_PREFIX.forEach((prefix, topic) -> factors.put(prefix + "replication.factor", topic));
+    factors.put(DEFAULT_REPLICATION_FACTOR, "topics created with defaults");
     factors.forEach((option, topics) -> {
-      boolean isRaised = isProvisioned(topics, "replicas")
+      boolean isRaised = isUpdatedByProvisioner(topics, "replicas")
           && Digits.parseOrMinusOne(settingValue(after, option), 4)
               > Digits.parseOrMinusOne(settingValue(before, option), 4);
       if (isChanged(option) && !isRaised) {
@@ -201,7 +201,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /** Checks changes to the metadata version, which is either explicit or the release's default. */
-  private void compareMetadata() {
+  private void compareMetadataVersions() {
     Optional<String> was = metadataVersionOf(before);
     Optional<String> now = metadataVersionOf(after);
     if (was.isEmpty() || now.isEmpty()) {
@@ -219,7 +219,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     } else if (order < 0 && minorVersionOf(before).equals(minorVersionOf(after))) {
       before.clusterIds().stream()
           .findFirst()
-          .ifPresent(script -> breaking.add(
+          .ifPresent(script -> breaking.reportChange(
               NOT_RETROACTIVE,
               script.place(),
               ("disks would be formatted with metadata version %s, not %s: a running"
@@ -229,11 +229,11 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     }
   }
 
-  private static Optional<String> metadataVersionOf(ClusterFacts facts) {
-    return facts.formatReleaseVersion().or(() -> minorVersionOf(facts));
+  private static Optional<String> metadataVersionOf(IndexedBundle facts) {
+    return facts.storageFormatReleaseVersion().or(() -> minorVersionOf(facts));
   }
 
-  private static Optional<String> minorVersionOf(ClusterFacts facts) {
+  private static Optional<String> minorVersionOf(IndexedBundle facts) {
     return facts.release().map(KafkaRelease::minorVersion);
   }
 }

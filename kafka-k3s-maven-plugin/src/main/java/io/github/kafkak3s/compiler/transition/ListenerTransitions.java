@@ -1,8 +1,8 @@
 package io.github.kafkak3s.compiler.transition;
 
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.LISTENER_MOVED;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.CLIENT_LISTENER_CHANGED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.SECRET_NEEDED;
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.TWO_PHASE_NEEDED;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.TWO_PHASE_LISTENER_CHANGE;
 
 import io.github.kafkak3s.compiler.transition.NodeListeners.Endpoint;
 import io.github.kafkak3s.core.kafka.Role;
@@ -16,8 +16,8 @@ import java.util.Set;
  * Checks listener changes. During a rolling restart, old and new Kafka nodes must still be able to
  * connect to each other.
  */
-record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
-  void compare() {
+record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
+  void checkChanges() {
     boolean isAlone = before.nodes().size() == 1 && after.nodes().size() == 1;
     for (Role role : Role.values()) {
       Optional<NodeListeners> was = listenersOfRole(before, role);
@@ -31,14 +31,14 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
     }
     firstNodeWithRole(before, Role.BROKER)
         .ifPresent(node ->
-            listenersOfRole(after, Role.BROKER).ifPresent(now -> compareClients(node, now)));
+            listenersOfRole(after, Role.BROKER).ifPresent(now -> compareClientListeners(node, now)));
   }
 
-  private static Optional<KafkaNode> firstNodeWithRole(ClusterFacts cluster, Role role) {
+  private static Optional<KafkaNode> firstNodeWithRole(IndexedBundle cluster, Role role) {
     return cluster.nodes(role).values().stream().findFirst();
   }
 
-  private static Optional<NodeListeners> listenersOfRole(ClusterFacts cluster, Role role) {
+  private static Optional<NodeListeners> listenersOfRole(IndexedBundle cluster, Role role) {
     return firstNodeWithRole(cluster, role).map(NodeListeners::of);
   }
 
@@ -47,8 +47,8 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
    * restart. Returns whether a finding was reported.
    */
   private boolean reportIfUnreachable(Role role, NodeListeners was, NodeListeners now) {
-    String old = was.listenerFor(role);
-    String next = now.listenerFor(role);
+    String old = was.listenerNameFor(role);
+    String next = now.listenerNameFor(role);
     boolean isKnown =
         was.listenersByName().containsKey(old) && now.listenersByName().containsKey(next);
     if (!isKnown || now.hasSameListener(old, was) && was.hasSameListener(next, now)) {
@@ -56,8 +56,8 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
     }
     boolean isToTls = now.listenersByName().get(next).protocol().isEncrypted();
     String step = isToTls == was.hasSameListener(next, now) ? "open" : "used";
-    breaking.add(
-        TWO_PHASE_NEEDED,
+    breaking.reportChange(
+        TWO_PHASE_LISTENER_CHANGE,
         was.place(),
         "the %s listener changes from %s to %s in one step: during the rolling restart, old and new nodes cannot connect to each other"
             .formatted(
@@ -71,23 +71,23 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
     return true;
   }
 
-  private void compareClients(KafkaNode node, NodeListeners now) {
+  private void compareClientListeners(KafkaNode node, NodeListeners now) {
     NodeListeners was = NodeListeners.of(node);
     List<String> gone = new ArrayList<>();
     List<String> kept = new ArrayList<>();
     was.listenersByName().forEach((name, listener) -> {
-      if (before.isForClients(node, listener.port())) {
+      if (before.isClientPort(node, listener.port())) {
         (now.hasSameListener(name, was) ? kept : gone).add(name);
       }
     });
     if (!gone.isEmpty()) {
       String first = gone.get(0);
-      String known = was.listenersByName().get(first).external();
+      String known = was.listenersByName().get(first).externalAddress();
       Optional<String> next = Optional.ofNullable(now.listenersByName().get(first))
-          .map(Endpoint::external)
+          .map(Endpoint::externalAddress)
           .filter(to -> !to.equals(known));
-      breaking.add(
-          LISTENER_MOVED,
+      breaking.reportChange(
+          CLIENT_LISTENER_CHANGED,
           was.place(),
           was.describeListener(first)
               + next.map(to -> (to.isEmpty()
@@ -98,12 +98,12 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
                       + " have restarted"),
           kept.stream()
               .filter(
-                  name -> was.listenersByName().get(name).external().isEmpty() == known.isEmpty())
+                  name -> was.listenersByName().get(name).externalAddress().isEmpty() == known.isEmpty())
               .findFirst()
               .map(name -> "move the clients to " + was.describeListener(name) + " first")
               .orElseGet(() -> helpForKeepingListener(first, was, now)));
     }
-    compareCertificate(was, now);
+    checkCertificateHostNames(was, now);
   }
 
   /**
@@ -113,7 +113,7 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
   private static String helpForKeepingListener(String name, NodeListeners was, NodeListeners now) {
     Endpoint gone = was.listenersByName().get(name);
     boolean isReplaced = !now.listenersByName().containsKey(name)
-        && gone.external().isEmpty()
+        && gone.externalAddress().isEmpty()
         && now.listenersByName().values().stream()
             .anyMatch(each -> each.protocol().equals(gone.protocol()));
     return isReplaced
@@ -126,9 +126,9 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
    * Adds a manual step to renew the certificate if the change introduces external host names that
    * the existing certificate lacks.
    */
-  private void compareCertificate(NodeListeners was, NodeListeners now) {
-    Set<String> names = now.externalNames();
-    names.removeAll(was.externalNames());
+  private void checkCertificateHostNames(NodeListeners was, NodeListeners now) {
+    Set<String> names = now.externalHostNames();
+    names.removeAll(was.externalHostNames());
     Set<String> secrets = after.certificateSecretNames();
     secrets.retainAll(before.certificateSecretNames());
     secrets.retainAll(after.missingSecretNames());

@@ -19,14 +19,14 @@ import java.util.stream.Collectors;
  * The listeners of a Kafka node, as seen by its clients.
  *
  * @param listenersByName the listeners by name
- * @param namesWithOwnCertificate the names of the listeners that have their own certificate
+ * @param namesWithCustomCertificate the names of the listeners that have their own certificate
  * @param interBroker the name of the inter-broker listener; may be empty
  * @param controller the name of the controller listener; may be empty
  * @param place the source location of the node's config
  */
 record NodeListeners(
     Map<String, Endpoint> listenersByName,
-    Set<String> namesWithOwnCertificate,
+    Set<String> namesWithCustomCertificate,
     String interBroker,
     String controller,
     Place place) {
@@ -35,11 +35,11 @@ record NodeListeners(
    *
    * @param protocol the security protocol
    * @param requiresCertificate whether clients need a certificate
-   * @param external the external bootstrap address, such as {@code k3s.lan:31090}; empty for an
+   * @param externalAddress the external bootstrap address, such as {@code k3s.lan:31090}; empty for an
    *     internal listener
    */
   record Endpoint(
-      int port, SecurityProtocol protocol, boolean requiresCertificate, String external) {
+      int port, SecurityProtocol protocol, boolean requiresCertificate, String externalAddress) {
     @Override
     public String toString() {
       return "%s%s on port %s%s"
@@ -47,26 +47,26 @@ record NodeListeners(
               protocol,
               requiresCertificate ? " with client certificates" : "",
               port,
-              external.isEmpty() ? "" : ", external address " + external);
+              externalAddress.isEmpty() ? "" : ", external address " + externalAddress);
     }
   }
 
   static NodeListeners of(KafkaNode node) {
-    String interBroker = node.declared().interBrokerListener().orElse("");
+    String interBroker = node.declaredConfig().interBrokerListener().orElse("");
     Optional<ListenerAddress> internal = node.listeners().stream()
         .filter(listener -> listener.name().equals(interBroker))
         .findFirst()
-        .flatMap(NodeListener::advertised);
+        .flatMap(NodeListener::advertisedAddress);
     Map<String, Endpoint> open = new LinkedHashMap<>();
     for (NodeListener listener : node.listeners()) {
       open.put(
           listener.name(),
           new Endpoint(
-              listener.bind().port(),
+              listener.bindAddress().port(),
               listener.protocol().orElse(SecurityProtocol.PLAINTEXT),
-              listener.needsCertificate(),
+              listener.requiresClientCertificate(),
               listener
-                  .advertised()
+                  .advertisedAddress()
                   .flatMap(
                       address -> internal.map(own -> externalBootstrapAddress(address, own, node)))
                   .orElse("")));
@@ -74,16 +74,16 @@ record NodeListeners(
     return new NodeListeners(
         open,
         node.listeners().stream()
-            .filter(listener -> node.declared()
+            .filter(listener -> node.declaredConfig()
                 .findExplicit(listener.prefixedPropertyName("ssl.keystore.certificate.chain"))
                 .isPresent())
             .map(NodeListener::name)
             .collect(Collectors.toSet()),
         interBroker,
-        node.declared().list("controller.listener.names").orElse(List.of()).stream()
+        node.declaredConfig().listValue("controller.listener.names").orElse(List.of()).stream()
             .findFirst()
             .orElse(""),
-        ClusterFacts.place(node));
+        IndexedBundle.configPlaceOf(node));
   }
 
   /**
@@ -103,17 +103,17 @@ record NodeListeners(
   }
 
   /** Returns the external host names that the nodes' certificate must contain. */
-  Set<String> externalNames() {
+  Set<String> externalHostNames() {
     return listenersByName.entrySet().stream()
-        .filter(listener -> !namesWithOwnCertificate.contains(listener.getKey()))
+        .filter(listener -> !namesWithCustomCertificate.contains(listener.getKey()))
         .map(Map.Entry::getValue)
-        .filter(each -> each.protocol().isEncrypted() && !each.external().isEmpty())
-        .map(listener -> listener.external().substring(0, listener.external().lastIndexOf(':')))
+        .filter(each -> each.protocol().isEncrypted() && !each.externalAddress().isEmpty())
+        .map(listener -> listener.externalAddress().substring(0, listener.externalAddress().lastIndexOf(':')))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Returns the name of the listener used to reach Kafka nodes with the given role. */
-  String listenerFor(Role role) {
+  String listenerNameFor(Role role) {
     return role == Role.BROKER ? interBroker : controller;
   }
 

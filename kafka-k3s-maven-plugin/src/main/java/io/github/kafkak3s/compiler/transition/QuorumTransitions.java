@@ -6,7 +6,7 @@ import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.ToolCommands;
 import io.github.kafkak3s.manifests.nodes.DynamicQuorum;
-import io.github.kafkak3s.manifests.nodes.FormatCommand.Guard;
+import io.github.kafkak3s.manifests.nodes.FormatCommand.EmptyDiskGuard;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.Voters;
 import java.util.Collection;
@@ -18,25 +18,25 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Checks changes to the set of controllers. */
-record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
+record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
   /**
    * Reports unsafe quorum changes. Returns true if a scale-up is rejected, so that the caller can
    * skip other findings about the cluster size, which would be misleading.
    */
-  boolean compare() {
+  boolean reportUnsafeChanges() {
     if (!canNewControllersJoin()) {
-      return breaking.add(
+      return breaking.reportChange(
           QUORUM_CHANGE,
-          ClusterFacts.place(before.nodes().values().iterator().next()),
+          IndexedBundle.configPlaceOf(before.nodes().values().iterator().next()),
           "controllers are added together with TLS: the provisioner that adds them connects with TLS,"
               + " which the running nodes do not have yet",
           "add tls in a separate commit, and the controllers once every pod has restarted");
     }
     if (before.nodes().values().stream().anyMatch(DynamicQuorum::isUsedBy)) {
-      compareDynamic();
+      compareDynamicQuorum();
       return false;
     }
-    return compareStatic();
+    return compareStaticQuorum();
   }
 
   /**
@@ -50,7 +50,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     return before.nodes().isEmpty() || !isAdded || !after.isSecured() || before.isSecured();
   }
 
-  private boolean compareStatic() {
+  private boolean compareStaticQuorum() {
     Set<String> now = new TreeSet<>();
     for (KafkaNode node : after.nodes().values()) {
       node.voters().map(QuorumTransitions::votersWithoutPorts).ifPresent(now::addAll);
@@ -66,15 +66,15 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     Set<String> added = new TreeSet<>(now);
     added.removeAll(gone);
     gone.removeAll(now);
-    boolean isRejected = breaking.add(
+    boolean isRejected = breaking.reportChange(
         QUORUM_CHANGE,
-        changed.get().option().keyPlace(),
+        changed.get().property().keyPlace(),
         ("the voters of a static quorum change (%s): during the rolling restart, voters with "
                 + "different lists elect different leaders, and new ones with empty disks "
                 + "can erase the cluster")
             .formatted(describeVoterChanges(added, gone)),
         gone.isEmpty()
-            ? nextStep(now.size(), added.size())
+            ? scaleUpInstruction(now.size(), added.size())
             : "keep the controllers as they are; add brokers in a separate pool");
     return isRejected && gone.isEmpty();
   }
@@ -83,12 +83,12 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * Returns the instruction that the user must follow before controllers can be added to the
    * running cluster.
    */
-  private String nextStep(int controllers, int added) {
+  private String scaleUpInstruction(int controllers, int added) {
     if (controllers % 2 == 0) {
       return "for more brokers, restore replicas%s and add the pool %s; for more controllers, run %s"
           .formatted(firstNodeIdHelp(), brokerPoolSnippet(added), controllers + 1);
     }
-    if (after.isBefore(Threshold.QUORUM_UPGRADE)) {
+    if (after.isReleaseBefore(Threshold.QUORUM_UPGRADE)) {
       return "upgrade to Kafka 4.1 or later first: from then on, controllers can join a running"
           + " cluster";
     }
@@ -96,7 +96,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
       return "change the version in a separate commit: then controllers can join the running cluster";
     }
     return after.nodes().values().stream()
-            .anyMatch(node -> node.format().guard() == Guard.OPEN_POLICY)
+            .anyMatch(node -> node.formatCommand().guard() == EmptyDiskGuard.OPEN_POLICY)
         ? "set bootstrap: false, since the cluster has formed: then the new controllers join it"
         : "change the image and the listeners of nodes in a separate commit: then controllers can join the running cluster";
   }
@@ -124,7 +124,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
         .flatMap(node -> node.nodeId().stream())
         .reduce(0, Math::max);
     String size = after.nodes(Role.BROKER).values().stream()
-        .flatMap(node -> ClusterFacts.pvcTemplatesOf(node.workload().object()).values().stream())
+        .flatMap(node -> IndexedBundle.pvcTemplatesOf(node.workload().object()).values().stream())
         .map(claim -> claim.textAt("spec", "resources", "requests", "storage"))
         .findFirst()
         .orElse("10Gi");
@@ -141,7 +141,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * user must remove them from the quorum only after their pods are gone, because since Kafka 4.2 a
    * running controller rejoins automatically.
    */
-  private void compareDynamic() {
+  private void compareDynamicQuorum() {
     Map<String, KafkaNode> gone = before.nodes(Role.CONTROLLER);
     int voters = gone.size();
     gone.keySet().removeAll(after.nodes(Role.CONTROLLER).keySet());
@@ -152,9 +152,9 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     boolean hasMajority = left > voters / 2;
     List<String> pods = List.copyOf(gone.keySet());
     String what = hasMajority ? removeControllersCommand(gone.values()) : "";
-    breaking.add(
+    breaking.reportChange(
         QUORUM_CHANGE,
-        ClusterFacts.place(gone.get(pods.get(0))),
+        IndexedBundle.configPlaceOf(gone.get(pods.get(0))),
         "%s %s removed, but %s in the quorum as %s%s"
             .formatted(
                 BrokerTransitions.joinAbbreviated(pods),
@@ -175,7 +175,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   private String removeControllersCommand(Collection<KafkaNode> removedControllers) {
-    ToolCommands commands = ClusterFacts.toolCommandsFor(before, after);
+    ToolCommands commands = IndexedBundle.toolCommandsFor(before, after);
     return "for id in %s; do %s $(%s | awk \"\\$1 == $id {print \\$2}\"); done"
         .formatted(
             removedControllers.stream()

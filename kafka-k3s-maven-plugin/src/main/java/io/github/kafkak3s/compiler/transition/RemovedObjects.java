@@ -23,26 +23,26 @@ final class RemovedObjects {
   private static final Set<String> PROTECTED_KINDS =
       Set.of("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim");
 
-  private static final String POLICY = "ValidatingAdmissionPolicy";
+  private static final String ADMISSION_POLICY_KIND = "ValidatingAdmissionPolicy";
 
   /**
    * A shell command that waits up to a minute until a StatefulSet may be deleted. The wait is
    * needed because the API server loads a changed admission policy asynchronously, and the old
    * policy still protects a removed pool.
    */
-  private static final String AWAIT_POLICY =
+  private static final String AWAIT_POLICY_COMMAND =
       "for try in $(seq 30); do kubectl -n %s delete statefulset/%s --dry-run=server --ignore-not-found >/dev/null 2>&1 && break; sleep 2; done; ";
 
   private final Map<String, Set<String>> byNamespace = new TreeMap<>();
   private String awaitPolicy = "";
 
-  void compare(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
+  void collectRemovals(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
     Map<String, K8sObject> gone = before.objects();
     gone.keySet().removeAll(after.objects().keySet());
     Set<String> needed = after.missingSecretNames();
-    boolean hasPolicy = after.objects().values().stream().anyMatch(object -> object.is(POLICY));
+    boolean hasPolicy = after.objects().values().stream().anyMatch(object -> object.hasKind(ADMISSION_POLICY_KIND));
     for (K8sObject object : gone.values()) {
-      if (object.is(POLICY)) {
+      if (object.hasKind(ADMISSION_POLICY_KIND)) {
         // The admission policy rejects manifests that no longer include it, so a sync fails before
         // it can delete the policy. The user must delete it manually.
         breaking.addStep(
@@ -50,16 +50,16 @@ final class RemovedObjects {
             "after the push, delete the admission policy, and sync again: until then the API server rejects these manifests",
             ("kubectl patch %1$sbinding,%1$s %2$s --type=merge -p '{\"metadata\":{\"finalizers\":null}}'"
                     + " && kubectl delete %1$sbinding,%1$s %2$s")
-                .formatted(POLICY.toLowerCase(Locale.ROOT), object.name()));
+                .formatted(ADMISSION_POLICY_KIND.toLowerCase(Locale.ROOT), object.name()));
       }
-      if (hasPolicy && object.is("StatefulSet")) {
-        awaitPolicy = AWAIT_POLICY.formatted(object.namespace(), object.name());
+      if (hasPolicy && object.hasKind("StatefulSet")) {
+        awaitPolicy = AWAIT_POLICY_COMMAND.formatted(object.namespace(), object.name());
       }
       boolean isNeeded =
-          SecretSource.of(object).stream().anyMatch(secret -> needed.contains(secret.name()));
+          SecretSource.findAllIn(object).stream().anyMatch(secret -> needed.contains(secret.name()));
       if (!isNeeded
           && !PROTECTED_KINDS.contains(object.kind())
-          && !object.kind().startsWith(POLICY)) {
+          && !object.kind().startsWith(ADMISSION_POLICY_KIND)) {
         byNamespace
             .computeIfAbsent(object.namespace(), any -> new TreeSet<>())
             .add(object.kind().toLowerCase(Locale.ROOT) + "/" + object.name());

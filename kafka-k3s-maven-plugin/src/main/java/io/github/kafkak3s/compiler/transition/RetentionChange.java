@@ -2,7 +2,7 @@ package io.github.kafkak3s.compiler.transition;
 
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.RETENTION_LOWERED;
 
-import io.github.kafkak3s.compiler.transition.ClusterFacts.Fact;
+import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.List;
@@ -13,25 +13,25 @@ import java.util.Optional;
  * Reports changes that lower a retention limit, whether the limit is explicit or a default. Brokers
  * delete the excess records soon after they restart.
  */
-record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
-  private static final String BYTES = "log.retention.bytes";
+record RetentionChange(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
+  private static final String RETENTION_BYTES = "log.retention.bytes";
 
   /** The retention time properties, in order of precedence. */
   private static final List<String> TIME_PROPERTIES =
       List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
 
   /** The unit of each retention time property, in milliseconds. */
-  private static final Map<String, Long> UNITS = Map.of(
+  private static final Map<String, Long> UNIT_MILLIS_BY_PROPERTY = Map.of(
       "log.retention.ms", 1L, "log.retention.minutes", 60_000L, "log.retention.hours", 3_600_000L);
 
-  void compare() {
+  void checkLoweredLimits() {
     if (before.nodes(Role.BROKER).isEmpty() || after.nodes(Role.BROKER).isEmpty()) {
       return;
     }
     long bytes = retentionBytesOf(before);
     if (retentionBytesOf(after) < bytes) {
-      report(
-          BYTES,
+      reportLoweredLimit(
+          RETENTION_BYTES,
           "each partition keeps at most %s bytes (was %s)"
               .formatted(retentionBytesOf(after), bytes == Long.MAX_VALUE ? "all" : bytes),
           bytes == Long.MAX_VALUE ? -1 : bytes);
@@ -40,9 +40,9 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
     long now = retentionMillisOf(after);
     if (now < millis) {
       String option = chooseRetentionProperty(millis, now);
-      long unit = UNITS.get(option);
+      long unit = UNIT_MILLIS_BY_PROPERTY.get(option);
       boolean isUnbounded = millis == Long.MAX_VALUE;
-      report(
+      reportLoweredLimit(
           option,
           "records are kept for %s %s (was %s)"
               .formatted(
@@ -67,35 +67,35 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
         .filter(option -> after.explicitSetting(option).isPresent())
         .findFirst()
         .orElse("log.retention.hours");
-    long unit = UNITS.get(written);
+    long unit = UNIT_MILLIS_BY_PROPERTY.get(written);
     boolean isWhole = now % unit == 0 && (was == Long.MAX_VALUE || was % unit == 0);
     return isWhole ? written : "log.retention.ms";
   }
 
-  private void report(String option, String what, long was) {
+  private void reportLoweredLimit(String option, String what, long was) {
     Place place = before
         .explicitSetting(option)
-        .map(Fact::place)
+        .map(LocatedString::place)
         .orElseGet(() ->
-            ClusterFacts.place(before.nodes(Role.BROKER).values().iterator().next()));
-    breaking.add(
+            IndexedBundle.configPlaceOf(before.nodes(Role.BROKER).values().iterator().next()));
+    breaking.reportChange(
         RETENTION_LOWERED,
         place,
         what + ": soon after the restart the brokers delete everything beyond that",
         "set %s: %s in spec.config to keep it".formatted(option, was));
   }
 
-  private static long retentionBytesOf(ClusterFacts facts) {
-    return parseLimit(facts, BYTES, 18).orElse(Long.MAX_VALUE);
+  private static long retentionBytesOf(IndexedBundle facts) {
+    return parseLimit(facts, RETENTION_BYTES, 18).orElse(Long.MAX_VALUE);
   }
 
-  private static long retentionMillisOf(ClusterFacts facts) {
+  private static long retentionMillisOf(IndexedBundle facts) {
     for (String option : TIME_PROPERTIES) {
       if (facts.explicitSetting(option).isPresent() || !facts.defaultOf(option).isEmpty()) {
         // Treat numbers with more than 12 digits as unlimited, because they could overflow when
         // converted to milliseconds.
         return parseLimit(facts, option, 12)
-            .map(time -> time * UNITS.get(option))
+            .map(time -> time * UNIT_MILLIS_BY_PROPERTY.get(option))
             .orElse(Long.MAX_VALUE);
       }
     }
@@ -106,7 +106,7 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
    * Returns the explicit limit or the release's default, which an upgrade can change. Empty if it
    * is missing, negative or not a number.
    */
-  private static Optional<Long> parseLimit(ClusterFacts facts, String option, int maxDigits) {
+  private static Optional<Long> parseLimit(IndexedBundle facts, String option, int maxDigits) {
     return Optional.of(facts.explicitSetting(option, facts.defaultOf(option)))
         .filter(text -> text.matches("[0-9]{1," + maxDigits + "}"))
         .map(Long::valueOf);

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.compiler.transition;
 
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.BROKER_REMOVED;
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLL;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.Place;
@@ -15,8 +15,8 @@ import java.util.Set;
  * Checks that brokers are drained before they are removed, and tells the user which replicas a
  * change will move.
  */
-record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
-  private static final String WAIT = "mvn kafka-k3s:status -Dkafka-k3s.wait=600";
+record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
+  private static final String WAIT_COMMAND = "mvn kafka-k3s:status -Dkafka-k3s.wait=600";
 
   /**
    * Reports brokers that the change removes. Brokers are matched by pod name, because a renamed pod
@@ -30,13 +30,13 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
     if (gone.isEmpty() || left.isEmpty()) {
       return;
     }
-    Place place = ClusterFacts.place(brokers.get(gone.get(0)));
+    Place place = IndexedBundle.configPlaceOf(brokers.get(gone.get(0)));
     List<String> undrained =
         gone.stream().filter(pod -> !hasDesiredStateLine(before, "drain", pod)).toList();
     int factor =
         Digits.parseOrMinusOne(before.explicitSetting("offsets.topic.replication.factor", ""), 4);
     if (gone.size() == brokers.size()) {
-      breaking.add(
+      breaking.reportChange(
           BROKER_REMOVED,
           place,
           "every broker is removed (%s), and with them every record: the new ones start with empty disks"
@@ -44,14 +44,14 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
           "keep the pool's name; or add the new pool next to it, drain the old brokers, and remove"
               + " them in a later commit (docs/scaling.md)");
     } else if (left.size() < factor) {
-      breaking.add(
+      breaking.reportChange(
           BROKER_REMOVED,
           place,
           "%s, but existing topics such as __consumer_offsets have %s replicas: they stay under-replicated, and partitions without another replica lose their records"
               .formatted(describeLeavingBrokers(gone, brokers.size()), factor),
           "keep at least %s brokers".formatted(factor));
     } else if (!undrained.isEmpty()) {
-      breaking.add(
+      breaking.reportChange(
           BROKER_REMOVED,
           place,
           "%s without being drained: partitions without another replica lose their records"
@@ -82,7 +82,7 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
    * Adds a manual step with the command that waits for replica moves, because pods become ready
    * long before their replicas have been copied.
    */
-  void announceMoves() {
+  void addReplicaMoveSteps() {
     List<String> added = podsWithNewDesiredStateLine("added");
     List<String> drained = podsWithNewDesiredStateLine("drain");
     if (after.desiredState().containsKey("replicate *")
@@ -102,7 +102,7 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
 
   private void addWaitStep(String move) {
     breaking.addStep(
-        ROLL, move + ". This waits until all is done: " + WAIT + breaking.environmentOption());
+        ROLLING_RESTART, move + ". This waits until all is done: " + WAIT_COMMAND + breaking.environmentOption());
   }
 
   private List<String> podsWithNewDesiredStateLine(String kind) {
@@ -113,7 +113,7 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
   }
 
   /** Returns whether the desired state has a line such as {@code drain 3} for a pod. */
-  private static boolean hasDesiredStateLine(ClusterFacts facts, String kind, String pod) {
+  private static boolean hasDesiredStateLine(IndexedBundle facts, String kind, String pod) {
     KafkaNode node = facts.nodes().get(pod);
     return node != null
         && node.nodeId().stream().anyMatch(id -> facts.desiredState().containsKey(kind + " " + id));

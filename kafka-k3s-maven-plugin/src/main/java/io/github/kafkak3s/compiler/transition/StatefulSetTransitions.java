@@ -1,10 +1,10 @@
 package io.github.kafkak3s.compiler.transition;
 
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.IMMUTABLE_CHANGE;
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLL;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.STORAGE_SHRINK;
 
-import io.github.kafkak3s.compiler.transition.ClusterFacts.Fact;
+import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
@@ -21,18 +21,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Checks changes that Kubernetes cannot apply to a StatefulSet, its PVCs or their volumes. */
-record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
-  private static final String[] USER = {"spec", "template", "spec", "securityContext", "runAsUser"};
+record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
+  private static final String[] RUN_AS_USER_PATH = {"spec", "template", "spec", "securityContext", "runAsUser"};
   private static final String RETENTION_BYTES = "log.retention.bytes";
 
-  void compare() {
+  void checkChanges() {
     before.statefulSets().forEach((name, was) -> {
       K8sObject now = after.statefulSets().get(name);
       if (now != null) {
         compareFields(name, was, now);
-        compareClaims(name, was, now);
+        comparePvcTemplates(name, was, now);
         compareLogDirectoriesAndUser(name, was, now);
-        compareNodes(name, was, now);
+        compareRequiredNodeLabels(name, was, now);
       }
     });
   }
@@ -48,9 +48,9 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     }
   }
 
-  private void compareClaims(String name, K8sObject was, K8sObject now) {
-    Map<String, YamlMap> claims = ClusterFacts.pvcTemplatesOf(was);
-    Map<String, YamlMap> newClaims = ClusterFacts.pvcTemplatesOf(now);
+  private void comparePvcTemplates(String name, K8sObject was, K8sObject now) {
+    Map<String, YamlMap> claims = IndexedBundle.pvcTemplatesOf(was);
+    Map<String, YamlMap> newClaims = IndexedBundle.pvcTemplatesOf(now);
     if (!List.copyOf(claims.keySet()).equals(List.copyOf(newClaims.keySet()))) {
       reportImmutableChange(
           was,
@@ -61,7 +61,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     }
     claims.forEach((claim, old) -> {
       if (!newClaims.containsKey(claim)) {
-        breaking.add(
+        breaking.reportChange(
             STORAGE_SHRINK,
             old.place(),
             "volume %s of StatefulSet %s is removed: the cluster loses the data on it"
@@ -69,7 +69,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
             "restore it");
       } else if (!Transitions.haveEqualValuesAt(old, newClaims.get(claim), "metadata")
           || !Transitions.haveEqualValuesAt(old, newClaims.get(claim), "spec")) {
-        compareClaim(was, old, newClaims.get(claim));
+        comparePvcTemplate(was, old, newClaims.get(claim));
       }
     });
   }
@@ -79,17 +79,17 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
    * is not writable.
    */
   private void compareLogDirectoriesAndUser(String name, K8sObject was, K8sObject now) {
-    List<Fact> directories = logDirectoriesOf(before, name);
-    List<Fact> newDirectories = logDirectoriesOf(after, name);
+    List<LocatedString> directories = logDirectoriesOf(before, name);
+    List<LocatedString> newDirectories = logDirectoriesOf(after, name);
     boolean isMoved = directories.size() == newDirectories.size()
-        && ClusterFacts.pvcTemplatesOf(was)
+        && IndexedBundle.pvcTemplatesOf(was)
             .keySet()
-            .equals(ClusterFacts.pvcTemplatesOf(now).keySet());
+            .equals(IndexedBundle.pvcTemplatesOf(now).keySet());
     for (int i = 0; isMoved && i < directories.size(); i++) {
       String directory = directories.get(i).text();
       String newDirectory = newDirectories.get(i).text();
       if (!directory.equals(newDirectory)) {
-        breaking.add(
+        breaking.reportChange(
             STORAGE_SHRINK,
             directories.get(i).place(),
             "the records of StatefulSet %s are in %s, and its pods look for them in %s: each exits when it restarts"
@@ -98,12 +98,12 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
         return;
       }
     }
-    String user = was.node().textAt(USER);
-    String newUser = now.node().textAt(USER);
-    if (isNodeLocal(was) && !user.equals(newUser)) {
-      breaking.add(
+    String user = was.node().textAt(RUN_AS_USER_PATH);
+    String newUser = now.node().textAt(RUN_AS_USER_PATH);
+    if (hasNodeLocalVolume(was) && !user.equals(newUser)) {
+      breaking.reportChange(
           STORAGE_SHRINK,
-          was.placeOf(USER),
+          was.placeOf(RUN_AS_USER_PATH),
           "the records of StatefulSet %s belong to user %s, and its pods run as %s: each exits when it restarts"
               .formatted(name, user, newUser),
           "restore runAsUser");
@@ -114,34 +114,34 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
    * Returns whether any volume of the StatefulSet is node-local. Kubernetes does not change the
    * ownership of the files on such a volume.
    */
-  private boolean isNodeLocal(K8sObject set) {
-    return ClusterFacts.pvcTemplatesOf(set).values().stream()
+  private boolean hasNodeLocalVolume(K8sObject set) {
+    return IndexedBundle.pvcTemplatesOf(set).values().stream()
         .anyMatch(claim -> before.storageClass(claim).isNodeLocal());
   }
 
-  private static List<Fact> logDirectoriesOf(ClusterFacts facts, String set) {
+  private static List<LocatedString> logDirectoriesOf(IndexedBundle facts, String set) {
     KafkaNode first = facts.nodes().get(set + "-0");
     return first == null
         ? List.of()
         : first.logDirectories().stream()
-            .map(each -> new Fact(each.path(), each.option().keyPlace()))
+            .map(each -> new LocatedString(each.path(), each.property().keyPlace()))
             .toList();
   }
 
-  private void compareClaim(K8sObject set, YamlMap was, YamlMap now) {
+  private void comparePvcTemplate(K8sObject set, YamlMap was, YamlMap now) {
     String claim = was.textAt("metadata", "name");
     String size = was.textAt("spec", "resources", "requests", "storage");
     String newSize = now.textAt("spec", "resources", "requests", "storage");
     String oldClass = was.textAt("spec", "storageClassName");
     String newClass = now.textAt("spec", "storageClassName");
     if (!oldClass.equals(newClass)) {
-      reportClassChange(
+      reportStorageClassChange(
           set,
           was.placeOf("spec"),
           "the storage class of claim %s of StatefulSet %s changes from \"%s\" to \"%s\": a claim cannot change its class"
               .formatted(claim, set.name(), oldClass, newClass));
-    } else if (isSmaller(newSize, size)) {
-      breaking.add(
+    } else if (isSmallerQuantity(newSize, size)) {
+      breaking.reportChange(
           STORAGE_SHRINK,
           was.placeOf("spec", "resources", "requests", "storage"),
           "claim %s of StatefulSet %s shrinks from %s to %s: a claim cannot shrink"
@@ -157,7 +157,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
       String change = "the size of claim template %s of StatefulSet %s changes from %s to %s"
           .formatted(claim, set.name(), size, newSize);
       if (before.storageClass(was).isNodeLocal()) {
-        reportLocalResize(set, was, change);
+        reportLocalVolumeResize(set, was, change);
       } else {
         reportImmutableChange(set, was.place(), change);
         breaking.addStep(
@@ -171,7 +171,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
   }
 
   /** Reports a changed storage class, which takes effect only when a pod's PVCs are replaced. */
-  private void reportClassChange(K8sObject set, Place place, String message) {
+  private void reportStorageClassChange(K8sObject set, Place place, String message) {
     String replacePvcs = describeUnreplicatedData(set)
         .map(copy ->
             "keep the PVCs of %s, which hold the only copy of %s. Add Kafka nodes before you replace them (docs/scaling.md)"
@@ -179,7 +179,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
         .orElse(
             "replace the PVCs of %s one pod at a time, each after checking for partitions that have no other replica (docs/replace-a-disk.md)"
                 .formatted(set.name()));
-    breaking.add(
+    breaking.reportChange(
         STORAGE_SHRINK, place, message, "restore the class, or accept it and " + replacePvcs);
     addRecreateStep(set);
     breaking.addStep(STORAGE_SHRINK, "then " + replacePvcs);
@@ -190,20 +190,20 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
    * Returns empty unless the StatefulSet has the only broker or the only controller.
    */
   private Optional<String> describeUnreplicatedData(K8sObject set) {
-    if (isOnlyNode(Role.BROKER, set)) {
+    if (containsSoleNodeWithRole(Role.BROKER, set)) {
       return Optional.of("every record");
     }
-    return isOnlyNode(Role.CONTROLLER, set)
+    return containsSoleNodeWithRole(Role.CONTROLLER, set)
         ? Optional.of("the cluster metadata")
         : Optional.empty();
   }
 
-  private boolean isOnlyNode(Role role, K8sObject set) {
+  private boolean containsSoleNodeWithRole(Role role, K8sObject set) {
     return before.nodes(role).keySet().equals(Set.of(set.name() + "-0"));
   }
 
   /** Reports a larger size for node-local volumes, which cannot be expanded. */
-  private void reportLocalResize(K8sObject set, YamlMap claim, String change) {
+  private void reportLocalVolumeResize(K8sObject set, YamlMap claim, String change) {
     String retention = before.explicitSetting(RETENTION_BYTES, "-1");
     String newRetention = after.explicitSetting(RETENTION_BYTES, "-1");
     String effect = "storage class %s enlarges no existing volume"
@@ -212,7 +212,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
       effect += ", but %s changes from %s to %s for each partition, which restarts the brokers"
           .formatted(RETENTION_BYTES, retention, newRetention);
     }
-    breaking.add(
+    breaking.reportChange(
         IMMUTABLE_CHANGE,
         claim.place(),
         change + ", which the API server rejects; " + effect,
@@ -232,14 +232,14 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
         .collect(Collectors.joining(" "));
   }
 
-  private static boolean isSmaller(String now, String was) {
+  private static boolean isSmallerQuantity(String now, String was) {
     return Quantity.parse(was)
         .flatMap(old -> Quantity.parse(now).map(size -> size.compareTo(old) < 0))
         .orElse(false);
   }
 
   private void reportImmutableChange(K8sObject set, Place place, String what) {
-    breaking.add(
+    breaking.reportChange(
         IMMUTABLE_CHANGE,
         place,
         what + ", which the API server rejects: the sync will fail",
@@ -269,19 +269,19 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
    * Adds a manual step if the pods require new labels on their Kubernetes nodes. A pod stays
    * Pending if the Kubernetes node that holds its volume lacks the labels.
    */
-  private void compareNodes(String name, K8sObject was, K8sObject now) {
-    Set<String> labels = nodeLabels(now);
-    labels.removeAll(nodeLabels(was));
-    if (isNodeLocal(was) && !labels.isEmpty()) {
+  private void compareRequiredNodeLabels(String name, K8sObject was, K8sObject now) {
+    Set<String> labels = requiredNodeLabels(now);
+    labels.removeAll(requiredNodeLabels(was));
+    if (hasNodeLocalVolume(was) && !labels.isEmpty()) {
       breaking.addStep(
-          ROLL,
+          ROLLING_RESTART,
           "the pods of %s stay on the Kubernetes nodes that hold their volumes: before the push, give those nodes the labels %s, or the pods become Pending. To move the pods, follow docs/kubernetes-nodes.md, \"Moving to other nodes\""
               .formatted(name, String.join(", ", labels)));
     }
   }
 
   /** Returns the labels that a pod requires on its Kubernetes node, such as {@code disk=ssd}. */
-  private static Set<String> nodeLabels(K8sObject set) {
+  private static Set<String> requiredNodeLabels(K8sObject set) {
     YamlNode pod = set.node().at("spec", "template", "spec");
     if (pod == null) {
       return new TreeSet<>();

@@ -6,7 +6,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.REPLICATION_CH
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.TOPIC_DROPPED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.USER_DROPPED;
 
-import io.github.kafkak3s.compiler.transition.ClusterFacts.Fact;
+import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import java.util.ArrayList;
@@ -22,18 +22,18 @@ import java.util.regex.Pattern;
  * Checks for topic changes that the provisioner cannot apply, and for topics and users that are no
  * longer declared.
  */
-record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
-  private static final String TOPIC = "topic ";
-  private static final String USER = "user ";
+record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
+  private static final String TOPIC_PREFIX = "topic ";
+  private static final String USER_PREFIX = "user ";
 
-  private static final Pattern POLICY = Pattern.compile("(?:^| )cleanup\\.policy=(\\S+)");
+  private static final Pattern CLEANUP_POLICY = Pattern.compile("(?:^| )cleanup\\.policy=(\\S+)");
 
-  void compare() {
+  void checkChanges() {
     List<String> reordered = new ArrayList<>();
     before.desiredState().forEach((key, was) -> {
-      Fact now = after.desiredState().get(key);
-      if (key.startsWith(TOPIC) && now != null && !isAbsent(was) && !isAbsent(now)) {
-        compare(key.substring(TOPIC.length()), was, now, reordered);
+      LocatedString now = after.desiredState().get(key);
+      if (key.startsWith(TOPIC_PREFIX) && now != null && !isDeclaredAbsent(was) && !isDeclaredAbsent(now)) {
+        compareTopic(key.substring(TOPIC_PREFIX.length()), was, now, reordered);
       }
     });
     if (!reordered.isEmpty()) {
@@ -43,23 +43,23 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
               + " that moment: "
               + String.join(", ", reordered));
     }
-    reportUndeclared(TOPIC, TOPIC_DROPPED, "stays in the cluster with all its records");
-    reportUndeclared(USER, USER_DROPPED, "keeps its credentials and ACLs in the cluster");
+    reportRemovedDeclarations(TOPIC_PREFIX, TOPIC_DROPPED, "stays in the cluster with all its records");
+    reportRemovedDeclarations(USER_PREFIX, USER_DROPPED, "keeps its credentials and ACLs in the cluster");
   }
 
   /**
    * Reports, in a single finding, all the topics or all the users that were removed from
    * kafka.yaml.
    */
-  private void reportUndeclared(String kind, Rule rule, String consequence) {
-    Map<String, Fact> dropped = new TreeMap<>();
+  private void reportRemovedDeclarations(String kind, Rule rule, String consequence) {
+    Map<String, LocatedString> dropped = new TreeMap<>();
     before.desiredState().forEach((key, was) -> {
-      if (key.startsWith(kind) && !isAbsent(was) && !after.desiredState().containsKey(key)) {
+      if (key.startsWith(kind) && !isDeclaredAbsent(was) && !after.desiredState().containsKey(key)) {
         dropped.put(key.substring(kind.length()), was);
       }
     });
     if (!dropped.isEmpty()) {
-      breaking.add(
+      breaking.reportChange(
           rule,
           dropped.values().iterator().next().place(),
           "%sremoved from kafka.yaml (%s): each %s"
@@ -71,15 +71,15 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
     }
   }
 
-  private static boolean isAbsent(Fact fact) {
+  private static boolean isDeclaredAbsent(LocatedString fact) {
     return fact.text().equals("absent");
   }
 
-  private void compare(String name, Fact was, Fact now, List<String> reordered) {
+  private void compareTopic(String name, LocatedString was, LocatedString now, List<String> reordered) {
     OptionalInt partitions = parseTopicSetting(was, "partitions");
     OptionalInt fewer = parseTopicSetting(now, "partitions");
     if (partitions.isPresent() && fewer.isPresent() && fewer.getAsInt() < partitions.getAsInt()) {
-      breaking.add(
+      breaking.reportChange(
           PARTITIONS_DECREASED,
           was.place(),
           "partitions of %s decrease from %s to %s: Kafka cannot remove partitions"
@@ -96,7 +96,7 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
             Digits.parseOrMinusOne(before.explicitSetting("default.replication.factor", ""), 4));
     int lower = parseTopicSetting(now, "replicas").orElse(replicas);
     if (lower < replicas) {
-      breaking.add(
+      breaking.reportChange(
           REPLICATION_CHANGED,
           was.place(),
           "replication factor of %s decreases from %s to %s: the provisioner deletes the other replicas, and %s"
@@ -117,11 +117,11 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
    * that warns about record order.
    */
   private Optional<String> checkPartitionIncrease(
-      String name, int partitions, int newPartitions, Fact was, Fact now) {
+      String name, int partitions, int newPartitions, LocatedString was, LocatedString now) {
     if (!isCompacted(was, before) && !isCompacted(now, after)) {
       return Optional.of("%s (%s to %s)".formatted(name, partitions, newPartitions));
     }
-    breaking.add(
+    breaking.reportChange(
         PARTITIONS_INCREASED,
         was.place(),
         "partitions of %s increase from %s to %s: the topic is compacted, and the last value of a key stays in its old partition forever, while newer values go elsewhere"
@@ -131,18 +131,18 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
     return Optional.empty();
   }
 
-  private static int defaultPartitionCount(ClusterFacts cluster) {
+  private static int defaultPartitionCount(IndexedBundle cluster) {
     int partitions = Digits.parseOrMinusOne(cluster.explicitSetting("num.partitions", ""), 9);
     return partitions < 0 ? 1 : partitions;
   }
 
-  private static boolean isCompacted(Fact topic, ClusterFacts cluster) {
-    Matcher own = POLICY.matcher(topic.text());
+  private static boolean isCompacted(LocatedString topic, IndexedBundle cluster) {
+    Matcher own = CLEANUP_POLICY.matcher(topic.text());
     String policy = own.find() ? own.group(1) : cluster.explicitSetting("log.cleanup.policy", "");
     return policy.contains("compact");
   }
 
-  private static OptionalInt parseTopicSetting(Fact topic, String option) {
+  private static OptionalInt parseTopicSetting(LocatedString topic, String option) {
     Matcher matcher =
         Pattern.compile("(?:^| )" + option + "=([0-9]{1,9})(?: |$)").matcher(topic.text());
     return matcher.find()

@@ -4,11 +4,11 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.BROKER_REMOVED
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.CLUSTER_ID_CHANGE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.NODE_ID_CHANGE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.REFORMAT_LEFT_ON;
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLL;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.SECRET_NEEDED;
 
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
-import io.github.kafkak3s.compiler.transition.ClusterFacts.Fact;
+import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.yaml.MergeConflicts;
@@ -31,10 +31,10 @@ import java.util.stream.Stream;
  * a running cluster.
  */
 public final class Transitions {
-  private static final String MOVED =
+  private static final String MOVED_DIRECTORY_MESSAGE =
       "this was %s until now: %sdelete that directory and commit. In the cluster first create the Application or Kustomization for the new directory, wait until it is Synced or Ready, and only then delete the old one: otherwise that deletes the brokers";
-  private static final String DEFAULTS = "kafka-k3s/defaults";
-  private static final String EXPLAIN = "mvn kafka-k3s:explain -Dpage=environments";
+  private static final String DEFAULTS_ANNOTATION = "kafka-k3s/defaults";
+  private static final String EXPLAIN_ENVIRONMENTS_COMMAND = "mvn kafka-k3s:explain -Dpage=environments";
 
   private final CommittedBundles committed;
   private final BreakingChanges breaking;
@@ -68,7 +68,7 @@ public final class Transitions {
    * @param accepted the rule ids that the user accepts
    * @param findings receives unaccepted changes and errors in reading committed files
    */
-  public static BundleChanges compare(
+  public static BundleChanges compareBundles(
       CommittedBundles committed, List<Bundle> bundles, Set<String> accepted, Findings findings) {
     OptionCatalogues catalogues = new OptionCatalogues();
     Set<String> added = new TreeSet<>();
@@ -80,7 +80,7 @@ public final class Transitions {
     for (Bundle bundle : bundles) {
       String directory = bundle.directory();
       Transitions transitions = new Transitions(committed, bundle, accepted, catalogues, findings);
-      if (!transitions.compare(bundle, present)) {
+      if (!transitions.compareWithCommitted(bundle, present)) {
         added.add(directory);
       }
       transitions.keptMinIsr.ifPresent(kept -> minIsr.put(directory, kept));
@@ -90,26 +90,26 @@ public final class Transitions {
       if (!transitions.removed.deleteCommand().isEmpty()) {
         deletions.put(directory, transitions.removed.deleteCommand());
       }
-      if (!transitions.breaking.newlyAccepted().isEmpty()) {
-        news.put(directory, String.join(" ", transitions.breaking.newlyAccepted()));
+      if (!transitions.breaking.newlyAcceptedRuleIds().isEmpty()) {
+        news.put(directory, String.join(" ", transitions.breaking.newlyAcceptedRuleIds()));
       }
     }
     return new BundleChanges(added, minIsr, steps, deletions, news);
   }
 
   /** Compares one bundle, and returns whether its cluster was already committed. */
-  private boolean compare(Bundle bundle, Set<String> currentDirectories) {
-    String name = committed.name(bundle.directory());
+  private boolean compareWithCommitted(Bundle bundle, Set<String> currentDirectories) {
+    String name = committed.displayNameOf(bundle.directory());
     Map<String, String> files = committed.readGeneratedFiles(bundle.directory(), findings);
     if (files.isEmpty()) {
       List<String> former = committed.obsoleteDirectories(currentDirectories);
       if (former.isEmpty() && !mentionsSecrets(bundle)) {
         return false;
       }
-      ClusterFacts after = ClusterFacts.of(bundle.files(), name, catalogues, findings);
+      IndexedBundle after = IndexedBundle.of(bundle.files(), name, catalogues, findings);
       boolean isOnlyOne = currentDirectories.size() == 1
           && after.namespacedClusterName().endsWith("/" + bundle.directory());
-      boolean hasMoved = compareWithFormer(former, after, isOnlyOne);
+      boolean hasMoved = compareWithFormerDirectories(former, after, isOnlyOne);
       if (!hasMoved) {
         addCreateSecretsSteps("", Set.of(), after);
       }
@@ -117,9 +117,9 @@ public final class Transitions {
     }
     boolean isSame = true;
     if (!files.equals(bundle.files())) {
-      ClusterFacts after = ClusterFacts.of(bundle.files(), name, catalogues, findings);
+      IndexedBundle after = IndexedBundle.of(bundle.files(), name, catalogues, findings);
       for (Map<String, String> side : splitMergeConflictSides(files)) {
-        isSame &= compare(ClusterFacts.of(side, name, catalogues, findings), after);
+        isSame &= compareClusterVersions(IndexedBundle.of(side, name, catalogues, findings), after);
       }
     }
     return isSame;
@@ -140,12 +140,12 @@ public final class Transitions {
    *     whose rolling update would otherwise stall, and empty for a new cluster, whose namespace
    *     does not exist yet
    */
-  private void addCreateSecretsSteps(String when, Set<String> existingSecrets, ClusterFacts after) {
+  private void addCreateSecretsSteps(String when, Set<String> existingSecrets, IndexedBundle after) {
     Set<String> secrets = new TreeSet<>(after.missingSecretNames());
     secrets.removeAll(existingSecrets);
     // Listener certificates get their own steps, because they are issued externally and the secrets
     // goal does not write them.
-    Set<String> issued = after.listenerCertificates();
+    Set<String> issued = after.listenerCertificateSecretNames();
     issued.retainAll(secrets);
     secrets.removeAll(issued);
     for (String secret : issued) {
@@ -188,41 +188,41 @@ public final class Transitions {
    * @param isOnlyOne whether kafka.yaml has no environments, in which case a single leftover bundle
    *     is treated as this cluster under its old name
    */
-  private boolean compareWithFormer(
-      List<String> directories, ClusterFacts after, boolean isOnlyOne) {
-    Optional<ClusterFacts> other = Optional.empty();
+  private boolean compareWithFormerDirectories(
+      List<String> directories, IndexedBundle after, boolean isOnlyOne) {
+    Optional<IndexedBundle> other = Optional.empty();
     for (String directory : directories) {
       Map<String, String> files = committed.readGeneratedFiles(directory, findings);
       if (!files.isEmpty()) {
-        ClusterFacts before =
-            ClusterFacts.of(files, committed.name(directory), catalogues, findings);
+        IndexedBundle before =
+            IndexedBundle.of(files, committed.displayNameOf(directory), catalogues, findings);
         if (before.namespacedClusterName().equals(after.namespacedClusterName())) {
           breaking.addStep(
               BROKER_REMOVED,
-              MOVED.formatted(
-                  committed.name(directory), moveCaCertificateInstruction(directory, after)),
-              EXPLAIN);
-          return compare(before, after);
+              MOVED_DIRECTORY_MESSAGE.formatted(
+                  committed.displayNameOf(directory), moveCaCertificateInstruction(directory, after)),
+              EXPLAIN_ENVIRONMENTS_COMMAND);
+          return compareClusterVersions(before, after);
         }
         other = Optional.of(before);
       }
     }
-    return other.isPresent() && directories.size() == 1 && isOnlyOne && compare(other.get(), after);
+    return other.isPresent() && directories.size() == 1 && isOnlyOne && compareClusterVersions(other.get(), after);
   }
 
   /** Returns the instruction to move the public CA certificate, if the old directory has one. */
-  private String moveCaCertificateInstruction(String formerDirectory, ClusterFacts after) {
+  private String moveCaCertificateInstruction(String formerDirectory, IndexedBundle after) {
     String name = after.namespacedClusterName().replaceFirst(".*/", "") + "-ca.crt";
     return committed.hasFile(formerDirectory, name) ? "move " + name + " here, " : "";
   }
 
   /** Compares two versions of a bundle, and returns whether they describe the same cluster. */
-  private boolean compare(ClusterFacts before, ClusterFacts after) {
+  private boolean compareClusterVersions(IndexedBundle before, IndexedBundle after) {
     breaking.markAcceptedInManifests(
         AcceptedChanges.newlyAcceptedIds(before.acceptedRuleIds(), after.acceptedRuleIds()));
     if (!before.namespacedClusterName().isEmpty()
         && !before.namespacedClusterName().equals(after.namespacedClusterName())) {
-      breaking.add(
+      breaking.reportChange(
           BROKER_REMOVED,
           before.statefulSets().values().iterator().next().place(),
           "cluster %s becomes %s: this is a new cluster with empty disks, and every record stays behind"
@@ -234,14 +234,14 @@ public final class Transitions {
     }
     compareClusterId(before, after);
     before.nodes().forEach((pod, node) -> {
-      Optional<Fact> was = node.idOption().map(ClusterFacts::toFact);
-      Optional<Fact> now = Optional.ofNullable(after.nodes().get(pod))
-          .flatMap(KafkaNode::idOption)
-          .map(ClusterFacts::toFact);
+      Optional<LocatedString> was = node.nodeIdProperty().map(IndexedBundle::toLocatedString);
+      Optional<LocatedString> now = Optional.ofNullable(after.nodes().get(pod))
+          .flatMap(KafkaNode::nodeIdProperty)
+          .map(IndexedBundle::toLocatedString);
       if (was.isPresent()
           && now.isPresent()
           && !now.get().text().equals(was.get().text())) {
-        breaking.add(
+        breaking.reportChange(
             NODE_ID_CHANGE,
             was.get().place(),
             "node.id of pod %s changes from %s to %s: Kafka rejects its disk"
@@ -249,28 +249,28 @@ public final class Transitions {
             "restore its firstNodeId");
       }
     });
-    boolean cannotGrow = new QuorumTransitions(before, after, breaking).compare();
-    compareReformats(before, after);
-    new StatefulSetTransitions(before, after, breaking).compare();
+    boolean cannotGrow = new QuorumTransitions(before, after, breaking).reportUnsafeChanges();
+    warnIfReformatStaysSet(before, after);
+    new StatefulSetTransitions(before, after, breaking).checkChanges();
     ScalingTransitions scaling = new ScalingTransitions(before, after, breaking);
     scaling.checkRemovedBrokers();
-    new BrokerTransitions(before, after, breaking).compare();
+    new BrokerTransitions(before, after, breaking).checkChanges();
     ImmutableSettings kept = new ImmutableSettings(before, after, breaking);
     if (!cannotGrow) {
-      kept.compare();
+      kept.checkChanges();
     }
-    keptMinIsr = kept.keptMinIsr();
-    new RetentionChange(before, after, breaking).compare();
+    keptMinIsr = kept.findRetainedMinIsr();
+    new RetentionChange(before, after, breaking).checkLoweredLimits();
     if (!cannotGrow) {
-      new ListenerTransitions(before, after, breaking).compare();
+      new ListenerTransitions(before, after, breaking).checkChanges();
     }
-    new TopicTransitions(before, after, breaking).compare();
+    new TopicTransitions(before, after, breaking).checkChanges();
     addCreateSecretsSteps("before the push, ", before.missingSecretNames(), after);
-    removed.compare(before, after, breaking);
+    removed.collectRemovals(before, after, breaking);
     if (!cannotGrow) {
-      scaling.announceMoves();
+      scaling.addReplicaMoveSteps();
     }
-    compareJobs(before, after);
+    checkLeftoverProvisioningJob(before, after);
     return true;
   }
 
@@ -278,36 +278,36 @@ public final class Transitions {
    * Adds a manual step to delete a leftover provisioning Job, which {@code kubectl apply} does not
    * prune. Such a Job may exist as long as any StatefulSet has a defaults version below 4.
    */
-  private void compareJobs(ClusterFacts before, ClusterFacts after) {
+  private void checkLeftoverProvisioningJob(IndexedBundle before, IndexedBundle after) {
     boolean isChanged = !before.desiredState().isEmpty()
         && !withoutLocations(before.desiredState()).equals(withoutLocations(after.desiredState()));
     boolean mayHaveJob = Stream.of(before, after)
             .flatMap(side -> side.objects().values().stream())
-            .noneMatch(object -> object.is("Job"))
+            .noneMatch(object -> object.hasKind("Job"))
         && after.statefulSets().values().stream()
-            .anyMatch(set -> set.annotations().getOrDefault(DEFAULTS, "1").matches("[123]"));
+            .anyMatch(set -> set.annotations().getOrDefault(DEFAULTS_ANNOTATION, "1").matches("[123]"));
     if (isChanged && mayHaveJob) {
       String[] identity = after.namespacedClusterName().split("/", 2);
       breaking.addStep(
-          ROLL,
+          ROLLING_RESTART,
           "with kubectl apply, delete the Job that applied topics and users before, if it is still there: after a revert it would not run again. kubectl -n %s delete job -l kafka-k3s/cluster=%s"
               .formatted(identity[0], identity[1]));
     }
   }
 
-  private static Map<String, String> withoutLocations(Map<String, Fact> facts) {
+  private static Map<String, String> withoutLocations(Map<String, LocatedString> facts) {
     Map<String, String> texts = new TreeMap<>();
     facts.forEach((key, fact) -> texts.put(key, fact.text()));
     return texts;
   }
 
-  private void compareClusterId(ClusterFacts before, ClusterFacts after) {
+  private void compareClusterId(IndexedBundle before, IndexedBundle after) {
     Set<String> now = new TreeSet<>();
     after.clusterIds().forEach(fact -> now.add(fact.text()));
     before.clusterIds().stream()
         .filter(was -> !now.isEmpty() && !now.contains(was.text()))
         .findFirst()
-        .ifPresent(was -> breaking.add(
+        .ifPresent(was -> breaking.reportChange(
             CLUSTER_ID_CHANGE,
             was.place(),
             "the cluster id changes from %s to %s: Kafka rejects the disk of every pod"
@@ -319,18 +319,18 @@ public final class Transitions {
    * Warns if {@code reformat} stays set. It is meant for one lost disk and should be removed in the
    * next change.
    */
-  private void compareReformats(ClusterFacts before, ClusterFacts after) {
-    before.reformats().forEach((pod, was) -> {
-      if (after.reformats().containsKey(pod)) {
-        breaking.add(
+  private void warnIfReformatStaysSet(IndexedBundle before, IndexedBundle after) {
+    before.podsAllowedToReformat().forEach((pod, was) -> {
+      if (after.podsAllowedToReformat().containsKey(pod)) {
+        breaking.reportChange(
             REFORMAT_LEFT_ON,
             was.place(),
             "%s may still format an empty disk: the next lost disk goes unnoticed".formatted(pod),
             "remove it from reformat once the pod is ready and its replicas are in sync");
       }
     });
-    after.reformats().forEach((pod, now) -> {
-      if (!before.reformats().containsKey(pod)) {
+    after.podsAllowedToReformat().forEach((pod, now) -> {
+      if (!before.podsAllowedToReformat().containsKey(pod)) {
         breaking.addStep(
             REFORMAT_LEFT_ON,
             "remove %s from reformat once its replicas are in sync, and run generate again"
@@ -345,6 +345,6 @@ public final class Transitions {
     YamlNode now = after.at(path);
     return was == null || now == null
         ? was == now
-        : Objects.equals(YamlTrees.of(was), YamlTrees.of(now));
+        : Objects.equals(YamlTrees.toSortedTree(was), YamlTrees.toSortedTree(now));
   }
 }

@@ -24,40 +24,40 @@ public final class PrivateDirectory {
       Files.createDirectory(path, permissionAttributes(path, "rwx------"));
     }
     PrivateDirectory directory = new PrivateDirectory(path);
-    if (!Files.exists(directory.file(".gitignore"))) {
+    if (!Files.exists(directory.pathOf(".gitignore"))) {
       directory.create(".gitignore", "*\n");
     }
     return directory;
   }
 
   /** Returns the path of a file in this directory. The file need not exist. */
-  public Path file(String name) {
+  public Path pathOf(String name) {
     return path.resolve(name);
   }
 
   /** Atomically creates a text file. Fails if the file exists. */
   public void create(String name, String text) throws IOException {
-    write(name, text.getBytes(StandardCharsets.UTF_8));
+    writeAtomically(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Atomically creates a binary file. Fails if the file exists. */
   public void create(String name, byte[] content) throws IOException {
-    write(name, content);
+    writeAtomically(name, content);
   }
 
   /** Atomically creates or replaces a text file. */
   public void replace(String name, String text) throws IOException {
-    write(name, text.getBytes(StandardCharsets.UTF_8), StandardCopyOption.REPLACE_EXISTING);
+    writeAtomically(name, text.getBytes(StandardCharsets.UTF_8), StandardCopyOption.REPLACE_EXISTING);
   }
 
-  private void write(String name, byte[] content, StandardCopyOption... options)
+  private void writeAtomically(String name, byte[] content, StandardCopyOption... options)
       throws IOException {
-    Path temporary = file("." + name + ".new");
+    Path temporary = pathOf("." + name + ".new");
     Files.deleteIfExists(temporary);
     try {
       Files.createFile(temporary, permissionAttributes(temporary, "rw-------"));
       Files.write(temporary, content, StandardOpenOption.WRITE);
-      Files.move(temporary, file(name), options);
+      Files.move(temporary, pathOf(name), options);
     } finally {
       Files.deleteIfExists(temporary);
     }

@@ -19,7 +19,7 @@ public final class Checksum {
   }
 
   /** Returns the checksum as 64 hexadecimal digits and resets the digest. */
-  public String hex() {
+  public String toHexAndReset() {
     return HexFormat.of().formatHex(digest.digest());
   }
 

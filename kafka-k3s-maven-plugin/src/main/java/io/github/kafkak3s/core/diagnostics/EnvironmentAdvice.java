@@ -23,7 +23,7 @@ public record EnvironmentAdvice(String file, List<String> environments) {
   }
 
   /** Returns whether a finding is in a line shared by several environments. */
-  public boolean isShared(Finding finding) {
+  public boolean pointsToSharedLine(Finding finding) {
     return isInMultiEnvironmentFile(finding)
         && !finding.place().pointer().startsWith(ENVIRONMENT_POINTER_PREFIX);
   }
@@ -49,7 +49,7 @@ public record EnvironmentAdvice(String file, List<String> environments) {
     String target = count > 1
         ? joinNames(List.copyOf(affected), count) + " below environments"
         : "environments." + affected.iterator().next();
-    if (!isShared(finding)) {
+    if (!pointsToSharedLine(finding)) {
       // Name the environment in the help, because the help may refer to inherited fields that other
       // environments share.
       return finding.help().isEmpty()

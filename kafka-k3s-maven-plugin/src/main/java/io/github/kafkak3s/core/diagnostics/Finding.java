@@ -29,7 +29,7 @@ public record Finding(
     String message,
     String consequence,
     String help,
-    List<Related> related,
+    List<RelatedLocation> related,
     String cause,
     Optional<Fix> fix,
     Identity identity,
@@ -144,7 +144,7 @@ public record Finding(
   }
 
   /** Returns a copy with the given location and related locations. */
-  public Finding withLocations(Place newPlace, List<Related> newRelated) {
+  public Finding withLocations(Place newPlace, List<RelatedLocation> newRelated) {
     return new Finding(
         rule,
         severity,

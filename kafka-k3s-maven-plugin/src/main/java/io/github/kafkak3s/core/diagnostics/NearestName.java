@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Suggests corrections for misspelled names. */
 public final class NearestName {
   private static final int MAX_LENGTH = 120;
-  private static final int MIN_WORD = 4;
+  private static final int MIN_WORD_LENGTH = 4;
   private static final String SEPARATOR = "[-._/]";
   private static final Pattern DIGITS = Pattern.compile("[0-9]");
 
@@ -18,7 +18,7 @@ public final class NearestName {
    * Returns the candidate with the smallest case-insensitive Damerau-Levenshtein distance, if that
    * is at most a third of the longer name's length. Ties go to the first candidate.
    */
-  public static Optional<String> of(String name, Collection<String> candidates) {
+  public static Optional<String> findAmong(String name, Collection<String> candidates) {
     if (name.length() > MAX_LENGTH) {
       return Optional.empty();
     }
@@ -41,7 +41,7 @@ public final class NearestName {
 
   /** Returns {@code did you mean "x"?} for the nearest candidate, or an empty string. */
   public static String didYouMeanHint(String name, Collection<String> candidates) {
-    return of(name, candidates).map(near -> "did you mean \"" + near + "\"?").orElse("");
+    return findAmong(name, candidates).map(near -> "did you mean \"" + near + "\"?").orElse("");
   }
 
   /**
@@ -59,7 +59,7 @@ public final class NearestName {
     int typos = 0;
     for (int i = 0; i < words.length; i++) {
       if (!words[i].equals(others[i])) {
-        boolean isNear = Math.min(words[i].length(), others[i].length()) >= MIN_WORD
+        boolean isNear = Math.min(words[i].length(), others[i].length()) >= MIN_WORD_LENGTH
             && !DIGITS.matcher(words[i] + others[i]).find()
             && differsByOneEdit(words[i], others[i]);
         typos += isNear ? 1 : 2;

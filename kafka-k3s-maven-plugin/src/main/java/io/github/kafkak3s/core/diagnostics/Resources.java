@@ -22,10 +22,10 @@ public final class Resources {
    * files.
    */
   public static String readText(Class<?> owner, String name) {
-    return readText(readBytes(owner, name));
+    return decodeText(readBytes(owner, name));
   }
 
-  private static String readText(byte[] bytes) {
+  private static String decodeText(byte[] bytes) {
     return new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n");
   }
 
@@ -47,7 +47,7 @@ public final class Resources {
         for (ZipEntry entry : Collections.list(jar.entries())) {
           if (entry.getName().startsWith(prefix) && !entry.isDirectory()) {
             byte[] bytes = jar.getInputStream(entry).readNBytes((int) entry.getSize());
-            texts.put(entry.getName().substring(prefix.length()), readText(bytes));
+            texts.put(entry.getName().substring(prefix.length()), decodeText(bytes));
           }
         }
       }

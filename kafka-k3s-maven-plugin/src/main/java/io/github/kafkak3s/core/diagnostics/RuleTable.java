@@ -83,7 +83,7 @@ public final class RuleTable {
   }
 
   /** Returns the ids of the retired rules that the given rule replaces. */
-  public static List<String> predecessors(String id) {
+  public static List<String> replacedRuleIds(String id) {
     return rows().stream()
         .filter(row -> id.equals(row.extraKeys().get(RETIRED)))
         .map(row -> row.rule().id())
@@ -100,7 +100,7 @@ public final class RuleTable {
     Map<String, Row> rows = new TreeMap<>();
     for (Map.Entry<String, String> page :
         Resources.readDirectory(RuleTable.class, PAGES).entrySet()) {
-      Row row = read(page.getKey(), page.getValue());
+      Row row = parseRow(page.getKey(), page.getValue());
       if (rows.put(row.rule().id(), row) != null) {
         throw new IllegalArgumentException(row.rule().id() + " has two pages");
       }
@@ -113,7 +113,7 @@ public final class RuleTable {
    *
    * @throws IllegalArgumentException if the front matter is incomplete or invalid
    */
-  static Row read(String file, String page) {
+  static Row parseRow(String file, String page) {
     Map<String, String> head = new LinkedHashMap<>(FrontMatter.of(file, page).values());
     head.replaceAll((key, value) -> value.equals("true") ? "" : value);
     String summary = head.remove("summary");

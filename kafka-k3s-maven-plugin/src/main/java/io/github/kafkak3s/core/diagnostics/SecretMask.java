@@ -6,7 +6,7 @@ import java.util.Locale;
 /** Masks possible secrets in source lines that are shown to the user. */
 public final class SecretMask {
   private static final String MASK = "***";
-  private static final List<String> NAMES = List.of("""
+  private static final List<String> SECRET_KEYWORDS = List.of("""
       password passwd passphrase token credential secret apikey api_key api-key api.key accesskey \
       access_key access-key access.key privatekey private_key private-key private.key jaas user_ \
       """.split(" "));
@@ -33,20 +33,20 @@ public final class SecretMask {
     if (isSecret) {
       boolean isKey = line.indexOf(':') >= 0
           && (line.indexOf('=') < 0 || line.indexOf(':') < line.indexOf('='));
-      return isKey ? withoutValue(line, 0) : leadingWhitespace(line) + MASK;
+      return isKey ? maskValue(line, 0) : leadingWhitespace(line) + MASK;
     }
     int named = endOfSecretName(line);
     if (named >= 0) {
-      return withoutValue(line, named);
+      return maskValue(line, named);
     }
     boolean isNamedAbove = line.strip().startsWith("value:") && endOfSecretName(lineBefore) >= 0;
-    return isNamedAbove ? withoutValue(line, 0) : line;
+    return isNamedAbove ? maskValue(line, 0) : line;
   }
 
   private static int endOfSecretName(String line) {
     String lower = line.toLowerCase(Locale.ROOT);
     int first = -1;
-    for (String name : NAMES) {
+    for (String name : SECRET_KEYWORDS) {
       int at = lower.indexOf(name);
       if (at >= 0 && (first < 0 || at + name.length() < first)) {
         first = at + name.length();
@@ -56,7 +56,7 @@ public final class SecretMask {
   }
 
   /** Masks everything after the first {@code :} or {@code =} separator. */
-  private static String withoutValue(String line, int from) {
+  private static String maskValue(String line, int from) {
     for (int i = from; i < line.length() - 1; i++) {
       char c = line.charAt(i);
       if ((c == ':' && (line.charAt(i + 1) == ' ' || line.charAt(i + 1) == '"')) || c == '=') {

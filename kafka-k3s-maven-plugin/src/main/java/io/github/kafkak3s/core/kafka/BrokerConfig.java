@@ -21,13 +21,13 @@ public record BrokerConfig(Map<String, String> explicitValues, OptionCatalogue c
 
   /** Returns a topic's value of a numeric property, falling back to the broker's. */
   public long longValue(Map<String, String> topic, String name) {
-    KafkaOption option = catalogue.option(OptionKind.TOPIC, name).orElseThrow();
+    KafkaOption option = catalogue.findProperty(OptionScope.TOPIC, name).orElseThrow();
     return longValue(
         topic,
         name,
         name.equals("retention.ms")
             ? retentionMillis()
-            : longValue(option.brokerName().orElseThrow()));
+            : longValue(option.brokerPropertyName().orElseThrow()));
   }
 
   private static long longValue(Map<String, String> options, String name, long fallback) {
@@ -49,7 +49,7 @@ public record BrokerConfig(Map<String, String> explicitValues, OptionCatalogue c
   }
 
   /** Returns whether a retention time is longer than Kafka's default. */
-  public boolean isLongerThanDefault(long millis) {
+  public boolean exceedsDefaultRetention(long millis) {
     return millis < 0 || millis > new BrokerConfig(Map.of(), catalogue).retentionMillis();
   }
 }

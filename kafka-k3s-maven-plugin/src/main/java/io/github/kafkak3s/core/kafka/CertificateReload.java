@@ -5,12 +5,12 @@ package io.github.kafkak3s.core.kafka;
  */
 public final class CertificateReload {
   /** The property that selects Kafka's SSL engine factory (KIP-519). */
-  public static final String OPTION = "ssl.engine.factory.class";
+  public static final String ENGINE_FACTORY_PROPERTY = "ssl.engine.factory.class";
 
   /**
    * The factory class in {@code node.jar}. It treats {@code ssl.keystore.location} as a directory.
    */
-  public static final String CLASS = "io.github.kafkak3s.node.MountedCertificate";
+  public static final String ENGINE_FACTORY_CLASS = "io.github.kafkak3s.node.MountedCertificate";
 
   private CertificateReload() {}
 }

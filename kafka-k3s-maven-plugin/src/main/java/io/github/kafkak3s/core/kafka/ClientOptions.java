@@ -9,17 +9,17 @@ import java.util.regex.Pattern;
  * A client's connection settings, convertible to the formats of common clients. Certificates and
  * keys are inlined, so a client needs only one file.
  *
- * @param java the properties for Kafka's Java client
+ * @param javaProperties the properties for Kafka's Java client
  */
-public record ClientOptions(Map<String, String> java) {
-  private static final String ADDRESS = "bootstrap.servers";
+public record ClientOptions(Map<String, String> javaProperties) {
+  private static final String BOOTSTRAP_SERVERS = "bootstrap.servers";
   private static final String JAAS_CONFIG = "sasl.jaas.config";
 
   /**
    * Maps Java client properties to their librdkafka names, if the names differ (see librdkafka's
    * CONFIGURATION.md). An empty name means that librdkafka has no equivalent.
    */
-  private static final Map<String, String> LIBRDKAFKA = Map.of(
+  private static final Map<String, String> LIBRDKAFKA_PROPERTY_NAMES = Map.of(
       "ssl.truststore.type", "",
       "ssl.truststore.certificates", "ssl.ca.pem",
       "ssl.truststore.location", "ssl.ca.location",
@@ -31,7 +31,7 @@ public record ClientOptions(Map<String, String> java) {
       "config.providers.env.class", "");
 
   /** The librdkafka equivalents of JAAS login module options. */
-  private static final Map<String, String> LOGIN_OPTIONS = Map.of(
+  private static final Map<String, String> LIBRDKAFKA_JAAS_OPTION_NAMES = Map.of(
       "username", "sasl.username",
       "password", "sasl.password",
       "clientId", "sasl.oauthbearer.client.id",
@@ -46,16 +46,16 @@ public record ClientOptions(Map<String, String> java) {
    * Matches Kafka's <code>${env:NAME}</code> syntax. Spring would misread it as a property named
    * {@code env} with a default value.
    */
-  private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
+  private static final Pattern ENV_REFERENCE = Pattern.compile("\\$\\{env:(\\w+)}");
 
   /** Returns {@code bootstrap.servers} as {@code host:port}. */
   public String bootstrapServers() {
-    return java.get(ADDRESS);
+    return javaProperties.get(BOOTSTRAP_SERVERS);
   }
 
   /** Returns the properties file for Kafka's Java client. */
   public String toJavaProperties() {
-    return PropertiesText.write(java);
+    return PropertiesText.serialize(javaProperties);
   }
 
   /**
@@ -65,10 +65,10 @@ public record ClientOptions(Map<String, String> java) {
    */
   public String toSpringProperties() {
     Map<String, String> options = new LinkedHashMap<>();
-    java.forEach((name, value) -> options.put(
-        name.equals(ADDRESS) ? "spring.kafka.bootstrap-servers" : "spring.kafka.properties." + name,
-        VARIABLE.matcher(value).replaceAll("\\${$1}")));
-    return PropertiesText.write(options);
+    javaProperties.forEach((name, value) -> options.put(
+        name.equals(BOOTSTRAP_SERVERS) ? "spring.kafka.bootstrap-servers" : "spring.kafka.properties." + name,
+        ENV_REFERENCE.matcher(value).replaceAll("\\${$1}")));
+    return PropertiesText.serialize(options);
   }
 
   /**
@@ -77,7 +77,7 @@ public record ClientOptions(Map<String, String> java) {
    */
   public String toLibrdkafkaJson() {
     Map<String, Object> options = new LinkedHashMap<>();
-    java.forEach((name, value) -> {
+    javaProperties.forEach((name, value) -> {
       if (name.equals(JAAS_CONFIG)) {
         options.putAll(jaasToLibrdkafkaOptions(value));
       } else if (name.equals("ssl.keystore.location")) {
@@ -85,8 +85,8 @@ public record ClientOptions(Map<String, String> java) {
         // path.
         options.put("ssl.certificate.location", value);
         options.put("ssl.key.location", value);
-      } else if (!LIBRDKAFKA.getOrDefault(name, name).isEmpty()) {
-        options.put(LIBRDKAFKA.getOrDefault(name, name), value);
+      } else if (!LIBRDKAFKA_PROPERTY_NAMES.getOrDefault(name, name).isEmpty()) {
+        options.put(LIBRDKAFKA_PROPERTY_NAMES.getOrDefault(name, name), value);
       }
     });
     return JsonWriter.write(options);
@@ -94,7 +94,7 @@ public record ClientOptions(Map<String, String> java) {
 
   private static Map<String, String> jaasToLibrdkafkaOptions(String text) {
     Map<String, String> options = new LinkedHashMap<>();
-    JaasText.parsePropertyValue(text)
+    ParsedJaasConfig.parsePropertyValue(text)
         .orElseThrow()
         .sections()
         .get(0)
@@ -102,11 +102,11 @@ public record ClientOptions(Map<String, String> java) {
         .get(0)
         .options()
         .forEach((name, value) -> {
-          if (LOGIN_OPTIONS.containsKey(name)) {
-            options.put(LOGIN_OPTIONS.get(name), wrapPemLines(value));
+          if (LIBRDKAFKA_JAAS_OPTION_NAMES.containsKey(name)) {
+            options.put(LIBRDKAFKA_JAAS_OPTION_NAMES.get(name), wrapPemLines(value));
           }
         });
-    if (options.containsKey(LOGIN_OPTIONS.get("clientId"))) {
+    if (options.containsKey(LIBRDKAFKA_JAAS_OPTION_NAMES.get("clientId"))) {
       options.put("sasl.oauthbearer.method", "oidc");
     }
     return options;

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  * by {@code org.apache.kafka.common.Uuid}. Kafka 3.7 and later accept any string.
  */
 public final class ClusterIds {
-  private static final int BYTES = 16;
+  private static final int ID_BYTE_LENGTH = 16;
   private static final int CHARACTERS = 22;
   private static final String PADDING = "==";
 
@@ -36,15 +36,15 @@ public final class ClusterIds {
   public static String derive(String namespace, String name, String environment) {
     String seed = "kafka-k3s/v1\n" + namespace + "\n" + name + "\n" + environment;
     byte[] digest = Checksum.of(seed.getBytes(StandardCharsets.UTF_8));
-    while (!isUsable(Arrays.copyOf(digest, BYTES))) {
+    while (!isUsable(Arrays.copyOf(digest, ID_BYTE_LENGTH))) {
       digest = Checksum.of(digest);
     }
-    return encode(Arrays.copyOf(digest, BYTES));
+    return encode(Arrays.copyOf(digest, ID_BYTE_LENGTH));
   }
 
   /** Returns a random id for a new kafka.yaml. */
   public static String random(RandomGenerator random) {
-    byte[] bytes = new byte[BYTES];
+    byte[] bytes = new byte[ID_BYTE_LENGTH];
     do {
       random.nextBytes(bytes);
     } while (!isUsable(bytes));
@@ -61,7 +61,7 @@ public final class ClusterIds {
       return Optional.of("is " + stored.get() + " as Kafka writes it");
     }
     byte[] bytes = decode(id);
-    if (bytes.length != BYTES) {
+    if (bytes.length != ID_BYTE_LENGTH) {
       return Optional.of("is not 16 bytes in base64url (22 characters, no padding)");
     }
     if (id.startsWith("-")) {
@@ -72,7 +72,7 @@ public final class ClusterIds {
 
   /** Returns whether Kafka's {@code Uuid.fromString} accepts an id. */
   public static boolean isUuid(String id) {
-    return decode(id).length == BYTES;
+    return decode(id).length == ID_BYTE_LENGTH;
   }
 
   /**
@@ -93,7 +93,7 @@ public final class ClusterIds {
    */
   public static Optional<String> canonicalFormIfDifferent(String id) {
     byte[] bytes = decode(id);
-    return bytes.length == BYTES && !encode(bytes).equals(id)
+    return bytes.length == ID_BYTE_LENGTH && !encode(bytes).equals(id)
         ? Optional.of(encode(bytes))
         : Optional.empty();
   }

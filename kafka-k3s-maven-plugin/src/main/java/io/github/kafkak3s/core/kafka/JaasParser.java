@@ -1,8 +1,8 @@
 package io.github.kafkak3s.core.kafka;
 
-import io.github.kafkak3s.core.kafka.JaasText.Module;
-import io.github.kafkak3s.core.kafka.JaasText.Section;
-import io.github.kafkak3s.core.kafka.JaasText.SyntaxError;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig.LoginModuleEntry;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig.Section;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig.SyntaxError;
 import java.io.IOException;
 import java.io.StreamTokenizer;
 import java.io.StringReader;
@@ -46,12 +46,12 @@ final class JaasParser {
     readNextToken();
   }
 
-  Optional<JaasText> parseFile() {
+  Optional<ParsedJaasConfig> parseFile() {
     List<Section> sections = new ArrayList<>();
     while (canContinue() && tokens.ttype != StreamTokenizer.TT_EOF) {
       String name = expectWord("the name of a section");
       expectToken('{', line, "an opening brace");
-      List<Module> modules = new ArrayList<>();
+      List<LoginModuleEntry> modules = new ArrayList<>();
       while (canContinue() && tokens.ttype != '}') {
         modules.add(parseModule());
       }
@@ -64,19 +64,19 @@ final class JaasParser {
     return buildResult(sections);
   }
 
-  Optional<JaasText> parsePropertyValue() {
-    List<Module> modules = new ArrayList<>();
+  Optional<ParsedJaasConfig> parsePropertyValue() {
+    List<LoginModuleEntry> modules = new ArrayList<>();
     while (canContinue() && tokens.ttype != StreamTokenizer.TT_EOF) {
       modules.add(parseModule());
     }
     return buildResult(List.of(new Section("", modules)));
   }
 
-  private Optional<JaasText> buildResult(List<Section> sections) {
-    return isUnknown ? Optional.empty() : Optional.of(new JaasText(sections, fault));
+  private Optional<ParsedJaasConfig> buildResult(List<Section> sections) {
+    return isUnknown ? Optional.empty() : Optional.of(new ParsedJaasConfig(sections, fault));
   }
 
-  private Module parseModule() {
+  private LoginModuleEntry parseModule() {
     String type = expectWord("the class of a login module");
     int lineOfFlag = line;
     if (!FLAGS.contains(expectWord("required").toLowerCase(Locale.ROOT))) {
@@ -99,7 +99,7 @@ final class JaasParser {
       options.put(key, expectWord("the value of an option"));
     }
     expectToken(';', lineBefore, "a semicolon after the last option");
-    return new Module(type, options);
+    return new LoginModuleEntry(type, options);
   }
 
   private boolean canContinue() {

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
  */
 public final class KafkaImage {
   private static final List<KafkaImage> ALL =
-      ImageBlock.read().values().stream().map(KafkaImage::new).toList();
+      ImageTableEntry.readAllByName().values().stream().map(KafkaImage::new).toList();
 
   /** Any image that is not listed, whose behaviour is unknown. */
-  public static final KafkaImage OTHER = ALL.get(0);
+  public static final KafkaImage UNKNOWN = ALL.get(0);
 
   public static final KafkaImage APACHE = of("apache/kafka");
   public static final KafkaImage CONFLUENT = of("confluentinc/cp-kafka");
@@ -29,11 +29,11 @@ public final class KafkaImage {
   private static final Pattern FULL_VERSION =
       Pattern.compile("v?([0-9]+\\.[0-9]+\\.[0-9]+)(?![.0-9]).*");
 
-  private final ImageBlock block;
+  private final ImageTableEntry block;
   private final List<String> names;
   private final String prefix;
 
-  private KafkaImage(ImageBlock block) {
+  private KafkaImage(ImageTableEntry block) {
     this.block = block;
     this.names = block.valuesOf("names");
     this.prefix = block.firstValueOf("prefix").orElse("");
@@ -45,7 +45,7 @@ public final class KafkaImage {
 
   /**
    * Returns the image for a repository such as {@code harbor.lan/hub/apache/kafka}, or
-   * {@link #OTHER}.
+   * {@link #UNKNOWN}.
    */
   public static KafkaImage of(String repository) {
     for (KafkaImage image : ALL) {
@@ -55,7 +55,7 @@ public final class KafkaImage {
         }
       }
     }
-    return OTHER;
+    return UNKNOWN;
   }
 
   /**
@@ -71,12 +71,12 @@ public final class KafkaImage {
 
   /** Returns the canonical repository name, or an empty string for an unknown image. */
   public String displayName() {
-    return isKnown() ? block.name() : "";
+    return hasKnownEntrypoint() ? block.name() : "";
   }
 
   /** Returns whether the image's entrypoint behaviour is known. */
-  public boolean isKnown() {
-    return this != OTHER;
+  public boolean hasKnownEntrypoint() {
+    return this != UNKNOWN;
   }
 
   /**
@@ -100,7 +100,7 @@ public final class KafkaImage {
    * images.
    */
   public boolean hasJava() {
-    return !isKnown() || block.firstValueOf("java").isPresent();
+    return !hasKnownEntrypoint() || block.firstValueOf("java").isPresent();
   }
 
   /** Returns the directory of Kafka's scripts. */
@@ -113,7 +113,7 @@ public final class KafkaImage {
    * {@code kafka-storage}.
    */
   public String toolPath(String name) {
-    return isKnown()
+    return hasKnownEntrypoint()
         ? toolDirectory() + name + (block.rowContains("tools", ".sh") ? ".sh" : "")
         : APACHE.toolPath(name);
   }
@@ -129,12 +129,12 @@ public final class KafkaImage {
   }
 
   /** Returns the programs that the entrypoint needs to start Kafka. */
-  public List<String> startPrograms() {
+  public List<String> entrypointPrograms() {
     return block.valuesOf("starts");
   }
 
   /** Returns the path prefixes of programs that are specific to this image. */
-  public List<String> ownPaths() {
+  public List<String> imageSpecificPaths() {
     return block.valuesOf("own-paths");
   }
 
@@ -205,9 +205,9 @@ public final class KafkaImage {
    * Returns whether the image itself may contain the file. Files in scratch directories are never
    * part of an image.
    */
-  public boolean mayContain(String path) {
+  public boolean mayContainFile(String path) {
     return !startsWithAny(path, List.of("/tmp/", "/run/"))
-        && (!isKnown() || startsWithAny(path, block.valuesOf("holds")));
+        && (!hasKnownEntrypoint() || startsWithAny(path, block.valuesOf("holds")));
   }
 
   /** Returns whether the published image may contain a jar at the given absolute path. */
@@ -219,8 +219,8 @@ public final class KafkaImage {
    * Returns whether the image itself may set the environment variable. Always true for unknown
    * images.
    */
-  public boolean maySet(String variable) {
-    return !isKnown() || startsWithAny(variable, OTHER.block.valuesOf("set-by-known"));
+  public boolean maySetVariable(String variable) {
+    return !hasKnownEntrypoint() || startsWithAny(variable, UNKNOWN.block.valuesOf("set-by-known"));
   }
 
   private static boolean startsWithAny(String text, List<String> prefixes) {
@@ -228,7 +228,7 @@ public final class KafkaImage {
   }
 
   /** Returns whether only this image reads the environment variable. */
-  public boolean isOwnVariable(String variable) {
+  public boolean isImageSpecificVariable(String variable) {
     return block.rowContains("own-variables", variable);
   }
 
@@ -247,7 +247,7 @@ public final class KafkaImage {
    */
   public Optional<String> propertyForVariable(String variable) {
     String start = block.rowContains("short-names", variable) ? "KAFKA_" : prefix;
-    if (!isKnown()
+    if (!hasKnownEntrypoint()
         || !variable.startsWith(start)
         || variable.equals(start)
         || block.rowContains("no-options", variable)) {
@@ -265,7 +265,7 @@ public final class KafkaImage {
   public Optional<String> variableForProperty(String option) {
     String name =
         option.replace("_", "__").replace("-", "___").replace('.', '_').toUpperCase(Locale.ROOT);
-    return isKnown() ? Optional.of(prefix + name) : Optional.empty();
+    return hasKnownEntrypoint() ? Optional.of(prefix + name) : Optional.empty();
   }
 
   /**
@@ -303,7 +303,7 @@ public final class KafkaImage {
    * Returns a message such as {@code cp-kafka 8.0.2 is Kafka 4.0, not 4.3.1} if the tag does not
    * match the release.
    */
-  public Optional<String> versionMismatch(String tag, KafkaRelease release) {
+  public Optional<String> describeVersionMismatch(String tag, KafkaRelease release) {
     String name = block.name().substring(block.name().indexOf('/') + 1);
     return kafkaMinorVersion(tag)
         .filter(line -> !line.equals(release.minorVersion()))

@@ -12,14 +12,14 @@ import java.util.Optional;
  * @param defaultValue Kafka's default, if any
  * @param constraint the validator in the catalogue's notation; empty if any value of the type is
  *     valid
- * @param brokerName for a topic property, the broker property that supplies its default
+ * @param brokerPropertyName for a topic property, the broker property that supplies its default
  */
 public record KafkaOption(
     String name,
     Type type,
     Optional<String> defaultValue,
     String constraint,
-    Optional<String> brokerName) {
+    Optional<String> brokerPropertyName) {
 
   /** The value types of Kafka's {@code ConfigDef}. */
   public enum Type {
@@ -60,7 +60,7 @@ public record KafkaOption(
    * classes are not checked. The message never contains a secret.
    */
   public Optional<String> findProblem(String value) {
-    return ProviderReference.isIn(value) ? Optional.empty() : Constraint.findProblem(this, value);
+    return ProviderReference.containsReference(value) ? Optional.empty() : OptionValueValidator.findProblem(this, value);
   }
 
   /** Normalizes a valid value to the form that Kafka reports, for comparison. */

@@ -6,12 +6,12 @@ import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
  * An exact Kafka release, ordered from oldest to newest.
  *
  * @param version the full release number, such as {@code 4.3.1}
- * @param catalogue the release whose property definitions apply: this release or, if it is newer
+ * @param catalogueVersion the release whose property definitions apply: this release or, if it is newer
  *     than the plugin, the latest known patch of its minor version
  * @param metadataVersion the metadata version of new clusters, such as {@code 4.3-IV0} (Kafka's
  *     {@code MetadataVersion.LATEST_PRODUCTION})
  */
-public record KafkaRelease(String version, String catalogue, String metadataVersion)
+public record KafkaRelease(String version, String catalogueVersion, String metadataVersion)
     implements Comparable<KafkaRelease> {
 
   /**
@@ -19,17 +19,17 @@ public record KafkaRelease(String version, String catalogue, String metadataVers
    * release.
    */
   KafkaRelease asLaterVersion(String version) {
-    return new KafkaRelease(version, catalogue, metadataVersion);
+    return new KafkaRelease(version, catalogueVersion, metadataVersion);
   }
 
   /** Returns whether this release is at or above the threshold. */
-  public boolean has(Threshold threshold) {
+  public boolean isAtLeast(Threshold threshold) {
     return threshold.appliesToVersion(version);
   }
 
   /** Returns whether the plugin has the property definitions of this exact release. */
-  public boolean isKnown() {
-    return version.equals(catalogue);
+  public boolean hasExactCatalogue() {
+    return version.equals(catalogueVersion);
   }
 
   /** Returns the major and minor version, such as {@code 4.3}. */
@@ -40,10 +40,10 @@ public record KafkaRelease(String version, String catalogue, String metadataVers
   /** Compares version numbers numerically, so that 4.10.0 follows 4.9.0. */
   @Override
   public int compareTo(KafkaRelease other) {
-    return compare(version, other.version);
+    return compareVersions(version, other.version);
   }
 
-  static int compare(String version, String other) {
+  static int compareVersions(String version, String other) {
     int at = 0;
     int otherAt = 0;
     int order = 0;

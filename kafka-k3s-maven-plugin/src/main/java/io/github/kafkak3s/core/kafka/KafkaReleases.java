@@ -13,17 +13,17 @@ public final class KafkaReleases {
   /**
    * The releases of one minor version.
    *
-   * @param releases the number of supported patch releases, starting at {@code .0}
-   * @param metadata the production metadata versions, each with the feature levels that it enables
+   * @param patchCount the number of supported patch releases, starting at {@code .0}
+   * @param metadataVersions the production metadata versions, each with the feature levels that it enables
    *     in new clusters
    */
-  record Line(String number, int releases, List<String> metadata) {}
+  record ReleaseLine(String number, int patchCount, List<String> metadataVersions) {}
 
   /**
    * All minor versions since 3.3-IV3, the oldest metadata version that every supported release
    * accepts.
    */
-  static final List<Line> LINES = List.of(
+  static final List<ReleaseLine> LINES = List.of(
       line("3.3", 0, "IV3"),
       line("3.4", 0, "IV0"),
       line("3.5", 0, "IV0", "IV1", "IV2"),
@@ -38,7 +38,7 @@ public final class KafkaReleases {
       line("4.4", 1, "IV0 share.version=2", "IV1", "IV2"));
 
   /**
-   * Version-dependent Kafka behaviour. Use {@link KafkaRelease#has} instead of comparing version
+   * Version-dependent Kafka behaviour. Use {@link KafkaRelease#isAtLeast} instead of comparing version
    * numbers.
    */
   public enum Threshold {
@@ -98,34 +98,34 @@ public final class KafkaReleases {
      * release; {@code 2.8} is a valid argument.
      */
     public boolean appliesToVersion(String version) {
-      return KafkaRelease.compare(version, since) >= 0;
+      return KafkaRelease.compareVersions(version, since) >= 0;
     }
 
     /**
      * Returns whether a metadata version is at least the newest metadata version of this
      * threshold's release.
      */
-    public boolean isInMetadataVersion(String version) {
+    public boolean appliesToMetadataVersion(String version) {
       return MetadataVersions.compare(version, since) >= 0;
     }
   }
 
-  private static final List<KafkaRelease> ALL = releases();
+  private static final List<KafkaRelease> ALL = buildReleases();
 
   private static final Pattern FULL_VERSION =
       Pattern.compile("[1-9][0-9]?(?:\\.(?:0|[1-9][0-9]?)){2}");
 
   private KafkaReleases() {}
 
-  private static Line line(String number, int releases, String... metadata) {
-    return new Line(number, releases, List.of(metadata));
+  private static ReleaseLine line(String number, int releases, String... metadata) {
+    return new ReleaseLine(number, releases, List.of(metadata));
   }
 
-  private static List<KafkaRelease> releases() {
+  private static List<KafkaRelease> buildReleases() {
     List<KafkaRelease> all = new ArrayList<>();
-    for (Line line : LINES) {
-      String newest = line.metadata().get(line.metadata().size() - 1).split(" ")[0];
-      for (int patch = 0; patch < line.releases(); patch++) {
+    for (ReleaseLine line : LINES) {
+      String newest = line.metadataVersions().get(line.metadataVersions().size() - 1).split(" ")[0];
+      for (int patch = 0; patch < line.patchCount(); patch++) {
         String version = line.number() + "." + patch;
         all.add(new KafkaRelease(version, version, line.number() + "-" + newest));
       }
@@ -152,7 +152,7 @@ public final class KafkaReleases {
         return Optional.of(release);
       }
     }
-    KafkaRelease nearest = nearest(version);
+    KafkaRelease nearest = suggestionFor(version);
     return FULL_VERSION.matcher(version).matches()
             && version.startsWith(nearest.minorVersion() + ".")
         ? Optional.of(nearest.asLaterVersion(version))
@@ -163,7 +163,7 @@ public final class KafkaReleases {
    * Returns the best known match for any version. A version newer than all known releases keeps its
    * own number and may have unknown properties.
    */
-  public static KafkaRelease closest(String version) {
+  public static KafkaRelease bestMatchFor(String version) {
     KafkaRelease newest = newest();
     if (FULL_VERSION.matcher(version).matches()) {
       KafkaRelease later = newest.asLaterVersion(version);
@@ -171,14 +171,14 @@ public final class KafkaReleases {
         return later;
       }
     }
-    return nearest(version);
+    return suggestionFor(version);
   }
 
   /**
    * Returns the release to suggest for an unknown version: the newest with the same minor version,
    * otherwise with the same major version, otherwise the newest overall.
    */
-  public static KafkaRelease nearest(String version) {
+  public static KafkaRelease suggestionFor(String version) {
     KafkaRelease nearest = newest();
     int longest = 0;
     for (KafkaRelease release : ALL) {
@@ -194,7 +194,7 @@ public final class KafkaReleases {
   /** Returns the newest release below the threshold. */
   public static KafkaRelease lastBefore(Threshold threshold) {
     int first = 0;
-    while (!ALL.get(first).has(threshold)) {
+    while (!ALL.get(first).isAtLeast(threshold)) {
       first++;
     }
     return ALL.get(first - 1);
@@ -216,10 +216,10 @@ public final class KafkaReleases {
    */
   public static String describeSupportedRanges() {
     List<String> ranges = new ArrayList<>();
-    for (Line line : LINES) {
-      if (line.releases() > 0) {
-        String last = " to " + line.number() + "." + (line.releases() - 1);
-        ranges.add(line.number() + ".0" + (line.releases() == 1 ? "" : last));
+    for (ReleaseLine line : LINES) {
+      if (line.patchCount() > 0) {
+        String last = " to " + line.number() + "." + (line.patchCount() - 1);
+        ranges.add(line.number() + ".0" + (line.patchCount() == 1 ? "" : last));
       }
     }
     return String.join(", ", ranges);

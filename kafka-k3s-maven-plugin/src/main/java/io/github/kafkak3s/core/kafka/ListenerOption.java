@@ -46,7 +46,7 @@ public record ListenerOption(String option) {
     }
     Optional<KafkaOption> definition = definition(catalogue);
     if (definition.isPresent()) {
-      return OptionStatus.known(definition.get());
+      return OptionStatus.defined(definition.get());
     }
     boolean isKafkas =
         option.startsWith("ssl.") || option.startsWith("sasl.") || hasMechanismPrefix();
@@ -57,7 +57,7 @@ public record ListenerOption(String option) {
     return OptionStatus.of(
         Status.UNKNOWN,
         "Kafka " + catalogue.release().version() + " does not know " + wanted + " of a listener",
-        NearestName.didYouMeanHint(wanted, catalogue.names(OptionKind.BROKER)));
+        NearestName.didYouMeanHint(wanted, catalogue.names(OptionScope.BROKER)));
   }
 
   private boolean hasMechanismPrefix() {

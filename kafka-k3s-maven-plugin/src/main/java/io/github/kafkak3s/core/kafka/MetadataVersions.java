@@ -12,16 +12,16 @@ import java.util.TreeMap;
  */
 public final class MetadataVersions {
   /** Each metadata version, followed by the feature levels that it enables. */
-  private static final List<String[]> OLDEST_FIRST = read();
+  private static final List<String[]> VERSIONS_OLDEST_FIRST = buildVersionTable();
 
-  private static final int LEVEL_OF_OLDEST = 7;
+  private static final int OLDEST_FEATURE_LEVEL = 7;
 
   private MetadataVersions() {}
 
-  private static List<String[]> read() {
+  private static List<String[]> buildVersionTable() {
     List<String[]> versions = new ArrayList<>();
-    for (KafkaReleases.Line line : KafkaReleases.LINES) {
-      for (String metadata : line.metadata()) {
+    for (KafkaReleases.ReleaseLine line : KafkaReleases.LINES) {
+      for (String metadata : line.metadataVersions()) {
         versions.add((line.number() + "-" + metadata).split(" "));
       }
     }
@@ -38,7 +38,7 @@ public final class MetadataVersions {
     return indexOfVersion(version) >= 0 && compare(version, newest) <= 0
         ? Optional.empty()
         : Optional.of("Kafka %s cannot format a disk with metadata version %s: it knows %s to %s"
-            .formatted(release.version(), version, OLDEST_FIRST.get(0)[0], newest));
+            .formatted(release.version(), version, VERSIONS_OLDEST_FIRST.get(0)[0], newest));
   }
 
   /**
@@ -56,8 +56,8 @@ public final class MetadataVersions {
    */
   public static SortedMap<String, Integer> featureLevelsOf(String version) {
     SortedMap<String, Integer> levels = new TreeMap<>();
-    levels.put("metadata.version", indexOfVersion(version) + LEVEL_OF_OLDEST);
-    for (String[] words : OLDEST_FIRST.subList(0, indexOfVersion(version) + 1)) {
+    levels.put("metadata.version", indexOfVersion(version) + OLDEST_FEATURE_LEVEL);
+    for (String[] words : VERSIONS_OLDEST_FIRST.subList(0, indexOfVersion(version) + 1)) {
       for (int i = 1; i < words.length; i++) {
         String[] feature = words[i].split("=");
         levels.put(feature[0], Integer.valueOf(feature[1]));
@@ -68,8 +68,8 @@ public final class MetadataVersions {
 
   private static int indexOfVersion(String version) {
     int position = -1;
-    for (int i = 0; i < OLDEST_FIRST.size(); i++) {
-      String each = OLDEST_FIRST.get(i)[0];
+    for (int i = 0; i < VERSIONS_OLDEST_FIRST.size(); i++) {
+      String each = VERSIONS_OLDEST_FIRST.get(i)[0];
       if (each.equals(version) || each.startsWith(version + "-IV")) {
         position = i;
       }

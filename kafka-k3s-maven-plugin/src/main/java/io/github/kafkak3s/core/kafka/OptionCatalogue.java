@@ -26,10 +26,10 @@ public final class OptionCatalogue {
    * The unparsed definition of each property, by kind and name. Definitions are parsed lazily,
    * because most are never used.
    */
-  private final Map<OptionKind, Map<String, String>> lines = new EnumMap<>(OptionKind.class);
+  private final Map<OptionScope, Map<String, String>> lines = new EnumMap<>(OptionScope.class);
 
   /** The definitions parsed so far, by kind and name. */
-  private final Map<OptionKind, Map<String, KafkaOption>> parsed = new EnumMap<>(OptionKind.class);
+  private final Map<OptionScope, Map<String, KafkaOption>> parsed = new EnumMap<>(OptionScope.class);
 
   /**
    * The history of properties across releases. It is loaded when the first unknown property name is
@@ -39,7 +39,7 @@ public final class OptionCatalogue {
 
   private OptionCatalogue(KafkaRelease release) {
     this.release = release;
-    for (OptionKind kind : OptionKind.values()) {
+    for (OptionScope kind : OptionScope.values()) {
       lines.put(kind, new LinkedHashMap<>());
       parsed.put(kind, new ConcurrentHashMap<>());
     }
@@ -49,13 +49,13 @@ public final class OptionCatalogue {
   public static OptionCatalogue of(KafkaRelease release) {
     OptionCatalogue catalogue = new OptionCatalogue(release);
     Map<String, Boolean> included = new HashMap<>();
-    OptionKind kind = OptionKind.BROKER;
+    OptionScope kind = OptionScope.BROKER;
     for (String line : Resources.readLines(OptionCatalogue.class, "options.tsv")) {
-      if (line.endsWith("\t") || isIncluded(line, release, included)) {
-        if (line.charAt(0) != OptionLine.kindLetter(kind)) {
+      if (line.endsWith("\t") || appliesToRelease(line, release, included)) {
+        if (line.charAt(0) != OptionRowParser.kindLetter(kind)) {
           kind = kindOf(line);
         }
-        catalogue.lines.get(kind).put(OptionLine.parseName(line), line);
+        catalogue.lines.get(kind).put(OptionRowParser.parseName(line), line);
       }
     }
     return catalogue;
@@ -65,16 +65,16 @@ public final class OptionCatalogue {
    * Returns whether a property definition applies to the release. Results are cached, because many
    * definitions have the same release range.
    */
-  private static boolean isIncluded(
+  private static boolean appliesToRelease(
       String line, KafkaRelease release, Map<String, Boolean> included) {
     return included.computeIfAbsent(
-        OptionLine.parseReleaseRanges(line),
-        releases -> OptionLine.includes(releases, release.catalogue()));
+        OptionRowParser.parseReleaseRanges(line),
+        releases -> OptionRowParser.rangesInclude(releases, release.catalogueVersion()));
   }
 
-  private static OptionKind kindOf(String line) {
-    for (OptionKind kind : OptionKind.values()) {
-      if (OptionLine.kindLetter(kind) == line.charAt(0)) {
+  private static OptionScope kindOf(String line) {
+    for (OptionScope kind : OptionScope.values()) {
+      if (OptionRowParser.kindLetter(kind) == line.charAt(0)) {
         return kind;
       }
     }
@@ -100,7 +100,7 @@ public final class OptionCatalogue {
    * {@code listener.name.}, use {@link #status} instead.
    */
   public Optional<KafkaOption> findBrokerProperty(String name) {
-    return option(OptionKind.BROKER, name);
+    return findProperty(OptionScope.BROKER, name);
   }
 
   /** Returns Kafka's default for a broker property, or an empty string if it has none. */
@@ -108,17 +108,17 @@ public final class OptionCatalogue {
     return findBrokerProperty(name).flatMap(KafkaOption::defaultValue).orElse("");
   }
 
-  public Optional<KafkaOption> option(OptionKind kind, String name) {
+  public Optional<KafkaOption> findProperty(OptionScope kind, String name) {
     return Optional.ofNullable(lines.get(kind).get(name))
-        .map(line -> parsed.get(kind).computeIfAbsent(name, unparsed -> OptionLine.parse(line)));
+        .map(line -> parsed.get(kind).computeIfAbsent(name, unparsed -> OptionRowParser.parse(line)));
   }
 
   /** Returns all properties of a kind, sorted by name. */
-  public List<KafkaOption> options(OptionKind kind) {
-    return lines.get(kind).values().stream().map(OptionLine::parse).toList();
+  public List<KafkaOption> options(OptionScope kind) {
+    return lines.get(kind).values().stream().map(OptionRowParser::parse).toList();
   }
 
-  public Collection<String> names(OptionKind kind) {
+  public Collection<String> names(OptionScope kind) {
     return Collections.unmodifiableSet(lines.get(kind).keySet());
   }
 
@@ -128,26 +128,26 @@ public final class OptionCatalogue {
    * @param kind the scope in which the property is set
    * @param file the node's complete config, used to allow the properties of configured plugins
    */
-  public OptionStatus status(OptionKind kind, String name, Map<String, String> file) {
-    Optional<KafkaOption> option = option(kind, name);
+  public OptionStatus status(OptionScope kind, String name, Map<String, String> file) {
+    Optional<KafkaOption> option = findProperty(kind, name);
     if (option.isPresent()) {
-      boolean isIdle = kind == OptionKind.BROKER
-          && !release.has(Threshold.KRAFT_ONLY)
-          && RetiredOptions.isForZooKeeper(name);
-      return isIdle ? zooKeeperOnlyStatus(option.get()) : OptionStatus.known(option.get());
+      boolean isIdle = kind == OptionScope.BROKER
+          && !release.isAtLeast(Threshold.KRAFT_ONLY)
+          && RetiredOptions.isZooKeeperOnly(name);
+      return isIdle ? zooKeeperOnlyStatus(option.get()) : OptionStatus.defined(option.get());
     }
-    OptionStatus status = kind == OptionKind.BROKER
+    OptionStatus status = kind == OptionScope.BROKER
         ? statusOfUndefinedProperty(name, file)
-        : new AbsentOption(this, kind, name).status();
-    return mayBeNew(kind, name, status) ? OptionStatus.readByPlugin() : status;
+        : new UndefinedOptionClassifier(this, kind, name).classify();
+    return mayExistInNewerPatch(kind, name, status) ? OptionStatus.readByPlugin() : status;
   }
 
   /**
    * Returns whether the property could have been added or backported in a patch release that is
    * newer than the plugin.
    */
-  private boolean mayBeNew(OptionKind kind, String name, OptionStatus status) {
-    return !release.isKnown()
+  private boolean mayExistInNewerPatch(OptionScope kind, String name, OptionStatus status) {
+    return !release.hasExactCatalogue()
         && (status.status() == Status.LATER
             || status.status() == Status.UNKNOWN && !isMisspelt(kind, name));
   }
@@ -162,26 +162,26 @@ public final class OptionCatalogue {
 
   private OptionStatus statusOfUndefinedProperty(String name, Map<String, String> file) {
     PluginOptions foreign = new PluginOptions(this, file);
-    if (foreign.isReadByKafka(name) || foreign.isBitnamiLogsDir(name)) {
+    if (foreign.isReadByBuiltInPlugin(name) || foreign.isBitnamiLogsDir(name)) {
       return OptionStatus.readByPlugin();
     }
     Optional<ListenerOption> listenerOption = ListenerOption.parse(name);
     if (listenerOption.isPresent()) {
       return listenerOption.get().status(this);
     }
-    OptionStatus status = new AbsentOption(this, OptionKind.BROKER, name).status();
+    OptionStatus status = new UndefinedOptionClassifier(this, OptionScope.BROKER, name).classify();
     boolean mayBePlugIns = status.status() == Status.UNKNOWN
-        && !isMisspelt(OptionKind.BROKER, name)
-        && foreign.hasPlugIn();
+        && !isMisspelt(OptionScope.BROKER, name)
+        && foreign.hasThirdPartyPlugin();
     return mayBePlugIns ? OptionStatus.readByPlugin() : status;
   }
 
   // A name counts as misspelled if it is close to a Kafka property and has the same first segment.
   // Plugin properties usually start with a different segment.
-  private boolean isMisspelt(OptionKind kind, String name) {
+  private boolean isMisspelt(OptionScope kind, String name) {
     int dot = name.indexOf('.');
     String head = dot < 0 ? name : name.substring(0, dot + 1);
-    return NearestName.of(name, names(kind))
+    return NearestName.findAmong(name, names(kind))
         .filter(near -> near.startsWith(head))
         .isPresent();
   }

@@ -16,8 +16,8 @@ final class OptionHistory {
 
   OptionHistory() {
     for (String line : Resources.readLines(OptionHistory.class, "options.tsv")) {
-      String key = line.charAt(0) + OptionLine.parseName(line);
-      releases.merge(key, OptionLine.parseReleaseRanges(line), (one, other) -> one + "," + other);
+      String key = line.charAt(0) + OptionRowParser.parseName(line);
+      releases.merge(key, OptionRowParser.parseReleaseRanges(line), (one, other) -> one + "," + other);
     }
     for (String line : Resources.readLines(OptionHistory.class, "client-options.tsv")) {
       int tab = line.indexOf('\t');
@@ -29,17 +29,17 @@ final class OptionHistory {
    * Returns the client types that define a property, such as {@code producer} or
    * {@code admin,consumer}.
    */
-  Optional<String> clients(String name) {
+  Optional<String> clientTypesDefining(String name) {
     return Optional.ofNullable(clients.get(name));
   }
 
   /** Returns the releases that define a property, oldest first. */
-  List<KafkaRelease> releases(OptionKind kind, String name) {
-    String ranges = releases.get(OptionLine.kindLetter(kind) + name);
+  List<KafkaRelease> releasesDefining(OptionScope kind, String name) {
+    String ranges = releases.get(OptionRowParser.kindLetter(kind) + name);
     return ranges == null
         ? List.of()
         : KafkaReleases.all().stream()
-            .filter(release -> OptionLine.includes(ranges, release.version()))
+            .filter(release -> OptionRowParser.rangesInclude(ranges, release.version()))
             .toList();
   }
 }

@@ -33,11 +33,11 @@ public record OptionStatus(
   }
 
   /** Returns whether Kafka or a plugin reads the property. */
-  public boolean isRead() {
+  public boolean isReadByKafkaOrPlugin() {
     return status == Status.KNOWN || status == Status.OUTSIDE;
   }
 
-  static OptionStatus known(KafkaOption option) {
+  static OptionStatus defined(KafkaOption option) {
     return new OptionStatus(Status.KNOWN, Optional.of(option), "", "", Optional.empty());
   }
 

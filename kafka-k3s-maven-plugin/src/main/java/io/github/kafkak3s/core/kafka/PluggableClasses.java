@@ -11,7 +11,7 @@ import java.util.Optional;
  * a node exits at startup if a class cannot be loaded.
  */
 public final class PluggableClasses {
-  private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.";
+  private static final String OAUTH_PACKAGE_PREFIX = "org.apache.kafka.common.security.oauthbearer.";
 
   /** One row per class, with the releases that contain the class. */
   private static final List<String[]> ROWS =
@@ -29,14 +29,14 @@ public final class PluggableClasses {
       return Optional.empty();
     }
     List<String> all = ROWS.stream()
-        .filter(row -> OptionLine.includes(row[1], release.version()))
+        .filter(row -> OptionRowParser.rangesInclude(row[1], release.version()))
         .map(row -> row[0])
         .toList();
     for (String name : value.split(",")) {
       String trimmed = name.trim();
       if (isMissing(trimmed, all)) {
         String hint = findBySimpleName(trimmed, all)
-            .or(() -> NearestName.of(trimmed, all))
+            .or(() -> NearestName.findAmong(trimmed, all))
             .map(near -> "; did you mean " + near + "?")
             .orElse("");
         return Optional.of(
@@ -58,7 +58,7 @@ public final class PluggableClasses {
 
   private static boolean isMissing(String name, List<String> all) {
     // Skip JWT validators and retrievers, which vary between releases.
-    boolean isOfTokens = name.startsWith(OAUTH) && name.contains("Jwt");
+    boolean isOfTokens = name.startsWith(OAUTH_PACKAGE_PREFIX) && name.contains("Jwt");
     return isKafkaClass(name) && !isOfTokens && !all.contains(name)
         || findBySimpleName(name, all).isPresent();
   }

@@ -10,20 +10,20 @@ import java.util.Set;
  * its whole config to its plugins.
  *
  * @param catalogue the release's config properties
- * @param file the node's complete config, which names the plugins
+ * @param nodeConfig the node's complete config, which names the plugins
  */
-record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
-  private static final Set<String> NAMES = Set.of(
+record PluginOptions(OptionCatalogue catalogue, Map<String, String> nodeConfig) {
+  private static final Set<String> BUILT_IN_PLUGIN_PROPERTIES = Set.of(
       "config.providers", // read by Kafka since 2.0, but declared only since 4.2
       "super.users", // read by StandardAuthorizer
       "allow.everyone.if.no.acl.found");
 
-  private static final Set<String> PLUG_IN_OPTIONS =
+  private static final Set<String> PLUGIN_CLASS_PROPERTIES =
       Set.of("authorizer.class.name", "kafka.metrics.reporters", "metric.reporters");
 
   /** Returns whether one of Kafka's built-in plugins reads the property. */
-  boolean isReadByKafka(String name) {
-    return NAMES.contains(name)
+  boolean isReadByBuiltInPlugin(String name) {
+    return BUILT_IN_PLUGIN_PROPERTIES.contains(name)
         || name.startsWith("config.providers.")
         || name.startsWith("metrics.jmx.") // read by JmxReporter
         || name.startsWith(configuredPrefix("remote.log.storage.manager.impl.prefix"))
@@ -35,11 +35,11 @@ record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
    * {@code log.dir}.
    */
   boolean isBitnamiLogsDir(String name) {
-    return name.equals("logs.dir") && file.containsKey("log.dir");
+    return name.equals("logs.dir") && nodeConfig.containsKey("log.dir");
   }
 
   private String configuredPrefix(String option) {
-    String declared = file.get(option);
+    String declared = nodeConfig.get(option);
     return declared != null && !declared.isBlank()
         ? declared.trim()
         : catalogue
@@ -49,14 +49,14 @@ record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
   }
 
   /** Returns whether the config refers to a third-party class, whose properties are unknown. */
-  boolean hasPlugIn() {
-    return file.keySet().stream()
+  boolean hasThirdPartyPlugin() {
+    return nodeConfig.keySet().stream()
         .anyMatch(
-            name -> isPlugInOption(name) && PluggableClasses.hasThirdPartyClass(file.get(name)));
+            name -> isPluginClassProperty(name) && PluggableClasses.hasThirdPartyClass(nodeConfig.get(name)));
   }
 
-  private boolean isPlugInOption(String name) {
-    if (PLUG_IN_OPTIONS.contains(name)) {
+  private boolean isPluginClassProperty(String name) {
+    if (PLUGIN_CLASS_PROPERTIES.contains(name)) {
       return true;
     }
     Optional<KafkaOption> option = ListenerOption.parse(name)

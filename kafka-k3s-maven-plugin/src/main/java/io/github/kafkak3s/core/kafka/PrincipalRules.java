@@ -1,6 +1,6 @@
 package io.github.kafkak3s.core.kafka;
 
-import io.github.kafkak3s.core.diagnostics.CountedText;
+import io.github.kafkak3s.core.diagnostics.ReadCountingCharSequence;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class PrincipalRules {
   private static final Pattern ATTRIBUTE = Pattern.compile("\\b([A-Z]{1,12})=([\\w -]*)");
 
   private static final int MAX_ATTRIBUTES = 10;
-  private static final int MAX_STEPS = 1_000_000;
+  private static final int MAX_REGEX_STEPS = 1_000_000;
 
   private record Rule(boolean isDefault, String pattern, String replacement, String changeOfCase) {
     Optional<String> apply(String subject) {
@@ -36,7 +36,7 @@ public final class PrincipalRules {
       }
       try {
         Matcher matcher =
-            Pattern.compile(pattern).matcher(CountedText.withReadLimit(subject, MAX_STEPS));
+            Pattern.compile(pattern).matcher(ReadCountingCharSequence.withReadLimit(subject, MAX_REGEX_STEPS));
         if (!matcher.matches()) {
           return Optional.empty();
         }
@@ -78,7 +78,7 @@ public final class PrincipalRules {
   }
 
   /** Returns a subject that the rules map to the given name, if one can be found. */
-  public Optional<X500Principal> subjectOf(String name) {
+  public Optional<X500Principal> findSubjectMappedTo(String name) {
     return findSubject(name, name::equals);
   }
 
@@ -86,8 +86,8 @@ public final class PrincipalRules {
    * Returns a subject that contains the name and matches a rule, even if it maps to a different
    * name.
    */
-  public Optional<X500Principal> subjectWith(String name) {
-    return subjectOf(name).or(() -> findSubject(name, any -> true));
+  public Optional<X500Principal> findSubjectContaining(String name) {
+    return findSubjectMappedTo(name).or(() -> findSubject(name, any -> true));
   }
 
   private Optional<X500Principal> findSubject(String name, Predicate<String> acceptsName) {

@@ -58,7 +58,7 @@ public record PropertiesText(List<Entry> entries) {
   /** Parses the text as Kafka would parse its UTF-8 bytes. */
   public static PropertiesText parse(String text) {
     String bytes = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-    Recorder recorder = new Recorder(linesOfKeys(bytes));
+    Recorder recorder = new Recorder(entryLineNumbers(bytes));
     try {
       recorder.load(new StringReader(bytes));
     } catch (IllegalArgumentException e) {
@@ -73,7 +73,7 @@ public record PropertiesText(List<Entry> entries) {
    * Returns the lines on which entries start, skipping empty lines, comments and continuations. The
    * result is never empty.
    */
-  private static List<Integer> linesOfKeys(String text) {
+  private static List<Integer> entryLineNumbers(String text) {
     List<Integer> lines = new ArrayList<>();
     boolean isContinued = false;
     int number = 0;
@@ -105,7 +105,7 @@ public record PropertiesText(List<Entry> entries) {
    * Serializes properties so that they parse back unchanged: one ASCII {@code key=value} per line,
    * without trailing whitespace.
    */
-  public static String write(Map<String, String> options) {
+  public static String serialize(Map<String, String> options) {
     StringBuilder text = new StringBuilder();
     for (Map.Entry<String, String> option : options.entrySet()) {
       appendEscaped(text, option.getKey(), true);

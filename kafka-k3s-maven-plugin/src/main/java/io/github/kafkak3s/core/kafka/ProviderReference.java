@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
  * @param key the key to look up
  */
 public record ProviderReference(String provider, String path, String key) {
-  private static final Pattern WITH_PATH =
+  private static final Pattern REFERENCE_PATTERN =
       Pattern.compile("\\$\\{([^}:]*):(?:([^}:]*):)?([^}]*)\\}");
 
   /** Returns all references in a value, in order. */
-  public static List<ProviderReference> of(String value) {
+  public static List<ProviderReference> findAll(String value) {
     List<ProviderReference> references = new ArrayList<>();
-    Matcher matcher = WITH_PATH.matcher(isIn(value) ? value : "");
+    Matcher matcher = REFERENCE_PATTERN.matcher(containsReference(value) ? value : "");
     while (matcher.find()) {
       String path = matcher.group(2);
       references.add(
@@ -33,7 +33,7 @@ public record ProviderReference(String provider, String path, String key) {
    * Returns whether a value contains a reference: a colon between <code>${</code> and the next
    * closing brace.
    */
-  public static boolean isIn(String value) {
+  public static boolean containsReference(String value) {
     int start = value.indexOf("${");
     while (start >= 0) {
       int colon = value.indexOf(':', start);

@@ -16,14 +16,14 @@ final class RetiredOptions {
   private RetiredOptions() {}
 
   /** Returns whether a property was removed before the oldest supported release. */
-  static boolean isOlderThanCatalogue(String name) {
+  static boolean wasRemovedBeforeOldestRelease(String name) {
     return findRow(name)[1].equals("old");
   }
 
   /**
    * Returns whether a property still exists in Kafka 3.9 but is ignored or rejected in KRaft mode.
    */
-  static boolean isForZooKeeper(String name) {
+  static boolean isZooKeeperOnly(String name) {
     return findRow(name)[1].equals("zookeeper");
   }
 

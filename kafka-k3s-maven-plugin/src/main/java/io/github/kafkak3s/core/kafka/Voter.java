@@ -43,7 +43,7 @@ public record Voter(int id, String host, int port) {
    * Returns whether Kafka accepts the text as {@code host:port}. This uses the most lenient version
    * of {@code Utils.HOST_PORT_PATTERN}, from Kafka 4.1 and earlier.
    */
-  static boolean isAddress(String text) {
+  static boolean isHostAndPort(String text) {
     Optional<HostPort> address = HostPort.parse(text);
     return address.isPresent() && address.get().hasValidPort();
   }

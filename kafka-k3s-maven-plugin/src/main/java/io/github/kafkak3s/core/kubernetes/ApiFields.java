@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public final class ApiFields {
   private static final String RESOURCE = "fields.txt";
-  private static final ApiFields KNOWN = new ApiFields();
+  private static final ApiFields INSTANCE = new ApiFields();
 
   /** The kind of value that a field holds. */
   public enum Shape {
@@ -56,7 +56,7 @@ public final class ApiFields {
     }
 
     /** Returns the type of the value under a key, or null if there is no such field. */
-    public Type field(String name) {
+    public Type fieldType(String name) {
       return shape == Shape.MAP ? item.orElseThrow() : fields.get(name);
     }
 
@@ -97,7 +97,7 @@ public final class ApiFields {
   }
 
   public static ApiFields instance() {
-    return KNOWN;
+    return INSTANCE;
   }
 
   private static Type parseType(String text, Map<String, Map<String, Type>> types) {
@@ -120,7 +120,7 @@ public final class ApiFields {
    * @param apiVersion the group and version, such as {@code apps/v1}
    * @param kind the kind, such as {@code StatefulSet}
    */
-  public Optional<Type> kind(String apiVersion, String kind) {
+  public Optional<Type> findSchema(String apiVersion, String kind) {
     return Optional.ofNullable(kinds.get(apiVersion + " " + kind));
   }
 }

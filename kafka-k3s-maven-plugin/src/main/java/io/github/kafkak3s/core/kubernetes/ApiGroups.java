@@ -11,7 +11,7 @@ public final class ApiGroups {
    * The suffix of built-in groups. Add-on groups with this suffix are listed in
    * {@link #ADD_ON_GROUPS}.
    */
-  private static final String SUFFIX = ".k8s.io";
+  private static final String BUILT_IN_SUFFIX = ".k8s.io";
 
   private static final Set<String> ADD_ON_GROUPS = Set.of(
       "gateway.networking.k8s.io",
@@ -39,7 +39,7 @@ public final class ApiGroups {
    */
   public static boolean isBuiltIn(String group) {
     return BUILT_IN_GROUPS.contains(group)
-        || group.endsWith(SUFFIX) && !ADD_ON_GROUPS.contains(group);
+        || group.endsWith(BUILT_IN_SUFFIX) && !ADD_ON_GROUPS.contains(group);
   }
 
   /** Returns whether K3s installs the group on top of Kubernetes (K3s, "Packaged components"). */

@@ -18,7 +18,7 @@ public final class Base64Text {
       boolean isPadding = c == '=' && length % 4 >= 2;
       if (isPadding) {
         padding++;
-      } else if (padding > 0 || !isDigit(c)) {
+      } else if (padding > 0 || !isBase64Character(c)) {
         return Optional.of("illegal character at byte " + i);
       }
       length++;
@@ -28,7 +28,7 @@ public final class Base64Text {
         : Optional.of("its length, %s, is not a multiple of 4".formatted(length));
   }
 
-  private static boolean isDigit(char c) {
+  private static boolean isBase64Character(char c) {
     return c >= 'A' && c <= 'Z'
         || c >= 'a' && c <= 'z'
         || c >= '0' && c <= '9'

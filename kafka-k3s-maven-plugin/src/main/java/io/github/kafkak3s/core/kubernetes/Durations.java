@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * stores.
  */
 public final class Durations {
-  private static final Pattern PARTS =
+  private static final Pattern HOURS_MINUTES_SECONDS =
       Pattern.compile("(?:([0-9]{1,9})h)?(?:([0-9]{1,9})m)?(?:([0-9]{1,9})s)?");
 
   private Durations() {}
@@ -38,7 +38,7 @@ public final class Durations {
    * Parses a duration that consists of whole hours, minutes and seconds, and returns it in seconds.
    */
   public static OptionalLong parseSeconds(String text) {
-    Matcher parts = PARTS.matcher(text);
+    Matcher parts = HOURS_MINUTES_SECONDS.matcher(text);
     if (text.isEmpty() || !parts.matches()) {
       return OptionalLong.empty();
     }

@@ -14,25 +14,25 @@ import java.util.regex.Pattern;
  * A combination of fields that the API server rejects, defined by a {@code reject} row in
  * {@code values.txt}. The header of that file describes the format.
  *
- * @param place the path of the value to report
- * @param isKey whether to report the key instead of the value
+ * @param reportedPath the path of the value to report
+ * @param reportsKey whether to report the key instead of the value
  */
 public record FieldConflict(
-    List<Condition> conditions, String place, boolean isKey, String message) {
+    List<Condition> conditions, String reportedPath, boolean reportsKey, String message) {
   private static final Pattern CONDITION = Pattern.compile("(!|no:|again:|)([^!=~]+)(!=|=|~|)(.*)");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^|}]+)\\|?([^}]*)}");
 
   /** A condition on the value at a path. */
-  record Condition(String test, String path, String operand) {
+  record Condition(String operator, String path, String operand) {
     /**
      * Evaluates the condition. A {@code !=} condition never holds for a value that contains a Flux
      * or envsubst variable, because the variable could expand to anything.
      */
     boolean holds(YamlNode value, Set<String> seenValues) {
       String text = value == null ? "" : value.textAt();
-      return switch (test) {
-        case "" -> !FieldValues.isAbsent(value);
-        case "!" -> FieldValues.isAbsent(value);
+      return switch (operator) {
+        case "" -> !FieldValidationRules.isMissingOrEmpty(value);
+        case "!" -> FieldValidationRules.isMissingOrEmpty(value);
         case "no:" -> value == null;
         case "again:" -> !text.isEmpty() && !seenValues.add(text);
         case "~" -> !text.isEmpty() && text.matches(operand);
@@ -66,24 +66,24 @@ public record FieldConflict(
    *
    * @param mapPlace the location to report for the map itself
    */
-  public void check(YamlMap map, Place mapPlace, BiConsumer<Place, String> reporter) {
-    int each = place.indexOf("/*");
-    int items = each < 0 ? 1 : map.itemsAt(place.substring(0, each).split("/")).size();
+  public void reportIfPresent(YamlMap map, Place mapPlace, BiConsumer<Place, String> reporter) {
+    int each = reportedPath.indexOf("/*");
+    int items = each < 0 ? 1 : map.itemsAt(reportedPath.substring(0, each).split("/")).size();
     Set<String> earlier = new HashSet<>();
     for (int item = 0; item < items; item++) {
       String index = Integer.toString(item);
-      if (conditions.stream().allMatch(one -> one.holds(map.at(path(one.path, index)), earlier))) {
+      if (conditions.stream().allMatch(one -> one.holds(map.at(expandPath(one.path, index)), earlier))) {
         String text = PLACEHOLDER.matcher(message).replaceAll(field -> {
-          String value = map.textAt(path(field.group(1), index));
+          String value = map.textAt(expandPath(field.group(1), index));
           return Matcher.quoteReplacement(value.isEmpty() ? field.group(2) : value);
         });
-        String[] path = path(place, index);
-        reporter.accept(isKey ? keyPlace(map, mapPlace, path) : map.placeOf(path), text);
+        String[] path = expandPath(reportedPath, index);
+        reporter.accept(reportsKey ? keyPlace(map, mapPlace, path) : map.placeOf(path), text);
       }
     }
   }
 
-  private static String[] path(String path, String index) {
+  private static String[] expandPath(String path, String index) {
     return path.equals(".") ? new String[0] : path.replace("*", index).split("/");
   }
 

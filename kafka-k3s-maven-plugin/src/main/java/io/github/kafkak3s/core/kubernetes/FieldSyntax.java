@@ -25,16 +25,16 @@ public enum FieldSyntax {
   KEYS("", text -> Optional.empty()),
   /** A cron schedule. */
   SCHEDULE(
-      "not a schedule", Schedules::isSchedule, "expected: minute, hour, day, month and weekday"),
+      "not a schedule", Schedules::isValidSchedule, "expected: minute, hour, day, month and weekday"),
   /** An IP address range in CIDR notation. */
   CIDR(
       "not a range of addresses",
-      FieldSyntax::isRange,
+      FieldSyntax::isCidr,
       "expected an address and a length, 10.0.0.0/8"),
   /** An IP address, or {@code None}. */
-  ADDRESS("not an address", FieldSyntax::isAddress, "expected an IP address or None"),
+  ADDRESS("not an address", FieldSyntax::isIpAddressOrNone, "expected an IP address or None"),
   /** A time zone. */
-  ZONE("not a time zone", FieldSyntax::isZone, "expected a name such as Europe/Berlin"),
+  ZONE("not a time zone", FieldSyntax::isTimeZone, "expected a name such as Europe/Berlin"),
   /** A host name, optionally with a leading wildcard label. */
   HOST(
       "not a host name",
@@ -42,10 +42,10 @@ public enum FieldSyntax {
   /** An absolute path. */
   PATH("not a path", text -> text.startsWith("/"), "it does not start with a slash");
 
-  private static final String BYTE = "(?:25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])";
+  private static final String OCTET_REGEX = "(?:25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])";
 
-  private static final Pattern RANGE =
-      Pattern.compile("%1$s(?:\\.%1$s){3}/(?:3[0-2]|[12]?[0-9])".formatted(BYTE)
+  private static final Pattern CIDR_PATTERN =
+      Pattern.compile("%1$s(?:\\.%1$s){3}/(?:3[0-2]|[12]?[0-9])".formatted(OCTET_REGEX)
           + "|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*/(?:12[0-8]|1?[0-9]?[0-9])");
 
   private final String what;
@@ -82,15 +82,15 @@ public enum FieldSyntax {
     return check.apply(text).map(fault -> what + ": " + fault);
   }
 
-  private static boolean isRange(String text) {
-    return RANGE.matcher(text).matches();
+  private static boolean isCidr(String text) {
+    return CIDR_PATTERN.matcher(text).matches();
   }
 
-  private static boolean isAddress(String text) {
-    return text.equals("None") || isRange(text + "/0");
+  private static boolean isIpAddressOrNone(String text) {
+    return text.equals("None") || isCidr(text + "/0");
   }
 
-  private static boolean isZone(String text) {
+  private static boolean isTimeZone(String text) {
     return ZoneId.getAvailableZoneIds().contains(text);
   }
 }

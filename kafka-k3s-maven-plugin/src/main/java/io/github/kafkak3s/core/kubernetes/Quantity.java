@@ -29,8 +29,8 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
   private static final int MAX_LENGTH = 40;
   private static final Pattern NUMBER_AND_SUFFIX =
       Pattern.compile("[+]?([0-9]+(?:[.][0-9]*)?|[.][0-9]+)(.*)");
-  private static final List<String> BINARY = List.of("Ki", "Mi", "Gi", "Ti", "Pi", "Ei");
-  private static final List<String> DECIMAL =
+  private static final List<String> BINARY_SUFFIXES = List.of("Ki", "Mi", "Gi", "Ti", "Pi", "Ei");
+  private static final List<String> DECIMAL_SUFFIXES =
       List.of("n", "u", "m", "", "k", "M", "G", "T", "P", "E");
   private static final BigDecimal KIBI = BigDecimal.valueOf(1024);
 
@@ -47,11 +47,11 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
   }
 
   private static Optional<Quantity> of(BigDecimal number, String suffix) {
-    int decimal = DECIMAL.indexOf(suffix);
+    int decimal = DECIMAL_SUFFIXES.indexOf(suffix);
     if (decimal >= 0) {
       return Optional.of(new Quantity(number.scaleByPowerOfTen(3 * (decimal - 3)), Form.DECIMAL));
     }
-    int binary = BINARY.indexOf(suffix) + 1;
+    int binary = BINARY_SUFFIXES.indexOf(suffix) + 1;
     if (binary > 0) {
       return Optional.of(new Quantity(number.multiply(KIBI.pow(binary)), Form.BINARY));
     }
@@ -76,18 +76,18 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
       BigInteger mantissa = amount.toBigIntegerExact();
       int power = 0;
       BigInteger kibi = KIBI.toBigInteger();
-      while (power < BINARY.size() && mantissa.mod(kibi).signum() == 0) {
+      while (power < BINARY_SUFFIXES.size() && mantissa.mod(kibi).signum() == 0) {
         mantissa = mantissa.divide(kibi);
         power++;
       }
-      return mantissa + (power == 0 ? "" : BINARY.get(power - 1));
+      return mantissa + (power == 0 ? "" : BINARY_SUFFIXES.get(power - 1));
     }
     // Round up to nano units, as Kubernetes does.
     BigInteger mantissa =
         amount.scaleByPowerOfTen(9).setScale(0, RoundingMode.CEILING).toBigIntegerExact();
     int step = 0;
     BigInteger thousand = BigInteger.valueOf(1000);
-    while (step < DECIMAL.size() - 1
+    while (step < DECIMAL_SUFFIXES.size() - 1
         && mantissa.signum() != 0
         && mantissa.mod(thousand).signum() == 0) {
       mantissa = mantissa.divide(thousand);
@@ -100,7 +100,7 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
     if (form == Form.EXPONENT) {
       return exponent == 0 ? mantissa.toString() : mantissa + "e" + exponent;
     }
-    return mantissa + DECIMAL.get(step);
+    return mantissa + DECIMAL_SUFFIXES.get(step);
   }
 
   /** Returns the amount in whole MiB, rounded down. */

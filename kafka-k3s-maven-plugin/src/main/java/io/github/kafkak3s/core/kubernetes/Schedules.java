@@ -8,15 +8,15 @@ import java.util.Locale;
  * the standard parser of robfig/cron.
  */
 public final class Schedules {
-  private static final int[] LOWEST = {0, 0, 1, 1, 0};
-  private static final int[] HIGHEST = {59, 23, 31, 12, 6};
+  private static final int[] FIELD_MINIMUMS = {0, 0, 1, 1, 0};
+  private static final int[] FIELD_MAXIMUMS = {59, 23, 31, 12, 6};
   private static final String MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec ";
   private static final String DAYS = "sun mon tue wed thu fri sat ";
 
   private Schedules() {}
 
   /** Returns whether Kubernetes accepts a schedule. */
-  public static boolean isSchedule(String text) {
+  public static boolean isValidSchedule(String text) {
     if (text.matches("@(yearly|annually|monthly|weekly|daily|midnight|hourly)")) {
       return true;
     }
@@ -24,7 +24,7 @@ public final class Schedules {
       return text.length() > 8;
     }
     String[] fields = text.trim().split("\\s+");
-    if (fields.length != LOWEST.length) {
+    if (fields.length != FIELD_MINIMUMS.length) {
       return false;
     }
     for (int i = 0; i < fields.length; i++) {
@@ -49,12 +49,12 @@ public final class Schedules {
     int hyphen = range.indexOf('-');
     int first = parseFieldValue(hyphen < 0 ? range : range.substring(0, hyphen), field);
     int last = hyphen < 0 ? first : parseFieldValue(range.substring(hyphen + 1), field);
-    return first >= LOWEST[field] && last >= first && last <= HIGHEST[field];
+    return first >= FIELD_MINIMUMS[field] && last >= first && last <= FIELD_MAXIMUMS[field];
   }
 
   private static int parseFieldValue(String text, int field) {
     String names = field == 3 ? MONTHS : field == 4 ? DAYS : "";
     int at = text.length() == 3 ? names.indexOf(text.toLowerCase(Locale.ROOT) + " ") : -1;
-    return at >= 0 ? at / 4 + LOWEST[field] : Digits.parseOrMinusOne(text, 4);
+    return at >= 0 ? at / 4 + FIELD_MINIMUMS[field] : Digits.parseOrMinusOne(text, 4);
   }
 }

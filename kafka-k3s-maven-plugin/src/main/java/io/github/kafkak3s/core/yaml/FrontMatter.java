@@ -22,7 +22,7 @@ import org.yaml.snakeyaml.resolver.Resolver;
  * @param body the text after the front matter
  */
 public record FrontMatter(Map<String, String> values, String body) {
-  private static final String END = "\n---\n";
+  private static final String CLOSING_DELIMITER = "\n---\n";
   private static final Resolver RESOLVER = new Resolver();
 
   /**
@@ -32,12 +32,12 @@ public record FrontMatter(Map<String, String> values, String body) {
    * @throws IllegalArgumentException if the front matter is not a YAML map of scalars
    */
   public static FrontMatter of(String file, String page) {
-    int end = page.indexOf(END);
+    int end = page.indexOf(CLOSING_DELIMITER);
     if (end < 0) {
       return new FrontMatter(Map.of(), page);
     }
     try {
-      return new FrontMatter(parse(page.substring(0, end)), page.substring(end + END.length()));
+      return new FrontMatter(parse(page.substring(0, end)), page.substring(end + CLOSING_DELIMITER.length()));
     } catch (YAMLException e) {
       throw new IllegalArgumentException(file + " has invalid front matter: " + e.getMessage(), e);
     }

@@ -13,7 +13,7 @@ import java.util.Objects;
  * memory.
  */
 public final class JsonPatch {
-  private static final String END = "-";
+  private static final String END_OF_LIST_TOKEN = "-";
 
   /** Thrown if an operation cannot be applied. */
   public static final class Failure extends Exception {
@@ -49,15 +49,15 @@ public final class JsonPatch {
       case "add" -> add(document, path, key, value);
       case "remove" -> remove(document, path);
       case "replace" -> {
-        find(document, path);
+        requireValueAt(document, path);
         yield path.isRoot()
             ? value
             : editParent(
-                document, path, parent -> set(parent, path, key.with(path.lastToken()), value));
+                document, path, parent -> replaceChild(parent, path, key.withText(path.lastToken()), value));
       }
       case "move" -> {
         JsonPointer from = parsePointer(operation, "from");
-        YamlNode moved = find(document, from);
+        YamlNode moved = requireValueAt(document, from);
         if (from.isAncestorOf(path)) {
           throw new Failure(from + " cannot be moved into itself");
         }
@@ -66,11 +66,11 @@ public final class JsonPatch {
             : requireWithinLimits(add(remove(document, from), path, key, moved));
       }
       case "copy" -> {
-        YamlNode copied = find(document, parsePointer(operation, "from"));
+        YamlNode copied = requireValueAt(document, parsePointer(operation, "from"));
         yield requireWithinLimits(add(document, path, key, copied));
       }
       case "test" -> {
-        test(find(document, path), value, path);
+        requireEqualValues(requireValueAt(document, path), value, path);
         yield document;
       }
       default -> throw new Failure("there is no operation \"%s\"".formatted(truncate(kind)));
@@ -84,8 +84,8 @@ public final class JsonPatch {
             new Failure(("the %s \"%s\" is not a JSON pointer: each step starts with /, and ~ is"
                     + " written ~0, / inside a name ~1")
                 .formatted(member, truncate(text))));
-    if (pointer.tokens().size() > YamlLimits.LANGUAGE.depth()) {
-      throw new Failure("nested deeper than " + YamlLimits.LANGUAGE.depth() + " levels");
+    if (pointer.tokens().size() > YamlLimits.KAFKA_YAML.depth()) {
+      throw new Failure("nested deeper than " + YamlLimits.KAFKA_YAML.depth() + " levels");
     }
     return pointer;
   }
@@ -97,23 +97,23 @@ public final class JsonPatch {
         : editParent(document, path, parent -> {
           if (parent instanceof YamlList list) {
             List<YamlNode> items = new ArrayList<>(list.items());
-            boolean isAtEnd = path.lastToken().equals(END);
+            boolean isAtEnd = path.lastToken().equals(END_OF_LIST_TOKEN);
             items.add(isAtEnd ? items.size() : parseIndex(path, items.size() + 1), value);
-            return list.with(items);
+            return list.withItems(items);
           }
-          return requireMap(path.parent(), parent).with(key.with(path.lastToken()), value);
+          return requireMap(path.parent(), parent).withEntry(key.withText(path.lastToken()), value);
         });
   }
 
   private static YamlNode remove(YamlNode document, JsonPointer path) throws Failure {
-    find(document, path);
+    requireValueAt(document, path);
     return path.isRoot()
         ? null
         : editParent(document, path, parent -> {
           if (parent instanceof YamlList list) {
             List<YamlNode> items = new ArrayList<>(list.items());
             items.remove(parseIndex(path, items.size()));
-            return list.with(items);
+            return list.withItems(items);
           }
           return requireMap(path.parent(), parent).without(path.lastToken());
         });
@@ -123,29 +123,29 @@ public final class JsonPatch {
   private static YamlNode editParent(YamlNode document, JsonPointer path, Edit edit)
       throws Failure {
     JsonPointer parent = path.parent();
-    YamlNode changed = edit.applyTo(find(document, parent));
+    YamlNode changed = edit.applyTo(requireValueAt(document, parent));
     while (!parent.isRoot()) {
-      YamlNode holder = find(document, parent.parent());
+      YamlNode holder = requireValueAt(document, parent.parent());
       YamlScalar key =
           holder instanceof YamlMap map ? map.byName().get(parent.lastToken()).key() : null;
-      changed = set(holder, parent, key, changed);
+      changed = replaceChild(holder, parent, key, changed);
       parent = parent.parent();
     }
     return changed;
   }
 
   /** Returns a copy of a map or list with an existing value replaced. */
-  private static YamlNode set(YamlNode parent, JsonPointer path, YamlScalar key, YamlNode value)
+  private static YamlNode replaceChild(YamlNode parent, JsonPointer path, YamlScalar key, YamlNode value)
       throws Failure {
     if (parent instanceof YamlList list) {
       List<YamlNode> items = new ArrayList<>(list.items());
       items.set(parseIndex(path, items.size()), value);
-      return list.with(items);
+      return list.withItems(items);
     }
-    return requireMap(path.parent(), parent).with(key, value);
+    return requireMap(path.parent(), parent).withEntry(key, value);
   }
 
-  private static YamlNode find(YamlNode document, JsonPointer path) throws Failure {
+  private static YamlNode requireValueAt(YamlNode document, JsonPointer path) throws Failure {
     YamlNode value = document;
     for (int depth = 0; depth < path.tokens().size(); depth++) {
       String token = path.tokens().get(depth);
@@ -170,7 +170,7 @@ public final class JsonPatch {
    */
   private static int parseIndex(JsonPointer path, int bound) throws Failure {
     String token = path.lastToken();
-    if (token.equals(END)) {
+    if (token.equals(END_OF_LIST_TOKEN)) {
       throw new Failure(path + " is the position after the last item, where nothing exists yet");
     }
     if (!token.matches("0|[1-9][0-9]{0,8}")) {
@@ -196,7 +196,7 @@ public final class JsonPatch {
    *
    * @throws Failure if the document exceeds the size or depth limit for files
    */
-  public static int size(YamlNode document) throws Failure {
+  public static int sizeWithinLimits(YamlNode document) throws Failure {
     return countValues(document, 0, 0);
   }
 
@@ -210,8 +210,8 @@ public final class JsonPatch {
       throw new Failure("nested deeper than " + YamlLimits.MANIFESTS.depth() + " levels");
     }
     int counted = before + 1;
-    if (counted > YamlLimits.LANGUAGE.nodes()) {
-      throw new Failure("more than " + YamlLimits.LANGUAGE.nodes() + " values");
+    if (counted > YamlLimits.KAFKA_YAML.nodes()) {
+      throw new Failure("more than " + YamlLimits.KAFKA_YAML.nodes() + " values");
     }
     if (node instanceof YamlMap map) {
       for (YamlMap.Entry entry : map.entries()) {
@@ -225,26 +225,26 @@ public final class JsonPatch {
     return counted;
   }
 
-  private static void test(YamlNode actual, YamlNode expected, JsonPointer path) throws Failure {
-    if (!isSame(YamlTrees.of(actual), YamlTrees.of(expected))) {
+  private static void requireEqualValues(YamlNode actual, YamlNode expected, JsonPointer path) throws Failure {
+    if (!areEqual(YamlTrees.toSortedTree(actual), YamlTrees.toSortedTree(expected))) {
       throw new Failure("the test fails: %s is %s, not %s"
           .formatted(path, describeValue(actual), describeValue(expected)));
     }
   }
 
   /** Compares per RFC 6902 §4.6: numbers by value, and maps regardless of order. */
-  private static boolean isSame(Object a, Object b) {
+  private static boolean areEqual(Object a, Object b) {
     if (a instanceof Number x && b instanceof Number y) {
       return new BigDecimal(x.toString()).compareTo(new BigDecimal(y.toString())) == 0;
     }
     if (a instanceof Map<?, ?> x && b instanceof Map<?, ?> y) {
       return x.keySet().equals(y.keySet())
-          && x.keySet().stream().allMatch(key -> isSame(x.get(key), y.get(key)));
+          && x.keySet().stream().allMatch(key -> areEqual(x.get(key), y.get(key)));
     }
     if (a instanceof List<?> x && b instanceof List<?> y) {
       boolean same = x.size() == y.size();
       for (int i = 0; same && i < x.size(); i++) {
-        same = isSame(x.get(i), y.get(i));
+        same = areEqual(x.get(i), y.get(i));
       }
       return same;
     }
@@ -258,7 +258,7 @@ public final class JsonPatch {
     if (node instanceof YamlList list) {
       return "a list of " + list.items().size();
     }
-    Object value = node == null ? null : YamlTrees.of(node);
+    Object value = node == null ? null : YamlTrees.toSortedTree(node);
     return value instanceof String text ? '"' + truncate(text) + '"' : String.valueOf(value);
   }
 

@@ -54,7 +54,7 @@ public final class JsonWriter {
   }
 
   private static void appendList(StringBuilder out, List<?> list, String line) {
-    boolean flat = isFlat(list);
+    boolean flat = containsOnlyScalars(list);
     String inner = line + "  ";
     out.append('[');
     for (int i = 0; i < list.size(); i++) {
@@ -69,7 +69,7 @@ public final class JsonWriter {
     out.append(']');
   }
 
-  private static boolean isFlat(List<?> list) {
+  private static boolean containsOnlyScalars(List<?> list) {
     for (Object item : list) {
       if (item instanceof Map || item instanceof List) {
         return false;

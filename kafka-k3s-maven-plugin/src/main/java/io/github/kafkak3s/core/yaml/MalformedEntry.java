@@ -15,15 +15,15 @@ import java.util.regex.Pattern;
  * {@code replicas = 3} or {@code spec} without a colon.
  */
 public final class MalformedEntry {
-  private static final Pattern WITHOUT_SEPARATOR =
+  private static final Pattern BAD_SEPARATOR_ENTRY =
       Pattern.compile("([A-Za-z][\\w.-]*)(?::(?!//)| *= *)([^\\s:=]\\S*)(?s:.*)");
-  private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w.-]*");
+  private static final Pattern BARE_KEY = Pattern.compile("[A-Za-z][\\w.-]*");
 
   private MalformedEntry() {}
 
   /** Returns the intended entry, such as {@code replicas: 3}. */
-  public static Optional<String> of(String text) {
-    Matcher matcher = WITHOUT_SEPARATOR.matcher(text);
+  public static Optional<String> suggestCorrection(String text) {
+    Matcher matcher = BAD_SEPARATOR_ENTRY.matcher(text);
     return matcher.matches()
         ? Optional.of(matcher.group(1) + ": " + Texts.shortenForDisplay(matcher.group(2)))
         : Optional.empty();
@@ -47,8 +47,8 @@ public final class MalformedEntry {
     String entry = content.replaceFirst("\\s#.*", "").strip();
     int column = 1 + content.indexOf(entry);
     Place place = new Place(errorPlace.file(), line, column, "");
-    return of(entry)
-        .or(() -> NAME.matcher(entry).matches() ? Optional.of(entry + ":") : Optional.empty())
+    return suggestCorrection(entry)
+        .or(() -> BARE_KEY.matcher(entry).matches() ? Optional.of(entry + ":") : Optional.empty())
         .map(meant -> new Finding(
             SYNTAX,
             place,

@@ -20,7 +20,7 @@ public final class MergePatch {
         entries.remove(change.name());
       } else if (value instanceof YamlMap map) {
         YamlMap under =
-            before != null && before.value() instanceof YamlMap known ? known : map.with(Map.of());
+            before != null && before.value() instanceof YamlMap known ? known : map.withEntries(Map.of());
         entries.put(
             change.name(),
             new YamlMap.Entry(before == null ? change.key() : before.key(), apply(under, map)));
@@ -28,6 +28,6 @@ public final class MergePatch {
         entries.put(change.name(), change);
       }
     }
-    return base.with(entries);
+    return base.withEntries(entries);
   }
 }

@@ -17,7 +17,7 @@ final class PasteArtifacts {
   private static final Pattern NON_ASCII_SPACE = Pattern.compile("(?:^ *|[:-])([\\p{Zs}&&[^ ]])");
 
   /** Matches a Helm template expression used as a value or a line. */
-  private static final Pattern TEMPLATE = Pattern.compile("(?:^|[:-]) *(\\{\\{)");
+  private static final Pattern HELM_TEMPLATE = Pattern.compile("(?:^|[:-]) *(\\{\\{)");
 
   /** Matches a placeholder for a shell, Maven resource filtering or Flux. */
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^}]*}|@[A-Za-z][\\w.-]*@");
@@ -39,7 +39,7 @@ final class PasteArtifacts {
             FENCE + " is Markdown, not YAML",
             "remove the lines that start with " + FENCE);
       }
-      Matcher template = TEMPLATE.matcher(content);
+      Matcher template = HELM_TEMPLATE.matcher(content);
       if (line == errorPlace.line() && template.find()) {
         return syntaxFinding(
             new Place(

@@ -25,7 +25,7 @@ public final class ScalarTypes {
   private static final Pattern INTEGER =
       Pattern.compile("[-+]?(?:[0-9]+|0[xX][0-9a-fA-F]+|0[oO][0-7]+|0[bB][01]+)");
 
-  private static final Pattern FRACTION = Pattern.compile(
+  private static final Pattern FLOAT = Pattern.compile(
       "[-+]?(?:\\.[0-9]+|[0-9]+(?:\\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?|[-+]?\\.(?i:inf)|\\.(?i:nan)");
 
   /** Matches a date such as {@code 2026-01-31}, optionally followed by a time. */
@@ -64,7 +64,7 @@ public final class ScalarTypes {
 
   private static Optional<Type> detectNumberOrDate(String text) {
     if (INTEGER.matcher(text.replace("_", "")).matches()
-        || FRACTION.matcher(text).matches()) {
+        || FLOAT.matcher(text).matches()) {
       return Optional.of(Type.NUMBER);
     }
     return DATE.matcher(text).matches() ? Optional.of(Type.DATE) : Optional.empty();

@@ -17,7 +17,7 @@ final class TextLines {
    */
   int firstColumnBelow(int line) {
     if (starts == null) {
-      starts = starts();
+      starts = computeLineStartOffsets();
     }
     for (int below = line + 1; below < starts.length; below++) {
       int at = starts[below];
@@ -31,7 +31,7 @@ final class TextLines {
     return 1;
   }
 
-  private int[] starts() {
+  private int[] computeLineStartOffsets() {
     IntStream.Builder found = IntStream.builder().add(0);
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);

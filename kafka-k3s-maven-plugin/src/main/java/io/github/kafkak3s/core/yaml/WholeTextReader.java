@@ -27,11 +27,11 @@ final class WholeTextReader extends StreamReader {
   WholeTextReader(int[] codePoints, boolean hasTabs) {
     super("");
     this.codePoints = codePoints;
-    this.ahead = hasTabs ? withoutTabs(codePoints) : codePoints;
+    this.ahead = hasTabs ? replaceSeparatorTabs(codePoints) : codePoints;
   }
 
   /** Replaces tabs with spaces, except for tabs in indentation and tabs after a backslash. */
-  private static int[] withoutTabs(int[] codePoints) {
+  private static int[] replaceSeparatorTabs(int[] codePoints) {
     int[] changed = codePoints;
     // As in libyaml, a tab cannot precede a block key, either at the start of a line or after a
     // list dash.

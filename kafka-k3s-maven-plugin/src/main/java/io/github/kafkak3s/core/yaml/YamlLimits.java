@@ -9,7 +9,7 @@ package io.github.kafkak3s.core.yaml;
  */
 public record YamlLimits(int bytes, int depth, int nodes) {
   /** The limits for kafka.yaml, which is written by hand: 1 MiB, 64 levels and 200,000 values. */
-  public static final YamlLimits LANGUAGE = new YamlLimits(1 << 20, 64, 200_000);
+  public static final YamlLimits KAFKA_YAML = new YamlLimits(1 << 20, 64, 200_000);
 
   /**
    * The limits for Kubernetes manifests: 16 MiB (the API server accepts 3 MiB per object), 256

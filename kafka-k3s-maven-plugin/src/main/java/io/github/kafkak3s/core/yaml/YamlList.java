@@ -22,7 +22,7 @@ public final class YamlList extends YamlNode {
    * Returns a list with the given items at this list's source location. The items keep their own
    * locations and pointers.
    */
-  public YamlList with(List<YamlNode> otherItems) {
+  public YamlList withItems(List<YamlNode> otherItems) {
     return withSamePointer(new YamlList(file(), line(), column(), otherItems));
   }
 
@@ -38,7 +38,7 @@ public final class YamlList extends YamlNode {
   }
 
   @Override
-  public String kind() {
+  public String describeKind() {
     return "a list";
   }
 }

@@ -62,7 +62,7 @@ public final class YamlMap extends YamlNode {
    * Returns a mapping with the given entries at this mapping's source location. The entries keep
    * their own locations and pointers.
    */
-  public YamlMap with(Map<String, Entry> otherEntries) {
+  public YamlMap withEntries(Map<String, Entry> otherEntries) {
     return withSamePointer(
         new YamlMap(file(), line(), column(), new LinkedHashMap<>(otherEntries)));
   }
@@ -72,14 +72,14 @@ public final class YamlMap extends YamlNode {
    *
    * @param key the key, with the source location at which the value was written
    */
-  public YamlMap with(YamlScalar key, YamlNode value) {
+  public YamlMap withEntry(YamlScalar key, YamlNode value) {
     Entry old = entries.get(key.text());
     if (old != null && old.value() == value) {
       return this;
     }
     Map<String, Entry> changed = new LinkedHashMap<>(entries);
     changed.put(key.text(), new Entry(key, value).asReplacementFor(old));
-    return with(changed);
+    return withEntries(changed);
   }
 
   /** Returns a copy without the key, or this mapping if the key is absent. */
@@ -89,7 +89,7 @@ public final class YamlMap extends YamlNode {
     }
     Map<String, Entry> changed = new LinkedHashMap<>(entries);
     changed.remove(name);
-    return with(changed);
+    return withEntries(changed);
   }
 
   /** Returns the entries in the order of the file. */
@@ -116,7 +116,7 @@ public final class YamlMap extends YamlNode {
   }
 
   @Override
-  public String kind() {
+  public String describeKind() {
     return "a map";
   }
 }

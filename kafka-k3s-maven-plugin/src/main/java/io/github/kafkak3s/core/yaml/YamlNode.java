@@ -198,5 +198,5 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
   abstract void addScalars(List<YamlScalar> scalars);
 
   /** Describes the node type for messages: {@code a map}, {@code a list} or {@code text}. */
-  public abstract String kind();
+  public abstract String describeKind();
 }

@@ -82,7 +82,7 @@ public final class YamlReader {
    * Parses a single document. Reports an error and returns empty unless the text has exactly one
    * valid document.
    */
-  public static Optional<YamlNode> readOne(
+  public static Optional<YamlNode> readSingleDocument(
       String file, String text, YamlLimits limits, Findings findings) {
     int before = findings.errorCount();
     List<YamlNode> documents = readAll(file, text, limits, findings);
@@ -143,7 +143,7 @@ public final class YamlReader {
       Finding stumble = reader.syntaxFinding(e);
       findings.add(findMergeConflict(file, text)
           .or(() -> PasteArtifacts.explainSyntaxError(text, stumble.place()))
-          .or(() -> hasNoColon(e)
+          .or(() -> suggestsMissingColon(e)
               ? MalformedEntry.explainSyntaxError(text, stumble.place())
               : Optional.empty())
           .orElse(stumble));
@@ -168,7 +168,7 @@ public final class YamlReader {
     }
     if (exception instanceof MarkedYAMLException e) {
       Mark mark = e.getProblemMark() != null ? e.getProblemMark() : e.getContextMark();
-      return syntaxFinding(place(file, mark), describe(e), helpFor(e));
+      return syntaxFinding(place(file, mark), describeParseError(e), helpFor(e));
     }
     if (exception instanceof NumberFormatException) {
       // SnakeYAML parses the eight digits of a long Unicode escape as a signed int, so a large
@@ -190,7 +190,7 @@ public final class YamlReader {
       Event event = nextEvent();
       if (event instanceof DocumentStartEvent start) {
         anchors.clear();
-        YamlNode root = node();
+        YamlNode root = readNode();
         boolean empty =
             !start.getExplicit() && root instanceof YamlScalar scalar && scalar.isNull();
         boolean commentsOnly = root instanceof YamlScalar scalar
@@ -210,7 +210,7 @@ public final class YamlReader {
     return event;
   }
 
-  private YamlNode node() {
+  private YamlNode readNode() {
     Event event = nextEvent();
     if (event instanceof AliasEvent alias) {
       return resolveAlias(alias);
@@ -338,7 +338,7 @@ public final class YamlReader {
   private YamlList readList(Mark mark) {
     List<YamlNode> items = new ArrayList<>();
     while (!parser.checkEvent(Event.ID.SequenceEnd)) {
-      items.add(node());
+      items.add(readNode());
     }
     nextEvent();
     return new YamlList(file, mark.getLine() + 1, mark.getColumn() + 1, items);
@@ -349,12 +349,12 @@ public final class YamlReader {
     List<YamlMap> merged = new ArrayList<>();
     while (!parser.checkEvent(Event.ID.MappingEnd)) {
       Mark keyMark = parser.peekEvent().getStartMark();
-      if (!(node() instanceof YamlScalar key)) {
+      if (!(readNode() instanceof YamlScalar key)) {
         throw new SyntaxError(place(file, keyMark), "a key must be text, not a map or a list", "");
       }
-      YamlNode value = node();
+      YamlNode value = readNode();
       if (key.isPlain() && key.text().equals(MERGE_KEY)) {
-        addMerged(merged, value);
+        collectMergeSources(merged, value);
         continue;
       }
       YamlMap.Entry first = own.putIfAbsent(key.text(), new YamlMap.Entry(key, value));
@@ -383,12 +383,12 @@ public final class YamlReader {
     return new YamlMap(file, mark.getLine() + 1, mark.getColumn() + 1, own);
   }
 
-  private void addMerged(List<YamlMap> merged, YamlNode value) {
+  private void collectMergeSources(List<YamlMap> merged, YamlNode value) {
     List<YamlNode> sources = value instanceof YamlList list ? list.items() : List.of(value);
     for (YamlNode source : sources) {
       if (!(source instanceof YamlMap map)) {
         throw new SyntaxError(
-            source.place(), "<< merges a map or a list of maps, not " + source.kind(), "");
+            source.place(), "<< merges a map or a list of maps, not " + source.describeKind(), "");
       }
       merged.add(map);
     }
@@ -407,7 +407,7 @@ public final class YamlReader {
         : new Place(file, mark.getLine() + 1, mark.getColumn() + 1, "");
   }
 
-  private static String describe(MarkedYAMLException e) {
+  private static String describeParseError(MarkedYAMLException e) {
     String problem =
         e.getProblem() == null ? "this is not YAML" : e.getProblem().strip();
     String context = e.getContext() == null ? "" : " " + e.getContext().strip();
@@ -416,7 +416,7 @@ public final class YamlReader {
   }
 
   /** Returns whether the error suggests a missing colon on the previous line. */
-  private static boolean hasNoColon(RuntimeException exception) {
+  private static boolean suggestsMissingColon(RuntimeException exception) {
     return exception instanceof MarkedYAMLException e
         && e.getProblem() != null
         && (e.getProblem().contains("mapping values are not allowed")

@@ -29,12 +29,12 @@ public final class YamlScalar extends YamlNode {
   }
 
   /** Returns a string scalar with the given text at this scalar's location. */
-  public YamlScalar with(String otherText) {
+  public YamlScalar withText(String otherText) {
     return withSamePointer(new YamlScalar(file(), line(), column(), otherText, false, 0));
   }
 
   /** Returns an unquoted scalar with the given text at this scalar's location. */
-  public YamlScalar plain(String otherText) {
+  public YamlScalar withPlainText(String otherText) {
     return withSamePointer(new YamlScalar(file(), line(), column(), otherText, true, 0));
   }
 
@@ -44,11 +44,11 @@ public final class YamlScalar extends YamlNode {
    *
    * @param line the text's line in the file; 0 for the whole file
    */
-  public static YamlScalar ofData(String file, int line, String key, String text) {
+  public static YamlScalar ofDataEntry(String file, int line, String key, String text) {
     YamlScalar scalar =
         new YamlScalar(file, line, Math.min(line, 1), text, false, line == 0 ? 1 : 0);
-    YamlScalar data = scalar.with("");
-    data.bindTo(scalar.with(""), "data");
+    YamlScalar data = scalar.withText("");
+    data.bindTo(scalar.withText(""), "data");
     scalar.bindTo(data, key);
     return scalar;
   }
@@ -84,7 +84,7 @@ public final class YamlScalar extends YamlNode {
   }
 
   @Override
-  public String kind() {
+  public String describeKind() {
     return isNull() ? "nothing" : "text";
   }
 }

@@ -51,7 +51,7 @@ public final class YamlSource {
         bytes = in.readNBytes(limits.bytes() + 1);
       }
       if (bytes.length > limits.bytes()) {
-        return reject(
+        return reportUnreadable(
             findings,
             Place.ofFile(name),
             "the file is larger than the limit of " + (limits.bytes() >> 10) + " KiB",
@@ -59,15 +59,15 @@ public final class YamlSource {
       }
       return Optional.of(bytes);
     } catch (NoSuchFileException e) {
-      return reject(findings, Place.ofFile(name), describeError(e), "");
+      return reportUnreadable(findings, Place.ofFile(name), describeError(e), "");
     } catch (IOException e) {
       return Files.isDirectory(path)
-          ? reject(
+          ? reportUnreadable(
               findings,
               Place.ofFile(name),
               "this is a directory, not a file",
               "name the file itself")
-          : reject(
+          : reportUnreadable(
               findings, Place.ofFile(name), "the file cannot be read: " + describeError(e), "");
     }
   }
@@ -91,7 +91,7 @@ public final class YamlSource {
     CoderResult result = charset.newDecoder().decode(in, out, true);
     out.flip();
     if (result.isError()) {
-      return reject(
+      return reportUnreadable(
           findings,
           Place.afterPrefix(name, out.toString()),
           "the byte 0x%02X here is not %s"
@@ -126,7 +126,7 @@ public final class YamlSource {
         : e.getMessage();
   }
 
-  private static <T> Optional<T> reject(
+  private static <T> Optional<T> reportUnreadable(
       Findings findings, Place place, String message, String help) {
     findings.add(UNREADABLE_INPUT, place, message, help);
     return Optional.empty();

@@ -30,14 +30,14 @@ final class YamlText {
 
   /** Returns the text on one line, plain or in double quotes. */
   static String formatOnOneLine(String text) {
-    return isPlain(text) ? text : doubleQuote(text);
+    return canBeUnquoted(text) ? text : doubleQuote(text);
   }
 
   /**
    * Returns whether a multi-line string can be written as a {@code |} block. Tabs and trailing
    * spaces rule this out, because Kustomize would rewrite the block as a quoted line.
    */
-  static boolean fitsBlock(String text) {
+  static boolean fitsLiteralBlock(String text) {
     if (text.indexOf('\n') < 0 || text.charAt(0) == '\n') {
       return false;
     }
@@ -55,8 +55,8 @@ final class YamlText {
     return previous != ' ';
   }
 
-  private static boolean isPlain(String text) {
-    if (text.isEmpty() || !startsPlain(text)) {
+  private static boolean canBeUnquoted(String text) {
+    if (text.isEmpty() || !hasSafeUnquotedStart(text)) {
       return false;
     }
     char previous = ' ';
@@ -67,14 +67,14 @@ final class YamlText {
       }
       previous = c;
     }
-    return previous != ' ' && previous != ':' && !isReserved(text);
+    return previous != ' ' && previous != ':' && !looksLikeNonString(text);
   }
 
   /**
    * Returns whether the first characters of the string allow it to be written without quotes. This
    * check is stricter about indicator characters than YAML requires.
    */
-  private static boolean startsPlain(String text) {
+  private static boolean hasSafeUnquotedStart(String text) {
     char first = text.charAt(0);
     if (isLetterOrDigit(first)) {
       return true;
@@ -90,7 +90,7 @@ final class YamlText {
     };
   }
 
-  private static boolean isReserved(String text) {
+  private static boolean looksLikeNonString(String text) {
     return isLetter(text.charAt(0))
         ? text.length() <= MAX_WORD_LENGTH && RESERVED_WORDS.contains(text.toLowerCase(Locale.ROOT))
         : NUMBER.matcher(text).matches();

@@ -22,13 +22,13 @@ public final class YamlTrees {
   private YamlTrees() {}
 
   /** Converts a node to key-sorted maps, lists, strings, numbers, booleans and null. */
-  public static Object of(YamlNode node) {
-    return of(node, TreeMap::new);
+  public static Object toSortedTree(YamlNode node) {
+    return toTree(node, TreeMap::new);
   }
 
-  /** Converts a node like {@link #of(YamlNode)}, but keeps maps in document order. */
+  /** Converts a node like {@link #toSortedTree(YamlNode)}, but keeps maps in document order. */
   public static Object toOrderedTree(YamlNode node) {
-    return of(node, LinkedHashMap::new);
+    return toTree(node, LinkedHashMap::new);
   }
 
   /** Returns the value at a path of map keys, or null if there is none. */
@@ -40,15 +40,15 @@ public final class YamlTrees {
     return value;
   }
 
-  private static Object of(YamlNode node, Supplier<Map<String, Object>> maps) {
+  private static Object toTree(YamlNode node, Supplier<Map<String, Object>> maps) {
     if (node instanceof YamlMap map) {
       Map<String, Object> tree = maps.get();
-      map.entries().forEach(entry -> tree.put(entry.name(), of(entry.value(), maps)));
+      map.entries().forEach(entry -> tree.put(entry.name(), toTree(entry.value(), maps)));
       return tree;
     }
     if (node instanceof YamlList list) {
       List<Object> tree = new ArrayList<>();
-      list.items().forEach(item -> tree.add(of(item, maps)));
+      list.items().forEach(item -> tree.add(toTree(item, maps)));
       return tree;
     }
     YamlScalar scalar = (YamlScalar) node;

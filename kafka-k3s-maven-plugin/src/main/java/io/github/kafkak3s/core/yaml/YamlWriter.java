@@ -23,7 +23,7 @@ public final class YamlWriter {
   private static final int MAX_SIMPLE_KEY_LENGTH = 250;
 
   /** Decimals with a larger scale than this are written with an exponent. */
-  private static final int MAX_ZEROS = 30;
+  private static final int MAX_PLAIN_DECIMAL_SCALE = 30;
 
   private final StringBuilder out = new StringBuilder(2048);
 
@@ -112,7 +112,7 @@ public final class YamlWriter {
   private void writeScalar(Object value, int indent) {
     if (!(value instanceof String text)) {
       out.append(formatInline(value)).append('\n');
-    } else if (YamlText.fitsBlock(text)) {
+    } else if (YamlText.fitsLiteralBlock(text)) {
       writeBlockScalar(text, indent);
     } else {
       out.append(YamlText.formatOnOneLine(text)).append('\n');
@@ -180,7 +180,7 @@ public final class YamlWriter {
    */
   private static String formatDecimal(BigDecimal value) {
     BigDecimal number = value.stripTrailingZeros();
-    if (Math.abs((long) number.scale()) <= MAX_ZEROS) {
+    if (Math.abs((long) number.scale()) <= MAX_PLAIN_DECIMAL_SCALE) {
       String plain = number.toPlainString();
       return plain.indexOf('.') < 0 ? plain + ".0" : plain;
     }

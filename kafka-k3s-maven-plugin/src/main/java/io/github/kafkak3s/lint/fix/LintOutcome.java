@@ -31,11 +31,11 @@ public record LintOutcome(
     }
     return isCompiled == other.isCompiled
         && findings.size() < other.findings.size()
-        && isWithin(other.counts());
+        && hasCountsAtMost(other.countByRuleAndMessage());
   }
 
-  private boolean isWithin(Map<String, Integer> maxCounts) {
-    return counts().entrySet().stream()
+  private boolean hasCountsAtMost(Map<String, Integer> maxCounts) {
+    return countByRuleAndMessage().entrySet().stream()
         .allMatch(each -> each.getValue() <= maxCounts.getOrDefault(each.getKey(), 0));
   }
 
@@ -43,7 +43,7 @@ public record LintOutcome(
    * Counts the findings by rule and message. Locations are ignored, because edits change line
    * numbers.
    */
-  private Map<String, Integer> counts() {
+  private Map<String, Integer> countByRuleAndMessage() {
     Map<String, Integer> counts = new HashMap<>();
     findings.forEach(
         each -> counts.merge(each.rule().id() + " " + each.message(), 1, Integer::sum));

@@ -22,8 +22,8 @@ final class SourceText {
   }
 
   /** Parses a text. Returns empty if it is not valid YAML. */
-  static Optional<SourceText> read(String file, String text) {
-    return YamlReader.readOne(file, text, YamlLimits.LANGUAGE, new Findings())
+  static Optional<SourceText> parse(String file, String text) {
+    return YamlReader.readSingleDocument(file, text, YamlLimits.KAFKA_YAML, new Findings())
         .map(root -> new SourceText(text, root));
   }
 
@@ -76,7 +76,7 @@ final class SourceText {
     }
     int last = path.size() - 1;
     int line = path.get(last).key().line();
-    if (!isFirstOnLine(path.get(last)) || isContinued(line, path.get(last).key().column())) {
+    if (!isFirstOnLine(path.get(last)) || continuesOnNextLine(line, path.get(last).key().column())) {
       return Optional.empty();
     }
     int first = last;
@@ -120,7 +120,7 @@ final class SourceText {
   /**
    * Returns whether the next non-blank line continues the entry that starts at the given position.
    */
-  private boolean isContinued(int line, int column) {
+  private boolean continuesOnNextLine(int line, int column) {
     for (int next = line + 1; lineStart(next) < text.length(); next++) {
       String shown = text.substring(lineStart(next), lineEnd(next));
       if (!shown.isBlank()) {

@@ -14,7 +14,7 @@ import java.util.List;
  * pods that are already on a node.
  */
 final class AntiAffinity {
-  private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+  private static final String REQUIRED_TERMS_FIELD = "requiredDuringSchedulingIgnoredDuringExecution";
   private static final int MAX_SKEW = 1_000;
 
   /**
@@ -24,7 +24,7 @@ final class AntiAffinity {
    * @param pods the selector for the pods that are counted
    * @param skew the {@code maxSkew}
    */
-  record Spread(String key, Selector pods, int skew) {}
+  record SpreadConstraint(String key, Selector pods, int skew) {}
 
   private AntiAffinity() {}
 
@@ -32,7 +32,7 @@ final class AntiAffinity {
    * Returns whether {@code workload} has required anti-affinity against the pods of {@code other}.
    */
   static boolean hasAntiAffinityAgainst(Workload workload, Workload other, String topologyKey) {
-    for (YamlNode term : workload.podSpec().itemsAt("affinity", "podAntiAffinity", REQUIRED)) {
+    for (YamlNode term : workload.podSpec().itemsAt("affinity", "podAntiAffinity", REQUIRED_TERMS_FIELD)) {
       boolean isOfKey = term.textAt("topologyKey").equals(topologyKey);
       // Skip terms that select pods in other namespaces or use matchLabelKeys or mismatchLabelKeys,
       // because this analysis does not support them.
@@ -42,7 +42,7 @@ final class AntiAffinity {
           && term.itemsAt("matchLabelKeys").isEmpty()
           && term.itemsAt("mismatchLabelKeys").isEmpty();
       if (isOfKey && isPlain && Selector.of(term.at("labelSelector")).matches(other.podLabels())) {
-        return K8sObject.maybeSameNamespace(
+        return K8sObject.mayBeSameNamespace(
             workload.object().namespace(), other.object().namespace());
       }
     }
@@ -50,8 +50,8 @@ final class AntiAffinity {
   }
 
   /** Returns the hard spread constraints of a workload. */
-  static List<Spread> hardSpreadConstraints(Workload workload) {
-    List<Spread> spreads = new ArrayList<>();
+  static List<SpreadConstraint> hardSpreadConstraints(Workload workload) {
+    List<SpreadConstraint> spreads = new ArrayList<>();
     for (YamlNode each : workload.podSpec().itemsAt("topologySpreadConstraints")) {
       String skew = each.textAt("maxSkew");
       boolean isHard = !each.textAt("whenUnsatisfiable").equals("ScheduleAnyway")
@@ -60,7 +60,7 @@ final class AntiAffinity {
           && skew.length() < 4
           && Digits.containsOnlyDigits(skew);
       if (isHard) {
-        spreads.add(new Spread(
+        spreads.add(new SpreadConstraint(
             each.textAt("topologyKey"),
             Selector.of(each.at("labelSelector")),
             skew.isEmpty() ? MAX_SKEW : Integer.parseInt(skew)));

@@ -8,12 +8,12 @@ import java.util.function.ToIntFunction;
  */
 final class Drain {
   private final FailureModel model;
-  private final Packing packing;
+  private final PodPacker packing;
   private final int[] left;
   private int[] best;
   private int most = -1;
 
-  Drain(FailureModel model, Packing packing) {
+  Drain(FailureModel model, PodPacker packing) {
     this.model = model;
     this.packing = packing;
     this.left = model.allowedEvictions().clone();

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.proof;
 
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ record FailureModel(
     Topology topology,
     int[] maxUnavailable,
     int[] allowedEvictions,
-    Optional<List<Topics>> topics,
+    Optional<List<TopicGroup>> topics,
     OptionalInt voters,
     Optional<Boolean> reformatsEmptyDisks,
     boolean areRacksKnown) {
@@ -35,12 +35,12 @@ record FailureModel(
    * array is reused between calls.
    */
   @FunctionalInterface
-  interface Visitor {
-    void visit(int[] pods, Cause cause);
+  interface BreakingSetVisitor {
+    void visit(int[] pods, AffectedComponent cause);
   }
 
   /** Returns whether all facts needed to evaluate the given guarantee are known. */
-  boolean canEvaluate(Promise promise) {
+  boolean canEvaluate(Capability promise) {
     return switch (promise) {
       case CONTROL -> voters.isPresent();
       case WRITES, READS -> voters.isPresent() && topics.isPresent();
@@ -57,13 +57,13 @@ record FailureModel(
    *
    * @return whether the enumeration was complete
    */
-  boolean visitBreakingSets(Promise promise, Visitor visitor) {
-    SmallestSets sets = new SmallestSets(sizes());
+  boolean visitBreakingSets(Capability promise, BreakingSetVisitor visitor) {
+    PodSetEnumerator sets = new PodSetEnumerator(podGroupSizes());
     switch (promise) {
       case CONTROL -> visitQuorumLosses(sets, visitor);
       case WRITES -> {
         visitQuorumLosses(sets, visitor);
-        for (Topics each : topics.orElseThrow()) {
+        for (TopicGroup each : topics.orElseThrow()) {
           visitReplicaLosses(sets, each, each.replicas() - each.minIsr() + 1, visitor);
         }
       }
@@ -71,7 +71,7 @@ record FailureModel(
         // Reads need the quorum only to elect new partition leaders, so losing the quorum breaks
         // reads only if a broker fails as well.
         visitQuorumLosses(sets, (pods, cause) -> visitWithFailedBroker(pods, cause, visitor));
-        for (Topics each : topics.orElseThrow()) {
+        for (TopicGroup each : topics.orElseThrow()) {
           visitReplicaLosses(sets, each, each.replicas(), visitor);
         }
       }
@@ -79,10 +79,10 @@ record FailureModel(
         if (reformatsEmptyDisks.orElseThrow()) {
           visitQuorumLosses(sets, visitor);
         }
-        for (Topics each : topics.orElseThrow()) {
+        for (TopicGroup each : topics.orElseThrow()) {
           // Skip a topic with more replicas than brokers. It cannot be created, so it has no data
           // to lose.
-          if (each.replicas() <= brokers()) {
+          if (each.replicas() <= countBrokers()) {
             visitReplicaLosses(sets, each, each.replicas(), visitor);
           }
         }
@@ -92,17 +92,17 @@ record FailureModel(
   }
 
   /** Visits the smallest sets of voters whose loss leaves the quorum without a majority. */
-  private void visitQuorumLosses(SmallestSets sets, Visitor visitor) {
+  private void visitQuorumLosses(PodSetEnumerator sets, BreakingSetVisitor visitor) {
     int all = voters.orElseThrow();
     int majority = all / 2 + 1;
     long bits = 0;
     for (int kind = 0; kind < podGroups.size(); kind++) {
       bits |= podGroups.get(kind).isVoter() ? 1L << kind : 0;
     }
-    sets.forEachSet(bits, all - majority + 1, pods -> visitor.visit(pods, Cause.QUORUM));
+    sets.forEachSet(bits, all - majority + 1, pods -> visitor.visit(pods, AffectedComponent.QUORUM));
   }
 
-  private void visitWithFailedBroker(int[] pods, Cause cause, Visitor visitor) {
+  private void visitWithFailedBroker(int[] pods, AffectedComponent cause, BreakingSetVisitor visitor) {
     for (int kind = 0; kind < pods.length; kind++) {
       if (podGroups.get(kind).isBroker() && pods[kind] > 0) {
         visitor.visit(pods, cause);
@@ -125,7 +125,7 @@ record FailureModel(
    * @param lostReplicas the number of replicas that must be lost to break the guarantee
    */
   private void visitReplicaLosses(
-      SmallestSets sets, Topics topicGroup, int lostReplicas, Visitor visitor) {
+      PodSetEnumerator sets, TopicGroup topicGroup, int lostReplicas, BreakingSetVisitor visitor) {
     int[] inRack = new int[countRacks()];
     long bits = 0;
     for (int kind = 0; kind < podGroups.size(); kind++) {
@@ -134,8 +134,8 @@ record FailureModel(
         inRack[podGroups.get(kind).rack()] += podGroups.get(kind).size();
       }
     }
-    if (topicGroup.replicas() > brokers()) {
-      visitor.visit(new int[podGroups.size()], topicGroup.cause());
+    if (topicGroup.replicas() > countBrokers()) {
+      visitor.visit(new int[podGroups.size()], topicGroup.toAffectedComponent());
       return;
     }
     ReplicaPlacement placement = new ReplicaPlacement(inRack, topicGroup.replicas());
@@ -147,13 +147,13 @@ record FailureModel(
           held[podGroups.get(kind).rack()] += pods[kind];
         }
       }
-      if (placement.mayHold(held)) {
-        visitor.visit(pods, topicGroup.cause());
+      if (placement.allowsReplicasPerRack(held)) {
+        visitor.visit(pods, topicGroup.toAffectedComponent());
       }
     });
   }
 
-  int[] sizes() {
+  int[] podGroupSizes() {
     int[] sizes = new int[podGroups.size()];
     for (int kind = 0; kind < sizes.length; kind++) {
       sizes[kind] = podGroups.get(kind).size();
@@ -161,7 +161,7 @@ record FailureModel(
     return sizes;
   }
 
-  int brokers() {
+  int countBrokers() {
     int brokers = 0;
     for (PodGroup kind : podGroups) {
       brokers += kind.isBroker() ? kind.size() : 0;

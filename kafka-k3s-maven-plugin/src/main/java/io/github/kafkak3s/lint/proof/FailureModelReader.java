@@ -1,15 +1,15 @@
 package io.github.kafkak3s.lint.proof;
 
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.TopicCall;
+import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
-import io.github.kafkak3s.manifests.nodes.FormatCommand.Guard;
+import io.github.kafkak3s.manifests.nodes.FormatCommand.EmptyDiskGuard;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -57,7 +57,7 @@ final class FailureModelReader {
         return Optional.of(
             "Kafka runs without " + node.intendedConfigFiles().get(0).key());
       }
-      if (!node.declared().complete()) {
+      if (!node.declaredConfig().isComplete()) {
         return Optional.of("some options of " + node.podName() + " are unknown");
       }
       if (node.roles().isEmpty() || node.nodeId().isEmpty()) {
@@ -81,25 +81,25 @@ final class FailureModelReader {
    * manifests, such as which controllers are voters. Applies only to clusters whose Kafka nodes are
    * all known.
    */
-  List<Unresolved> unknowns() {
-    List<Unresolved> unknowns = new ArrayList<>();
+  List<UnresolvedConstruct> findUnresolvedValues() {
+    List<UnresolvedConstruct> unknowns = new ArrayList<>();
     if (unprovableReason().isPresent()) {
       return unknowns;
     }
     for (KafkaNode node : cluster.controllers()) {
-      Optional<NodeOption> servers =
-          node.declared().findExplicit("controller.quorum.bootstrap.servers");
+      Optional<NodeProperty> servers =
+          node.declaredConfig().findExplicit("controller.quorum.bootstrap.servers");
       if (unknowns.isEmpty() && servers.isPresent() && !isVoter(node)) {
         unknowns.add(
-            new Unresolved(
+            new UnresolvedConstruct(
                 servers.get().keyPlace(),
                 "which nodes vote: without controller.quorum.voters the voters are recorded only on the disks of the controllers"));
       }
     }
     for (KafkaNode node : cluster.controllers()) {
-      if (node.format().formatter() == FormatCommand.Formatter.UNKNOWN) {
-        unknowns.add(new Unresolved(
-            node.format().place(),
+      if (node.formatCommand().formatter() == FormatCommand.Formatter.UNKNOWN) {
+        unknowns.add(new UnresolvedConstruct(
+            node.formatCommand().place(),
             "what formats the disks of " + node.workload().displayName()));
       }
     }
@@ -115,7 +115,7 @@ final class FailureModelReader {
           node.isBroker(),
           isVoter(node),
           rack(node),
-          isVolatile(node),
+          hasEphemeralStorage(node),
           budgetIndexOf(node));
       alike.computeIfAbsent(key, each -> new ArrayList<>()).add(node);
     }
@@ -135,7 +135,7 @@ final class FailureModelReader {
           isVoter(first),
           racks.indexOf(rack(first)),
           workloads.indexOf(first.workload()),
-          isVolatile(first),
+          hasEphemeralStorage(first),
           budgetIndexOf(first)));
     }
     return new TopologyReader(workloads, bundle.context().schedulableNodes())
@@ -143,14 +143,14 @@ final class FailureModelReader {
         .map(topology -> new FailureModel(
             kinds,
             topology,
-            workloads.stream().mapToInt(RollingUpdate::podsAtOnce).toArray(),
+            workloads.stream().mapToInt(RollingUpdate::maxPodsDownAtOnce).toArray(),
             evictable.stream().mapToInt(OptionalInt::orElseThrow).toArray(),
-            Topics.of(
+            TopicGroup.of(
                 cluster,
                 bundle.context().minIsr(),
                 createdTopics(),
                 !hasUnusedDefaultReplicationFactor()),
-            voters(),
+            countVoters(),
             reformatsEmptyDisks(),
             areRacksKnown()));
   }
@@ -160,9 +160,9 @@ final class FailureModelReader {
    */
   private boolean hasUnusedDefaultReplicationFactor() {
     for (KafkaNode broker : cluster.brokers()) {
-      if (broker.declared().number("default.replication.factor").orElse(0L) != 1
-          || broker.declared().number("offsets.topic.replication.factor").orElse(0L) == 1
-          || bundle.usesDefaultFactor(broker)) {
+      if (broker.declaredConfig().longValue("default.replication.factor").orElse(0L) != 1
+          || broker.declaredConfig().longValue("offsets.topic.replication.factor").orElse(0L) == 1
+          || bundle.usesDefaultReplicationFactor(broker)) {
         return false;
       }
     }
@@ -173,10 +173,10 @@ final class FailureModelReader {
    * Returns the topics that the bundle creates. If the bundle has several Kafka clusters, the list
    * is empty, because it is unknown which cluster each topic belongs to.
    */
-  private List<TopicCall> createdTopics() {
-    List<TopicCall> made = new ArrayList<>();
+  private List<TopicCreateCommand> createdTopics() {
+    List<TopicCreateCommand> made = new ArrayList<>();
     if (bundle.clusters().size() == 1) {
-      made.addAll(TopicCall.findProvisionedTopics(bundle));
+      made.addAll(TopicCreateCommand.findProvisionedTopics(bundle));
       made.addAll(bundle.topicCalls());
     }
     return made;
@@ -187,11 +187,11 @@ final class FailureModelReader {
   }
 
   private static Optional<String> rack(KafkaNode node) {
-    Optional<String> rack = node.isBroker() ? node.declared().value(RACK) : Optional.empty();
+    Optional<String> rack = node.isBroker() ? node.declaredConfig().value(RACK) : Optional.empty();
     return rack.isPresent() && rack.get().isEmpty() ? Optional.empty() : rack;
   }
 
-  private static boolean isVolatile(KafkaNode node) {
+  private static boolean hasEphemeralStorage(KafkaNode node) {
     return !node.logDirectories().stream().allMatch(LogDirectory::isPersistent);
   }
 
@@ -206,7 +206,7 @@ final class FailureModelReader {
   }
 
   /** Returns the number of voters, or empty unless every voter is a controller in the bundle. */
-  private OptionalInt voters() {
+  private OptionalInt countVoters() {
     int seen = 0;
     for (KafkaNode node : cluster.controllers()) {
       seen += isVoter(node) ? 1 : 0;
@@ -219,19 +219,19 @@ final class FailureModelReader {
   private Optional<Boolean> reformatsEmptyDisks() {
     boolean isErased = false;
     for (KafkaNode node : cluster.controllers()) {
-      FormatCommand format = node.format();
+      FormatCommand format = node.formatCommand();
       if (format.formatter() == FormatCommand.Formatter.UNKNOWN) {
         return Optional.empty();
       }
       isErased |= format.formatter() != FormatCommand.Formatter.NOTHING
-          && (format.guard() == Guard.NONE || format.guard() == Guard.OPEN_POLICY);
+          && (format.guard() == EmptyDiskGuard.NONE || format.guard() == EmptyDiskGuard.OPEN_POLICY);
     }
     return Optional.of(isErased);
   }
 
   private boolean areRacksKnown() {
     for (KafkaNode broker : cluster.brokers()) {
-      Optional<NodeOption> rack = broker.declared().withDefaults(RACK);
+      Optional<NodeProperty> rack = broker.declaredConfig().findOrDefault(RACK);
       if (rack.isPresent() && rack.get().value().isEmpty()) {
         return false;
       }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param failedPods the pods lost in each failure
  */
 public record MinimalFailure(
-    int size, List<String> restartingPods, List<List<String>> failedPods, Cause cause) {
+    int size, List<String> restartingPods, List<List<String>> failedPods, AffectedComponent cause) {
   private static final int MAX_NAMES = 6;
 
   public MinimalFailure {
@@ -40,7 +40,7 @@ public record MinimalFailure(
    * @param failure the type of failure
    * @param areDisksLost whether the failed pods also lose their disks
    */
-  String describeCondition(Failure failure, boolean areDisksLost) {
+  String describeCondition(FailureType failure, boolean areDisksLost) {
     String names = joinNames(failedPods.stream().flatMap(List::stream).toList());
     boolean isOne = pods().size() - restartingPods.size() == 1;
     String fate = areDisksLost
@@ -55,7 +55,7 @@ public record MinimalFailure(
                 ? "when a %s that runs %s fails".formatted(failure.reportName(), names)
                 : "when %s %ss that run %s fail".formatted(size, failure.reportName(), names);
       case ROLL, DRAIN -> {
-        boolean isRoll = failure == Failure.ROLL;
+        boolean isRoll = failure == FailureType.ROLL;
         String event = restartingPods.isEmpty()
             ? "during " + (isRoll ? "an update" : "a drain")
             : "while " + (isRoll ? "an update restarts " : "a drain evicts ")

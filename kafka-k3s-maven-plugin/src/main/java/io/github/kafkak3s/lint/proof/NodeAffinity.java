@@ -14,19 +14,19 @@ import java.util.Set;
  * @param nodes the allowed node names, or empty for any node
  */
 record NodeAffinity(Optional<Set<String>> zones, Optional<Set<String>> nodes) {
-  static final String ZONE = NodeRequirements.ZONE;
-  static final String HOST = NodeRequirements.HOSTNAME;
+  static final String ZONE = NodeRequirements.ZONE_LABEL;
+  static final String HOSTNAME_LABEL = NodeRequirements.HOSTNAME_LABEL;
 
   static NodeAffinity of(Workload workload) {
     NodeRequirements requirements = NodeRequirements.of(workload);
-    return new NodeAffinity(requirements.values(ZONE), requirements.values(HOST));
+    return new NodeAffinity(requirements.allowedValues(ZONE), requirements.allowedValues(HOSTNAME_LABEL));
   }
 
-  boolean admitsAny(List<KubernetesNode> candidates) {
-    return candidates.stream().anyMatch(this::admits);
+  boolean allowsAnyNode(List<KubernetesNode> candidates) {
+    return candidates.stream().anyMatch(this::allowsNode);
   }
 
-  private boolean admits(KubernetesNode candidate) {
+  private boolean allowsNode(KubernetesNode candidate) {
     boolean isInZone = zones.isEmpty()
         || candidate.zone().isPresent() && zones.get().contains(candidate.zone().get());
     return isInZone && (nodes.isEmpty() || nodes.get().contains(candidate.name()));

@@ -1,12 +1,12 @@
 package io.github.kafkak3s.lint.proof;
 
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,13 +50,13 @@ public record Proof(
     String jwksUrl,
     String blockers,
     String unprovableReason,
-    Map<Promise, Map<Failure, MinimalFailure>> smallestFailures) {
-  private static final String SCOPE =
+    Map<Capability, Map<FailureType, MinimalFailure>> smallestFailures) {
+  private static final String NEW_TOPICS_ONLY_CAVEAT =
       "this holds for topics created from now on: existing ones keep their replicas";
 
   private static final String JWKS_URL_PROPERTY = "sasl.oauthbearer.jwks.endpoint.url";
 
-  private static final String TOO_MANY_GROUPS = "it has more than 64 kinds of pods or nodes";
+  private static final String TOO_MANY_GROUPS_REASON = "it has more than 64 kinds of pods or nodes";
 
   public Proof {
     smallestFailures = Collections.unmodifiableMap(smallestFailures);
@@ -75,7 +75,7 @@ public record Proof(
   public static List<Proof> of(ManifestModel bundle, Function<KafkaCluster, String> blockers) {
     List<Proof> proofs = new ArrayList<>();
     for (KafkaCluster cluster : bundle.clusters()) {
-      if (!cluster.isZooKeeper()) {
+      if (!cluster.usesZooKeeper()) {
         proofs.add(of(bundle, cluster, blockers.apply(cluster)));
       }
     }
@@ -84,13 +84,13 @@ public record Proof(
 
   /**
    * Returns the values that cannot be determined from the manifests and that affect the
-   * fault-tolerance proofs, in addition to {@link ManifestModel#unknowns}.
+   * fault-tolerance proofs, in addition to {@link ManifestModel#unresolvedConstructs}.
    */
-  public static List<Unresolved> unknowns(ManifestModel bundle) {
-    Set<Unresolved> unknowns = new LinkedHashSet<>();
+  public static List<UnresolvedConstruct> findUnresolvedValues(ManifestModel bundle) {
+    Set<UnresolvedConstruct> unknowns = new LinkedHashSet<>();
     for (KafkaCluster cluster : bundle.clusters()) {
-      if (!cluster.isZooKeeper()) {
-        unknowns.addAll(new FailureModelReader(bundle, cluster).unknowns());
+      if (!cluster.usesZooKeeper()) {
+        unknowns.addAll(new FailureModelReader(bundle, cluster).findUnresolvedValues());
       }
     }
     return List.copyOf(unknowns);
@@ -112,21 +112,21 @@ public record Proof(
         cluster.brokers().size(),
         cluster.controllers().size(),
         cluster.nodesWithUnknownRoles().size(),
-        bundle.replicatesTopics(cluster),
+        bundle.provisionerAddsMissingReplicas(cluster),
         cluster.brokers().stream().allMatch(InSyncProbe::isUsedBy),
         findJwksUrl(cluster),
         blockers,
-        model.isPresent() ? "" : gap.orElse(TOO_MANY_GROUPS),
+        model.isPresent() ? "" : gap.orElse(TOO_MANY_GROUPS_REASON),
         model.isPresent() ? computeSmallestFailures(model.get()) : Map.of());
   }
 
   private static boolean isInSameDirectory(K8sObject one, K8sObject other) {
-    return FileNames.directory(one.file()).equals(FileNames.directory(other.file()));
+    return FileNames.parentDirectory(one.file()).equals(FileNames.parentDirectory(other.file()));
   }
 
   private static String findJwksUrl(KafkaCluster cluster) {
     return cluster.brokers().stream()
-        .flatMap(node -> node.declared().all().stream())
+        .flatMap(node -> node.declaredConfig().allProperties().stream())
         .filter(option -> option.isExplicit() && option.name().endsWith(JWKS_URL_PROPERTY))
         .flatMap(option -> option.value().stream())
         .filter(url -> url.startsWith("http"))
@@ -134,9 +134,9 @@ public record Proof(
         .orElse("");
   }
 
-  static Map<Promise, Map<Failure, MinimalFailure>> computeSmallestFailures(FailureModel model) {
-    Map<Promise, Map<Failure, MinimalFailure>> breaks = new EnumMap<>(Promise.class);
-    for (Promise promise : Promise.values()) {
+  static Map<Capability, Map<FailureType, MinimalFailure>> computeSmallestFailures(FailureModel model) {
+    Map<Capability, Map<FailureType, MinimalFailure>> breaks = new EnumMap<>(Capability.class);
+    for (Capability promise : Capability.values()) {
       breaks.put(promise, Prover.findSmallestFailures(model, promise));
     }
     return breaks;
@@ -146,14 +146,14 @@ public record Proof(
    * Returns the smallest failure of the given type that breaks the given guarantee, or empty if
    * unknown.
    */
-  public Optional<MinimalFailure> smallestFailure(Promise promise, Failure failure) {
+  public Optional<MinimalFailure> smallestFailure(Capability promise, FailureType failure) {
     return Optional.ofNullable(smallestFailures.getOrDefault(promise, Map.of()).get(failure));
   }
 
   /**
    * Describes the smallest failure, such as {@code writes stop when kafka-1 and kafka-2 are down}.
    */
-  public String describeFailure(Promise promise, Failure failure) {
+  public String describeFailure(Capability promise, FailureType failure) {
     return ProofSentences.describeFailure(
         promise, failure, smallestFailure(promise, failure).orElseThrow());
   }
@@ -166,8 +166,8 @@ public record Proof(
     List<String> sentences = new ArrayList<>(ProofSentences.describeFailures(smallestFailures));
     if (brokers > 1
         && !isForAllTopics
-        && !smallestFailures.getOrDefault(Promise.WRITES, Map.of()).isEmpty()) {
-      sentences.add(SCOPE);
+        && !smallestFailures.getOrDefault(Capability.WRITES, Map.of()).isEmpty()) {
+      sentences.add(NEW_TOPICS_ONLY_CAVEAT);
     }
     if (!jwksUrl.isEmpty()) {
       sentences.add("no broker starts while the OAuth token provider is unreachable: " + jwksUrl);

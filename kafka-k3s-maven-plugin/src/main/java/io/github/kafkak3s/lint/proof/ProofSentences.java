@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.proof;
 
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -11,7 +11,7 @@ import java.util.Set;
 /** Formats the results of a fault-tolerance proof as sentences. */
 final class ProofSentences {
   /** The phrase that reports use for what stops working when the quorum is lost. */
-  private static final String ELECTION = "leader election";
+  private static final String LEADER_ELECTION_PHRASE = "leader election";
 
   private ProofSentences() {}
 
@@ -19,11 +19,11 @@ final class ProofSentences {
    * Describes a failure that breaks a guarantee, such as {@code writes stop when a-1 and a-2 are
    * down}.
    */
-  static String describeFailure(Promise promise, Failure failure, MinimalFailure smallest) {
-    String broken = promise == Promise.DURABILITY
+  static String describeFailure(Capability promise, FailureType failure, MinimalFailure smallest) {
+    String broken = promise == Capability.DURABILITY
         ? "acknowledged records are lost"
         : describeOutage(List.of(promise));
-    return broken + " " + smallest.describeCondition(failure, promise == Promise.DURABILITY)
+    return broken + " " + smallest.describeCondition(failure, promise == Capability.DURABILITY)
         + affectedTopicsSuffix(smallest);
   }
 
@@ -32,15 +32,15 @@ final class ProofSentences {
    * a node failure, is described only if it breaks the guarantee with fewer failures.
    */
   static List<String> describeFailures(
-      Map<Promise, Map<Failure, MinimalFailure>> smallestFailures) {
+      Map<Capability, Map<FailureType, MinimalFailure>> smallestFailures) {
     List<String> sentences = new ArrayList<>();
-    for (Failure failure : Failure.values()) {
-      Map<String, List<Promise>> together = new LinkedHashMap<>();
-      Map<Promise, String> alone = new EnumMap<>(Promise.class);
+    for (FailureType failure : FailureType.values()) {
+      Map<String, List<Capability>> together = new LinkedHashMap<>();
+      Map<Capability, String> alone = new EnumMap<>(Capability.class);
       smallestFailures.forEach((promise, found) -> {
-        if (isReported(failure, found)) {
+        if (shouldReportFailureType(failure, found)) {
           MinimalFailure smallest = found.get(failure);
-          if (promise == Promise.DURABILITY) {
+          if (promise == Capability.DURABILITY) {
             alone.put(promise, describeFailure(promise, failure, smallest));
           } else {
             together
@@ -65,13 +65,13 @@ final class ProofSentences {
     return smallest.cause().isQuorum() ? "" : " (" + smallest.cause().description() + ")";
   }
 
-  private static boolean isReported(Failure failure, Map<Failure, MinimalFailure> failuresByType) {
-    MinimalFailure pods = failuresByType.get(Failure.POD);
+  private static boolean shouldReportFailureType(FailureType failure, Map<FailureType, MinimalFailure> failuresByType) {
+    MinimalFailure pods = failuresByType.get(FailureType.POD);
     MinimalFailure smallest = failuresByType.get(failure);
-    if (smallest == null || pods == null || failure == Failure.POD) {
+    if (smallest == null || pods == null || failure == FailureType.POD) {
       // A guarantee that is broken without any failure gets no sentence here, because the report's
       // headline already states it.
-      return smallest != null && (failure != Failure.POD || smallest.size() > 0);
+      return smallest != null && (failure != FailureType.POD || smallest.size() > 0);
     }
     boolean isSooner = switch (failure) {
       // If the loss of one pod already breaks the guarantee, reporting rolling updates and drains
@@ -82,8 +82,8 @@ final class ProofSentences {
       // nodes must fail to break the guarantee.
       case ZONE ->
         smallest.size() < pods.size()
-            && (failuresByType.get(Failure.NODE) == null
-                || smallest.size() < failuresByType.get(Failure.NODE).size());
+            && (failuresByType.get(FailureType.NODE) == null
+                || smallest.size() < failuresByType.get(FailureType.NODE).size());
       // Skip a node failure that involves the same pods as the pod failure. Pods that may share a
       // Kubernetes node are reported once, not for each guarantee.
       default ->
@@ -93,11 +93,11 @@ final class ProofSentences {
     return isSooner && pods.size() > 0;
   }
 
-  private static String describeOutage(List<Promise> promises) {
+  private static String describeOutage(List<Capability> promises) {
     List<String> subjects = promises.stream()
-        .map(promise -> promise == Promise.CONTROL ? ELECTION : promise.displayName())
+        .map(promise -> promise == Capability.CONTROL ? LEADER_ELECTION_PHRASE : promise.displayName())
         .toList();
     return MinimalFailure.joinNames(subjects)
-        + (promises.equals(List.of(Promise.CONTROL)) ? " stops" : " stop");
+        + (promises.equals(List.of(Capability.CONTROL)) ? " stops" : " stop");
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.proof;
 
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -16,20 +16,20 @@ import java.util.Map;
  */
 final class Prover {
   private final FailureModel model;
-  private final Promise promise;
-  private final Packing packing;
-  private final Map<Failure, MinimalFailure> worst = new EnumMap<>(Failure.class);
-  private final Map<Failure, Integer> sure = new EnumMap<>(Failure.class);
+  private final Capability promise;
+  private final PodPacker packing;
+  private final Map<FailureType, MinimalFailure> worst = new EnumMap<>(FailureType.class);
+  private final Map<FailureType, Integer> sure = new EnumMap<>(FailureType.class);
 
-  private Prover(FailureModel model, Promise promise) {
+  private Prover(FailureModel model, Capability promise) {
     this.model = model;
     this.promise = promise;
-    this.packing = new Packing(model.topology(), model.sizes());
+    this.packing = new PodPacker(model.topology(), model.podGroupSizes());
   }
 
   /** Returns the smallest failure of each type, omitting unknown results. */
-  static Map<Failure, MinimalFailure> findSmallestFailures(FailureModel model, Promise promise) {
-    Map<Failure, MinimalFailure> known = new EnumMap<>(Failure.class);
+  static Map<FailureType, MinimalFailure> findSmallestFailures(FailureModel model, Capability promise) {
+    Map<FailureType, MinimalFailure> known = new EnumMap<>(FailureType.class);
     if (!model.canEvaluate(promise)) {
       return known;
     }
@@ -37,10 +37,10 @@ final class Prover {
     if (!model.visitBreakingSets(promise, prover::recordBreakingSet)) {
       return known;
     }
-    for (Map.Entry<Failure, MinimalFailure> found : prover.worst.entrySet()) {
-      Failure failure = found.getKey();
+    for (Map.Entry<FailureType, MinimalFailure> found : prover.worst.entrySet()) {
+      FailureType failure = found.getKey();
       int size = found.getValue().size();
-      if (prover.sure.getOrDefault(failure, -1) == size && prover.isReliable(failure)) {
+      if (prover.sure.getOrDefault(failure, -1) == size && prover.isResultReliable(failure)) {
         known.put(failure, found.getValue());
       }
     }
@@ -51,34 +51,34 @@ final class Prover {
    * Returns whether the result for a failure type is reliable. Results for pod failures are always
    * reliable, because racks affect which replicas fail together but not how many pods may fail.
    */
-  private boolean isReliable(Failure failure) {
-    return failure == Failure.POD
-        || !packing.isTruncated() && (promise == Promise.CONTROL || model.areRacksKnown());
+  private boolean isResultReliable(FailureType failure) {
+    return failure == FailureType.POD
+        || !packing.isTruncated() && (promise == Capability.CONTROL || model.areRacksKnown());
   }
 
-  private void recordBreakingSet(int[] pods, Cause cause) {
-    int total = Packing.sum(pods);
-    keepIfSmaller(Failure.POD, total, new int[pods.length], splitIntoSinglePods(pods), cause);
-    lowerGuaranteedBound(Failure.POD, total);
+  private void recordBreakingSet(int[] pods, AffectedComponent cause) {
+    int total = PodPacker.sum(pods);
+    keepIfSmaller(FailureType.POD, total, new int[pods.length], splitIntoSinglePods(pods), cause);
+    lowerGuaranteedBound(FailureType.POD, total);
     recordNodeFailures(pods, total, cause);
     recordZoneFailures(pods, cause);
-    recordPlannedDowntime(Failure.ROLL, pods, total, podsDownInRollingUpdate(pods), cause);
+    recordPlannedDowntime(FailureType.ROLL, pods, total, podsDownInRollingUpdate(pods), cause);
     int[] drained = new Drain(model, packing)
-        .worstEviction(pods, away -> Packing.sum(podsCountedAsLost(away, cause)));
+        .worstEviction(pods, away -> PodPacker.sum(podsCountedAsLost(away, cause)));
     if (drained != null) {
-      recordPlannedDowntime(Failure.DRAIN, pods, total, drained, cause);
+      recordPlannedDowntime(FailureType.DRAIN, pods, total, drained, cause);
     }
   }
 
   private void keepIfSmaller(
-      Failure failure, int size, int[] planned, List<int[]> failed, Cause cause) {
+      FailureType failure, int size, int[] planned, List<int[]> failed, AffectedComponent cause) {
     MinimalFailure known = worst.get(failure);
     if (known == null || size < known.size()) {
       worst.put(failure, toMinimalFailure(size, planned, failed, cause));
     }
   }
 
-  private void lowerGuaranteedBound(Failure failure, int size) {
+  private void lowerGuaranteedBound(FailureType failure, int size) {
     sure.put(failure, Math.min(size, sure.getOrDefault(failure, size)));
   }
 
@@ -86,58 +86,58 @@ final class Prover {
    * Returns the largest failure count that is smaller than the smallest count found so far. There
    * is no limit if {@code bestCount} is null.
    */
-  private static int maxImprovingCount(Integer bestCount) {
+  private static int largestFailureCountBelow(Integer bestCount) {
     return bestCount == null ? Topology.UNLIMITED : bestCount - 1;
   }
 
-  private void recordNodeFailures(int[] pods, int total, Cause cause) {
-    MinimalFailure known = worst.get(Failure.NODE);
-    int bound = maxImprovingCount(known == null ? null : known.size());
+  private void recordNodeFailures(int[] pods, int total, AffectedComponent cause) {
+    MinimalFailure known = worst.get(FailureType.NODE);
+    int bound = largestFailureCountBelow(known == null ? null : known.size());
     List<int[]> nodes = bound < 0 ? null : packing.packOntoNodes(pods, bound);
     if (nodes != null) {
-      keepIfSmaller(Failure.NODE, nodes.size(), new int[pods.length], nodes, cause);
+      keepIfSmaller(FailureType.NODE, nodes.size(), new int[pods.length], nodes, cause);
     }
     if (!model.topology().isKnown()) {
-      lowerGuaranteedBound(Failure.NODE, total);
+      lowerGuaranteedBound(FailureType.NODE, total);
     } else if (nodes != null) {
-      lowerGuaranteedBound(Failure.NODE, nodes.size());
+      lowerGuaranteedBound(FailureType.NODE, nodes.size());
     }
   }
 
-  private void recordZoneFailures(int[] pods, Cause cause) {
+  private void recordZoneFailures(int[] pods, AffectedComponent cause) {
     if (model.topology().zones().isEmpty()) {
       return;
     }
     boolean isSure = model.topology().isKnown();
     for (int kind = 0; kind < pods.length && !isSure; kind++) {
-      if (pods[kind] > 0 && !model.topology().isInZones(kind)) {
+      if (pods[kind] > 0 && !model.topology().runsOnlyInKnownZones(kind)) {
         break;
       }
       isSure = kind == pods.length - 1;
     }
-    MinimalFailure known = worst.get(Failure.ZONE);
-    int bound = maxImprovingCount(
-        isSure ? sure.get(Failure.ZONE) : known == null ? null : (Integer) known.size());
+    MinimalFailure known = worst.get(FailureType.ZONE);
+    int bound = largestFailureCountBelow(
+        isSure ? sure.get(FailureType.ZONE) : known == null ? null : (Integer) known.size());
     List<int[]> zones = bound < 0 ? null : packing.packIntoZones(pods, bound);
     if (zones != null) {
-      keepIfSmaller(Failure.ZONE, zones.size(), new int[pods.length], zones, cause);
+      keepIfSmaller(FailureType.ZONE, zones.size(), new int[pods.length], zones, cause);
       if (isSure) {
-        lowerGuaranteedBound(Failure.ZONE, zones.size());
+        lowerGuaranteedBound(FailureType.ZONE, zones.size());
       }
     }
   }
 
   /** Records how many more pods must fail while a rolling update or drain has taken others down. */
   private void recordPlannedDowntime(
-      Failure failure, int[] pods, int total, int[] downPods, Cause cause) {
+      FailureType failure, int[] pods, int total, int[] downPods, AffectedComponent cause) {
     int[] planned = podsCountedAsLost(downPods, cause);
-    int count = Packing.sum(planned);
+    int count = PodPacker.sum(planned);
     int[] rest = pods.clone();
     for (int kind = 0; kind < rest.length; kind++) {
       rest[kind] -= planned[kind];
     }
     keepIfSmaller(failure, total - count, planned, splitIntoSinglePods(rest), cause);
-    boolean isSure = failure == Failure.ROLL || model.topology().isKnown();
+    boolean isSure = failure == FailureType.ROLL || model.topology().isKnown();
     lowerGuaranteedBound(failure, total - (isSure ? count : Math.min(count, 1)));
   }
 
@@ -149,12 +149,12 @@ final class Prover {
    * only the records that were acknowledged while it was down, and those records are on at least
    * {@code min.insync.replicas} other brokers. A voter still has its log when it returns.
    */
-  private int[] podsCountedAsLost(int[] downPods, Cause cause) {
+  private int[] podsCountedAsLost(int[] downPods, AffectedComponent cause) {
     int[] missing = downPods.clone();
     int mayLack = cause.replicas() - cause.minIsr();
     for (int kind = 0; kind < missing.length; kind++) {
       boolean isKept =
-          promise == Promise.DURABILITY && !model.podGroups().get(kind).isVolatile();
+          promise == Capability.DURABILITY && !model.podGroups().get(kind).isVolatile();
       if (isKept) {
         missing[kind] = Math.min(missing[kind], mayLack);
         mayLack -= missing[kind];
@@ -189,7 +189,7 @@ final class Prover {
 
   /** Converts pod counts to names, using the first pods of each group. */
   private MinimalFailure toMinimalFailure(
-      int size, int[] planned, List<int[]> failed, Cause cause) {
+      int size, int[] planned, List<int[]> failed, AffectedComponent cause) {
     int[] next = new int[planned.length];
     List<String> away = takePodNames(planned, next);
     List<List<String>> groups = new ArrayList<>(failed.size());

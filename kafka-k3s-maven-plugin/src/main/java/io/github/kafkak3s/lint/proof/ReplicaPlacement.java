@@ -50,7 +50,7 @@ final class ReplicaPlacement {
    *
    * @param replicasPerRack the number of replicas per rack
    */
-  boolean mayHold(int[] replicasPerRack) {
+  boolean allowsReplicasPerRack(int[] replicasPerRack) {
     int ofLastRound = 0;
     for (int rack = 0; rack < replicasPerRack.length; rack++) {
       if (replicasPerRack[rack] > most[rack]) {

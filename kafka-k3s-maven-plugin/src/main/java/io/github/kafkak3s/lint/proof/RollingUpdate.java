@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.proof;
 
-import io.github.kafkak3s.manifests.objects.PodShare;
+import io.github.kafkak3s.manifests.objects.PodCountParser;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.OptionalInt;
 
@@ -12,7 +12,7 @@ public final class RollingUpdate {
    * Returns how many pods of a workload a rolling update takes down at once. Rolling updates ignore
    * disruption budgets. See "StatefulSets" and "Deployments" in the Kubernetes documentation.
    */
-  public static int podsAtOnce(Workload workload) {
+  public static int maxPodsDownAtOnce(Workload workload) {
     int pods = workload.replicas();
     return switch (workload.object().kind()) {
       case "StatefulSet", "DaemonSet" -> {
@@ -38,6 +38,6 @@ public final class RollingUpdate {
       Workload workload, String strategy, int pods, boolean isRoundedUp) {
     String text =
         workload.object().node().textAt("spec", strategy, "rollingUpdate", "maxUnavailable");
-    return PodShare.of(text, pods, isRoundedUp);
+    return PodCountParser.parse(text, pods, isRoundedUp);
   }
 }

@@ -24,8 +24,8 @@ record Topology(
     long[] allowedNodeGroups,
     long[] nodeConflicts,
     long[] zoneConflicts,
-    List<Cap> nodeCaps,
-    List<Cap> zoneCaps) {
+    List<PodLimit> nodeCaps,
+    List<PodLimit> zoneCaps) {
   static final int UNLIMITED = Integer.MAX_VALUE;
 
   /**
@@ -42,8 +42,8 @@ record Topology(
    * @param groupMask a bit set of the pod groups
    * @param maxPods the maximum number of pods
    */
-  record Cap(long groupMask, int maxPods) {
-    boolean admits(int[] pods) {
+  record PodLimit(long groupMask, int maxPods) {
+    boolean isSatisfiedBy(int[] pods) {
       int count = 0;
       for (long left = groupMask; left != 0; left &= left - 1) {
         count += pods[Long.numberOfTrailingZeros(left)];
@@ -52,7 +52,7 @@ record Topology(
     }
   }
 
-  long nodesOf(int zone) {
+  long nodeGroupMaskOfZone(int zone) {
     long bits = 0;
     for (int i = 0; i < nodes.size(); i++) {
       bits |= nodes.get(i).zone() == zone ? 1L << i : 0;
@@ -61,7 +61,7 @@ record Topology(
   }
 
   /** Returns whether every node that accepts a pod group is in a known zone. */
-  boolean isInZones(int groupIndex) {
+  boolean runsOnlyInKnownZones(int groupIndex) {
     for (long left = allowedNodeGroups[groupIndex]; left != 0; left &= left - 1) {
       if (nodes.get(Long.numberOfTrailingZeros(left)).zone() < 0) {
         return false;

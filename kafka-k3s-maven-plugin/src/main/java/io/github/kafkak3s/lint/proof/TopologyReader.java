@@ -23,7 +23,7 @@ final class TopologyReader {
   private final List<String> zones;
 
   /** The key of a group of equivalent nodes: all nodes in a zone, or a single named node. */
-  private record Group(String zone, String name) {}
+  private record NodeGroupKey(String zone, String name) {}
 
   /**
    * Creates a reader.
@@ -52,12 +52,12 @@ final class TopologyReader {
 
   /** Returns the topology for the given pod groups, or empty if there are too many node groups. */
   Optional<Topology> read(List<PodGroup> podGroups) {
-    Map<Group, List<KubernetesNode>> groups = groupNodes();
+    Map<NodeGroupKey, List<KubernetesNode>> groups = groupNodes();
     if (groups.size() > Long.SIZE) {
       return Optional.empty();
     }
     List<Topology.NodeGroup> grounds = new ArrayList<>();
-    for (Map.Entry<Group, List<KubernetesNode>> each : groups.entrySet()) {
+    for (Map.Entry<NodeGroupKey, List<KubernetesNode>> each : groups.entrySet()) {
       int members = each.getValue().size();
       grounds.add(new Topology.NodeGroup(
           zones.indexOf(each.getKey().zone()), members == 0 ? Topology.UNLIMITED : members));
@@ -68,10 +68,10 @@ final class TopologyReader {
     long[] byZone = new long[count];
     for (int kind = 0; kind < count; kind++) {
       int workload = podGroups.get(kind).workload();
-      runsOn[kind] = acceptingNodeGroups(affinities.get(workload), groups);
+      runsOn[kind] = allowedNodeGroupMask(affinities.get(workload), groups);
       for (int other = 0; other < count; other++) {
         int others = podGroups.get(other).workload();
-        byNode[kind] |= haveAntiAffinity(workload, others, NodeAffinity.HOST) ? 1L << other : 0;
+        byNode[kind] |= haveAntiAffinity(workload, others, NodeAffinity.HOSTNAME_LABEL) ? 1L << other : 0;
         byZone[kind] |= haveAntiAffinity(workload, others, NodeAffinity.ZONE) ? 1L << other : 0;
       }
     }
@@ -82,42 +82,42 @@ final class TopologyReader {
         runsOn,
         byNode,
         byZone,
-        spreadLimits(podGroups, NodeAffinity.HOST, nodes.size()),
+        spreadLimits(podGroups, NodeAffinity.HOSTNAME_LABEL, nodes.size()),
         spreadLimits(podGroups, NodeAffinity.ZONE, isKnown ? zones.size() : 0)));
   }
 
   /** Groups the Kubernetes nodes. An empty group represents any number of unknown nodes. */
-  private Map<Group, List<KubernetesNode>> groupNodes() {
+  private Map<NodeGroupKey, List<KubernetesNode>> groupNodes() {
     boolean byName = false;
     for (NodeAffinity affinity : affinities) {
       byName |= affinity.nodes().isPresent();
     }
-    Map<Group, List<KubernetesNode>> groups = new LinkedHashMap<>();
+    Map<NodeGroupKey, List<KubernetesNode>> groups = new LinkedHashMap<>();
     for (KubernetesNode node : nodes) {
-      Group group = new Group(node.zone().orElse(UNSPECIFIED), byName ? node.name() : UNSPECIFIED);
+      NodeGroupKey group = new NodeGroupKey(node.zone().orElse(UNSPECIFIED), byName ? node.name() : UNSPECIFIED);
       groups.computeIfAbsent(group, each -> new ArrayList<>()).add(node);
     }
     for (NodeAffinity affinity : affinities) {
-      if (!affinity.admitsAny(nodes)) {
+      if (!affinity.allowsAnyNode(nodes)) {
         for (String zone : affinity.zones().orElse(Set.of(UNSPECIFIED))) {
-          groups.putIfAbsent(new Group(zone, UNSPECIFIED), List.of());
+          groups.putIfAbsent(new NodeGroupKey(zone, UNSPECIFIED), List.of());
         }
       }
     }
     return groups;
   }
 
-  private static long acceptingNodeGroups(
-      NodeAffinity affinity, Map<Group, List<KubernetesNode>> groups) {
+  private static long allowedNodeGroupMask(
+      NodeAffinity affinity, Map<NodeGroupKey, List<KubernetesNode>> groups) {
     boolean isPlaced = false;
     for (List<KubernetesNode> members : groups.values()) {
-      isPlaced |= affinity.admitsAny(members);
+      isPlaced |= affinity.allowsAnyNode(members);
     }
     long bits = 0;
     int number = 0;
-    for (Map.Entry<Group, List<KubernetesNode>> group : groups.entrySet()) {
+    for (Map.Entry<NodeGroupKey, List<KubernetesNode>> group : groups.entrySet()) {
       boolean takes = isPlaced
-          ? affinity.admitsAny(group.getValue())
+          ? affinity.allowsAnyNode(group.getValue())
           : group.getValue().isEmpty()
               && (affinity.zones().isEmpty()
                   || affinity.zones().get().contains(group.getKey().zone()));
@@ -138,17 +138,17 @@ final class TopologyReader {
    *
    * @param domains the number of nodes or zones, or 0 if unknown
    */
-  private List<Topology.Cap> spreadLimits(List<PodGroup> podGroups, String key, int domains) {
-    List<Topology.Cap> caps = new ArrayList<>();
+  private List<Topology.PodLimit> spreadLimits(List<PodGroup> podGroups, String key, int domains) {
+    List<Topology.PodLimit> caps = new ArrayList<>();
     for (int workload = 0; workload < workloads.size() && domains > 0; workload++) {
-      for (AntiAffinity.Spread spread :
+      for (AntiAffinity.SpreadConstraint spread :
           AntiAffinity.hardSpreadConstraints(workloads.get(workload))) {
         // Skip workloads with node affinity, because the scheduler leaves the nodes and zones that
         // the affinity excludes out of the spread calculation.
         boolean isPlain = affinities.get(workload).zones().isEmpty()
             && affinities.get(workload).nodes().isEmpty();
         if (isPlain && spread.key().equals(key)) {
-          Optional<Topology.Cap> cap = spreadLimit(podGroups, workload, spread, domains);
+          Optional<Topology.PodLimit> cap = spreadLimit(podGroups, workload, spread, domains);
           if (cap.isPresent() && !caps.contains(cap.get())) {
             caps.add(cap.get());
           }
@@ -163,8 +163,8 @@ final class TopologyReader {
    * only the pods that declare the constraint, because other pods that match its selector may be
    * scheduled later.
    */
-  private Optional<Topology.Cap> spreadLimit(
-      List<PodGroup> podGroups, int workload, AntiAffinity.Spread spread, int domains) {
+  private Optional<Topology.PodLimit> spreadLimit(
+      List<PodGroup> podGroups, int workload, AntiAffinity.SpreadConstraint spread, int domains) {
     if (!spread.pods().matches(workloads.get(workload).podLabels())) {
       return Optional.empty();
     }
@@ -180,6 +180,6 @@ final class TopologyReader {
       counted += spread.pods().matches(each.podLabels()) ? podGroups.get(kind).size() : 0;
     }
     long most = (counted + (domains - 1L) * spread.skew()) / domains;
-    return most >= own ? Optional.empty() : Optional.of(new Topology.Cap(bits, (int) most));
+    return most >= own ? Optional.empty() : Optional.of(new Topology.PodLimit(bits, (int) most));
   }
 }

@@ -7,22 +7,22 @@ import io.github.kafkak3s.lint.LintReport;
 final class CheckstyleFormat {
   private CheckstyleFormat() {}
 
-  static String write(LintReport report, Tool tool) {
-    Markup xml = Markup.xml().open("checkstyle", "version", "10.0").newLine();
+  static String write(LintReport report, ReportContext tool) {
+    XmlWriter xml = XmlWriter.newDocument().openElement("checkstyle", "version", "10.0").newLine();
     tool.groupByFile(report).forEach((file, findings) -> {
-      xml.open("file", "name", file).newLine();
+      xml.openElement("file", "name", file).newLine();
       for (Finding finding : findings) {
         String[] attributes = {
-          "line", Integer.toString(Tool.line(finding)),
-          "column", Integer.toString(Tool.column(finding)),
+          "line", Integer.toString(ReportContext.line(finding)),
+          "column", Integer.toString(ReportContext.column(finding)),
           "severity", finding.severity().label(),
-          "message", Tool.fullMessage(finding),
+          "message", ReportContext.fullMessage(finding),
           "source", "kafka-k3s." + finding.rule().id()
         };
         xml.emptyElement("error", attributes);
       }
-      xml.close("file");
+      xml.closeElement("file");
     });
-    return xml.close("checkstyle").toString();
+    return xml.closeElement("checkstyle").toString();
   }
 }

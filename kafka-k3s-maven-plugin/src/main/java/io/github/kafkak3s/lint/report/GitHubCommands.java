@@ -18,9 +18,9 @@ public final class GitHubCommands {
 
   private GitHubCommands() {}
 
-  public static List<String> lines(LintReport report, Tool tool) {
+  public static List<String> formatCommands(LintReport report, ReportContext tool) {
     List<String> lines = new ArrayList<>();
-    List<Finding> findings = new CauseOrder(report.findings()).findings();
+    List<Finding> findings = new FindingRanking(report.findings()).findings();
     for (Severity severity : Severity.values()) {
       findings.stream()
           .filter(finding -> finding.severity() == severity)
@@ -31,16 +31,16 @@ public final class GitHubCommands {
     return lines;
   }
 
-  private static String formatCommand(Finding finding, Tool tool) {
+  private static String formatCommand(Finding finding, ReportContext tool) {
     String command =
         finding.severity() == Severity.INFO ? "notice" : finding.severity().label();
     String title = finding.rule().id() + " " + finding.rule().slug();
     return "::" + command
-        + " file=" + escapeProperty(tool.file(finding))
-        + ",line=" + Tool.line(finding)
-        + ",col=" + Tool.column(finding)
+        + " file=" + escapeProperty(tool.repositoryPathOf(finding))
+        + ",line=" + ReportContext.line(finding)
+        + ",col=" + ReportContext.column(finding)
         + ",title=" + escapeProperty(title)
-        + "::" + escapeData(Tool.fullMessage(finding));
+        + "::" + escapeData(ReportContext.fullMessage(finding));
   }
 
   private static String escapeData(String text) {

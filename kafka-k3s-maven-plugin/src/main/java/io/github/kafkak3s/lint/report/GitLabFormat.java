@@ -15,37 +15,37 @@ import java.util.Map;
 final class GitLabFormat {
   private GitLabFormat() {}
 
-  static String write(LintReport report, Tool tool) {
+  static String write(LintReport report, ReportContext tool) {
     return JsonWriter.write(
         report.findings().stream().map(finding -> toIssueJson(finding, tool)).toList());
   }
 
-  private static Map<String, Object> toIssueJson(Finding finding, Tool tool) {
+  private static Map<String, Object> toIssueJson(Finding finding, ReportContext tool) {
     return Json.object(
-        "description", Tool.fullMessage(finding),
+        "description", ReportContext.fullMessage(finding),
         "check_name", finding.rule().id(),
         "fingerprint", fingerprint(finding, tool),
-        "severity", severity(finding.severity()),
+        "severity", toGitLabSeverity(finding.severity()),
         "location",
             Json.object(
-                "path", tool.file(finding), "lines", Json.object("begin", Tool.line(finding))));
+                "path", tool.repositoryPathOf(finding), "lines", Json.object("begin", ReportContext.line(finding))));
   }
 
   /**
    * Makes the fingerprint unique per module, because GitLab merges all reports and drops
    * duplicates.
    */
-  private static String fingerprint(Finding finding, Tool tool) {
+  private static String fingerprint(Finding finding, ReportContext tool) {
     return tool.repositoryPrefix().isEmpty()
         ? finding.identity().fingerprint()
         : new Checksum()
             .add(tool.repositoryPrefix())
             .add(finding.identity().fingerprint())
-            .hex()
+            .toHexAndReset()
             .substring(0, 32);
   }
 
-  private static String severity(Severity severity) {
+  private static String toGitLabSeverity(Severity severity) {
     return switch (severity) {
       case ERROR -> "critical";
       case WARNING -> "minor";

@@ -16,30 +16,30 @@ import java.util.Set;
 final class JUnitFormat {
   private JUnitFormat() {}
 
-  static String write(LintReport report, Tool tool) {
+  static String write(LintReport report, ReportContext tool) {
     Set<Rule> found = new HashSet<>();
     report.findings().forEach(finding -> found.add(finding.rule()));
     List<Rule> silent =
         report.rules().stream().filter(rule -> !found.contains(rule)).toList();
-    Markup xml = Markup.xml();
-    openSuite(xml, "testsuites", Tool.NAME, report.findings(), silent.size());
+    XmlWriter xml = XmlWriter.newDocument();
+    openSuite(xml, "testsuites", ReportContext.TOOL_NAME, report.findings(), silent.size());
     tool.groupByFile(report).forEach((file, findings) -> {
       openSuite(xml, "testsuite", file, findings, 0);
       findings.forEach(finding -> writeTestCase(xml, file, finding));
-      xml.close("testsuite");
+      xml.closeElement("testsuite");
     });
     if (!silent.isEmpty()) {
       openSuite(xml, "testsuite", "rules without a finding", List.of(), silent.size());
       for (Rule rule : silent) {
         xml.emptyElement("testcase", "classname", rule.id(), "name", rule.slug(), "time", "0");
       }
-      xml.close("testsuite");
+      xml.closeElement("testsuite");
     }
-    return xml.close("testsuites").toString();
+    return xml.closeElement("testsuites").toString();
   }
 
   private static void openSuite(
-      Markup xml, String tag, String name, List<Finding> findings, int passed) {
+      XmlWriter xml, String tag, String name, List<Finding> findings, int passed) {
     long failures = findings.stream()
         .filter(finding -> finding.severity() == Severity.ERROR)
         .count();
@@ -57,25 +57,25 @@ final class JUnitFormat {
       "time",
       "0"
     };
-    xml.open(tag, attributes).newLine();
+    xml.openElement(tag, attributes).newLine();
   }
 
-  private static void writeTestCase(Markup xml, String file, Finding finding) {
-    String line = Integer.toString(Tool.line(finding));
+  private static void writeTestCase(XmlWriter xml, String file, Finding finding) {
+    String line = Integer.toString(ReportContext.line(finding));
     String name = finding.identity().object() + " line " + line;
     String id = finding.rule().id();
-    xml.open("testcase", "classname", id, "name", name, "file", file, "line", line, "time", "0")
+    xml.openElement("testcase", "classname", id, "name", name, "file", file, "line", line, "time", "0")
         .newLine();
     if (finding.severity() == Severity.ERROR) {
-      xml.open("failure", "message", finding.message(), "type", finding.rule().slug())
-          .text(file + ":" + line + ": " + Tool.fullMessage(finding))
+      xml.openElement("failure", "message", finding.message(), "type", finding.rule().slug())
+          .text(file + ":" + line + ": " + ReportContext.fullMessage(finding))
           .newLine()
-          .text(Tool.rulePageUrl(finding.rule()))
-          .close("failure");
+          .text(ReportContext.rulePageUrl(finding.rule()))
+          .closeElement("failure");
     } else {
       xml.emptyElement(
-          "skipped", "message", finding.severity().label() + ": " + Tool.fullMessage(finding));
+          "skipped", "message", finding.severity().label() + ": " + ReportContext.fullMessage(finding));
     }
-    xml.close("testcase");
+    xml.closeElement("testcase");
   }
 }

@@ -2,14 +2,14 @@ package io.github.kafkak3s.lint.report;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Place;
-import io.github.kafkak3s.core.diagnostics.Related;
+import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.JsonWriter;
 import io.github.kafkak3s.lint.LintReport;
-import io.github.kafkak3s.lint.proof.Failure;
+import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class JsonFormat {
 
   private JsonFormat() {}
 
-  static String write(LintReport report, Tool tool) {
+  static String write(LintReport report, ReportContext tool) {
     Map<String, Object> summary = new LinkedHashMap<>();
     report.counts().forEach((severity, count) -> summary.put(severity.label() + "s", count));
     summary.putAll(Json.object(
@@ -43,11 +43,11 @@ final class JsonFormat {
         report.proofs().stream().map(proof -> proofToJson(proof, tool)).toList()));
   }
 
-  private static Map<String, Object> proofToJson(Proof proof, Tool tool) {
+  private static Map<String, Object> proofToJson(Proof proof, ReportContext tool) {
     Map<String, Object> promises = new LinkedHashMap<>();
-    for (Promise promise : proof.smallestFailures().keySet()) {
+    for (Capability promise : proof.smallestFailures().keySet()) {
       Map<String, Object> failures = new LinkedHashMap<>();
-      for (Failure failure : Failure.values()) {
+      for (FailureType failure : FailureType.values()) {
         Optional<MinimalFailure> smallest = proof.smallestFailure(promise, failure);
         failures.put(
             failure.reportName(), smallest.map(JsonFormat::failureToJson).orElse(null));
@@ -71,7 +71,7 @@ final class JsonFormat {
         "cause", smallest.cause().description());
   }
 
-  private static Map<String, Object> findingToJson(Finding finding, Tool tool) {
+  private static Map<String, Object> findingToJson(Finding finding, ReportContext tool) {
     Map<String, Object> map = Json.object(
         "rule", finding.rule().id(),
         "slug", finding.rule().slug(),
@@ -86,17 +86,17 @@ final class JsonFormat {
         "related",
             finding.related().stream().map(each -> relatedToJson(each, tool)).toList(),
         "fingerprint", finding.identity().fingerprint(),
-        "page", Tool.rulePageUrl(finding.rule())));
+        "page", ReportContext.rulePageUrl(finding.rule())));
     return map;
   }
 
-  private static Map<String, Object> relatedToJson(Related related, Tool tool) {
+  private static Map<String, Object> relatedToJson(RelatedLocation related, ReportContext tool) {
     Map<String, Object> map = locationToJson(related.place(), tool);
     map.put("text", related.text());
     return map;
   }
 
-  private static Map<String, Object> locationToJson(Place place, Tool tool) {
+  private static Map<String, Object> locationToJson(Place place, ReportContext tool) {
     return Json.object(
         "file", tool.prefix() + place.file(),
         "line", place.line(),

@@ -29,13 +29,13 @@ public final class LintConsole {
   /**
    * The number of findings that are shown with their consequence and help in a shortened report.
    */
-  private static final int MAX_WITH_ADVICE = 3;
+  private static final int MAX_FINDINGS_WITH_ADVICE = 3;
 
   /** The maximum number of lines in a shortened report. */
   private static final int MAX_BRIEF_LINES = 20;
 
   /** The maximum number of finding groups shown when full details are requested. */
-  private static final int MAX_SHOWN = 100;
+  private static final int MAX_SHOWN_GROUPS = 100;
 
   /**
    * The maximum number of additional locations that are listed for a group of identical findings.
@@ -43,10 +43,10 @@ public final class LintConsole {
   private static final int MAX_EXTRA_LOCATIONS = 5;
 
   private final LintReport report;
-  private final FindingText text;
+  private final FindingFormatter text;
   private final boolean showsAll;
   private final String details;
-  private final CauseOrder order;
+  private final FindingRanking order;
   private final boolean isBrief;
   private final List<Line> lines = new ArrayList<>();
   private int shown;
@@ -60,15 +60,15 @@ public final class LintConsole {
   public record Line(Severity severity, String text) {}
 
   /** The key by which findings are grouped. */
-  private record Key(Severity severity, String rule, String consequence, String help) {
-    static Key of(Finding finding) {
+  private record GroupingKey(Severity severity, String rule, String consequence, String help) {
+    static GroupingKey of(Finding finding) {
       return finding.severity() == Severity.INFO
           ? ofRule(finding)
-          : new Key(finding.severity(), finding.rule().id(), finding.consequence(), finding.help());
+          : new GroupingKey(finding.severity(), finding.rule().id(), finding.consequence(), finding.help());
     }
 
-    static Key ofRule(Finding finding) {
-      return new Key(finding.severity(), finding.rule().id(), "", "");
+    static GroupingKey ofRule(Finding finding) {
+      return new GroupingKey(finding.severity(), finding.rule().id(), "", "");
     }
   }
 
@@ -90,7 +90,7 @@ public final class LintConsole {
       String detailsCommand) {
     this.report = report;
     this.details = detailsCommand;
-    this.text = new FindingText(prefix, sources);
+    this.text = new FindingFormatter(prefix, sources);
     this.showsAll = showsAll;
     // If warnings fail the build, show all of them.
     boolean showsProduction =
@@ -98,20 +98,20 @@ public final class LintConsole {
     Map<Boolean, List<Finding>> findings = report.findings().stream()
         .filter(finding -> showsAll || finding.severity() != Severity.INFO)
         .collect(
-            Collectors.partitioningBy(finding -> showsProduction || !isForProduction(finding)));
-    this.order = new CauseOrder(findings.get(true));
-    Collection<List<Finding>> groups = groupFindingsBy(Key::of);
+            Collectors.partitioningBy(finding -> showsProduction || !isProductionOnlyWarning(finding)));
+    this.order = new FindingRanking(findings.get(true));
+    Collection<List<Finding>> groups = groupFindingsBy(GroupingKey::of);
     this.isBrief = !showsAll && groups.size() > MAX_DETAILED;
     if (isBrief) {
       addBriefReport();
     } else {
-      groups.stream().limit(MAX_SHOWN).forEach(this::add);
+      groups.stream().limit(MAX_SHOWN_GROUPS).forEach(this::addFindingGroup);
     }
     addProductionWarningSummary(findings.get(false));
     addHiddenFindingCount();
   }
 
-  private static boolean isForProduction(Finding finding) {
+  private static boolean isProductionOnlyWarning(Finding finding) {
     return finding.severity() == Severity.WARNING && finding.impact() == Impact.IN_PRODUCTION;
   }
 
@@ -134,7 +134,7 @@ public final class LintConsole {
         .filter(finding -> finding.severity() != Severity.INFO);
   }
 
-  private Collection<List<Finding>> groupFindingsBy(Function<Finding, Key> key) {
+  private Collection<List<Finding>> groupFindingsBy(Function<Finding, GroupingKey> key) {
     return order.findings().stream()
         .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
         .values();
@@ -146,7 +146,7 @@ public final class LintConsole {
    */
   private void addBriefReport() {
     int groups = 0;
-    for (List<Finding> group : groupFindingsBy(finding -> Key.ofRule(order.root(finding)))) {
+    for (List<Finding> group : groupFindingsBy(finding -> GroupingKey.ofRule(order.rootCauseOf(finding)))) {
       if (lines.size() >= MAX_BRIEF_LINES) {
         return;
       }
@@ -158,67 +158,67 @@ public final class LintConsole {
           group.stream().filter(each -> each.rule().equals(first.rule())).count();
       String consequences =
           others.keySet().stream().map(Rule::id).collect(Collectors.joining(", "));
-      add(
+      addLine(
           first,
           text.formatFirstLine(first)
               + andMoreSuffix(same - 1)
               + (consequences.isEmpty() ? "" : "; causes " + consequences));
-      if (groups++ < MAX_WITH_ADVICE) {
-        text.adviceLines(first).forEach(line -> add(first, line));
+      if (groups++ < MAX_FINDINGS_WITH_ADVICE) {
+        text.formatConsequenceAndHelp(first).forEach(line -> addLine(first, line));
       }
       // Always show an error caused by a warning, because it fails the build.
       others.values().stream()
           .filter(finding -> finding.severity().compareTo(first.severity()) < 0)
-          .forEach(finding -> add(finding, text.formatFirstLine(finding)));
+          .forEach(finding -> addLine(finding, text.formatFirstLine(finding)));
       shown += group.size();
     }
   }
 
-  private void add(List<Finding> group) {
+  private void addFindingGroup(List<Finding> group) {
     Finding first = group.get(0);
     shown += group.size();
     if (first.severity() == Severity.INFO) {
-      add(first, text.formatFirstLine(first) + andMoreSuffix(group.size() - 1));
+      addLine(first, text.formatFirstLine(first) + andMoreSuffix(group.size() - 1));
       return;
     }
-    text.lines(first, first.identity().object().startsWith("Secret "))
-        .forEach(line -> add(first, line));
+    text.formatLines(first, first.identity().object().startsWith("Secret "))
+        .forEach(line -> addLine(first, line));
     Map<Boolean, List<Finding>> others = group.stream()
         .skip(1)
         .collect(Collectors.partitioningBy(finding -> finding.message().equals(first.message())));
-    addLocations(others.get(true));
-    addOthers(others.get(false));
+    addDuplicateLocations(others.get(true));
+    addFindingsWithOtherMessages(others.get(false));
   }
 
   private static String andMoreSuffix(long number) {
     return number == 0 ? "" : " (and " + number + " more)";
   }
 
-  private void add(Finding finding, String line) {
+  private void addLine(Finding finding, String line) {
     lines.add(new Line(finding.severity(), line));
   }
 
-  private void addLocations(List<Finding> duplicates) {
+  private void addDuplicateLocations(List<Finding> duplicates) {
     if (!duplicates.isEmpty()) {
       String places = duplicates.stream()
           .limit(MAX_EXTRA_LOCATIONS)
           .map(text::formatLocation)
           .collect(Collectors.joining(", "));
       int more = duplicates.size() - MAX_EXTRA_LOCATIONS;
-      add(
+      addLine(
           duplicates.get(0),
           "  also at " + places
               + (more > 0 ? " and " + NumberFormat.countWithNoun(more, "more place") : ""));
     }
   }
 
-  private void addOthers(List<Finding> others) {
+  private void addFindingsWithOtherMessages(List<Finding> others) {
     others.stream()
         .limit(MAX_EXTRA_LOCATIONS)
-        .forEach(each -> add(each, text.formatFirstLine(each)));
+        .forEach(each -> addLine(each, text.formatFirstLine(each)));
     if (others.size() > MAX_EXTRA_LOCATIONS) {
       Finding last = others.get(MAX_EXTRA_LOCATIONS);
-      add(
+      addLine(
           last,
           "… and " + (others.size() - MAX_EXTRA_LOCATIONS) + " more of "
               + last.rule().id());
@@ -232,7 +232,7 @@ public final class LintConsole {
           .distinct()
           .collect(Collectors.joining(", "));
       shown += findings.size();
-      add(
+      addLine(
           findings.get(0),
           "… and " + NumberFormat.countWithNoun(findings.size(), "warning") + " for production ("
               + names + "): " + details);
@@ -241,7 +241,7 @@ public final class LintConsole {
 
   private void addHiddenFindingCount() {
     int infos = showsAll ? 0 : report.counts().get(Severity.INFO);
-    int hidden = report.total() - infos - shown;
+    int hidden = report.totalFindings() - infos - shown;
     if (hidden > 0) {
       lines.add(new Line(
           Severity.INFO,

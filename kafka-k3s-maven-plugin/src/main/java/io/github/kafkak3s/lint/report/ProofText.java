@@ -1,11 +1,11 @@
 package io.github.kafkak3s.lint.report;
 
 import io.github.kafkak3s.core.diagnostics.Texts;
-import io.github.kafkak3s.lint.proof.Cause;
-import io.github.kafkak3s.lint.proof.Failure;
+import io.github.kafkak3s.lint.proof.AffectedComponent;
+import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,11 +36,11 @@ public final class ProofText {
     ProofText text = new ProofText(proof);
     text.lines.add(Texts.escapeInvisible(text.headline()));
     if (proof.unprovableReason().isEmpty() && proof.blockers().isEmpty()) {
-      if (text.toleratedFailures(Failure.POD).orElse(0) > 0) {
+      if (text.toleratedFailures(FailureType.POD).orElse(0) > 0) {
         text.addColocatedPods();
         text.addPlannedDowntimeTolerance();
       }
-      proof.describeFailures().forEach(text::add);
+      proof.describeFailures().forEach(text::addWrappedLine);
     }
     return List.copyOf(text.lines);
   }
@@ -51,9 +51,9 @@ public final class ProofText {
    */
   public static String headlineCaveat(Proof proof) {
     ProofText text = new ProofText(proof);
-    OptionalInt nodes = text.toleratedFailures(Failure.NODE);
+    OptionalInt nodes = text.toleratedFailures(FailureType.NODE);
     return !proof.blockers().isEmpty()
-            || text.toleratedFailures(Failure.POD).orElse(0) < 1
+            || text.toleratedFailures(FailureType.POD).orElse(0) < 1
             || nodes.orElse(1) < 1
         ? ""
         : nodes.isEmpty() ? UNKNOWN_NODES_CAVEAT : DNS_CAVEAT;
@@ -67,8 +67,8 @@ public final class ProofText {
     if (!proof.unprovableReason().isEmpty()) {
       return cluster + ": cannot tell which failures it survives: " + proof.unprovableReason();
     }
-    OptionalInt pods = toleratedFailures(Failure.POD);
-    OptionalInt nodes = toleratedFailures(Failure.NODE);
+    OptionalInt pods = toleratedFailures(FailureType.POD);
+    OptionalInt nodes = toleratedFailures(FailureType.NODE);
     if (pods.isEmpty()) {
       return cluster + ": cannot tell which failures it survives; KK1015 says what is unknown";
     }
@@ -77,20 +77,20 @@ public final class ProofText {
     }
     if (pods.getAsInt() == 0) {
       return cluster
-          + (toleratedFailures(Failure.ROLL).orElse(0) < 0
+          + (toleratedFailures(FailureType.ROLL).orElse(0) < 0
               ? " stops when a pod fails, and during each update"
               : " does not survive the loss of a pod");
     }
     if (nodes.isEmpty()) {
       return cluster + " survives the loss of "
-          + describeFailureCount(pods.getAsInt(), Failure.POD);
+          + describeFailureCount(pods.getAsInt(), FailureType.POD);
     }
     if (nodes.getAsInt() == 0) {
       return cluster + " may not survive the loss of a node";
     }
-    int zones = toleratedFailures(Failure.ZONE).orElse(0);
-    return cluster + " survives the loss of " + describeFailureCount(nodes.getAsInt(), Failure.NODE)
-        + (zones > 0 ? ", and of " + describeFailureCount(zones, Failure.ZONE) : "");
+    int zones = toleratedFailures(FailureType.ZONE).orElse(0);
+    return cluster + " survives the loss of " + describeFailureCount(nodes.getAsInt(), FailureType.NODE)
+        + (zones > 0 ? ", and of " + describeFailureCount(zones, FailureType.ZONE) : "");
   }
 
   /** Formats the number of pods by role. */
@@ -108,7 +108,7 @@ public final class ProofText {
 
   /** Describes why the cluster does not work even without failures. */
   private String describeStartupFailure() {
-    Cause cause = findFirstFailure(Failure.POD, 0).orElseThrow().cause();
+    AffectedComponent cause = findFirstFailure(FailureType.POD, 0).orElseThrow().cause();
     return cause.isQuorum()
         ? " cannot form a quorum"
         : " cannot create %s: replication factor %s needs as many brokers"
@@ -119,14 +119,14 @@ public final class ProofText {
    * Returns the first failure of the given type and size among the smallest failures that break
    * each guarantee.
    */
-  private Optional<MinimalFailure> findFirstFailure(Failure failure, int size) {
+  private Optional<MinimalFailure> findFirstFailure(FailureType failure, int size) {
     return proof.smallestFailures().values().stream()
         .map(ofPromise -> ofPromise.get(failure))
         .filter(smallest -> smallest != null && smallest.size() == size)
         .findFirst();
   }
 
-  private static String describeFailureCount(int number, Failure failure) {
+  private static String describeFailureCount(int number, FailureType failure) {
     return number == 1
         ? "any one " + failure.reportName()
         : "any " + number + " " + failure.reportName() + "s";
@@ -136,9 +136,9 @@ public final class ProofText {
    * Returns how many failures the cluster tolerates, or empty if unknown. Only writes and
    * durability are checked, because any failure that stops reads or the quorum also stops writes.
    */
-  private OptionalInt toleratedFailures(Failure failure) {
+  private OptionalInt toleratedFailures(FailureType failure) {
     int least = Integer.MAX_VALUE;
-    for (Promise promise : List.of(Promise.WRITES, Promise.DURABILITY)) {
+    for (Capability promise : List.of(Capability.WRITES, Capability.DURABILITY)) {
       Optional<MinimalFailure> smallest = proof.smallestFailure(promise, failure);
       if (smallest.isEmpty()) {
         return OptionalInt.empty();
@@ -153,9 +153,9 @@ public final class ProofText {
    * the cluster.
    */
   private void addColocatedPods() {
-    findFirstFailure(Failure.NODE, 1)
+    findFirstFailure(FailureType.NODE, 1)
         .ifPresent(smallest ->
-            add(MinimalFailure.joinNames(smallest.pods()) + " can run on the same node"));
+            addWrappedLine(MinimalFailure.joinNames(smallest.pods()) + " can run on the same node"));
   }
 
   /**
@@ -163,8 +163,8 @@ public final class ProofText {
    * which the update or drain alone breaks the cluster are listed later.
    */
   private void addPlannedDowntimeTolerance() {
-    OptionalInt update = toleratedFailures(Failure.ROLL);
-    OptionalInt drain = toleratedFailures(Failure.DRAIN);
+    OptionalInt update = toleratedFailures(FailureType.ROLL);
+    OptionalInt drain = toleratedFailures(FailureType.DRAIN);
     if (update.equals(drain)) {
       addPlannedDowntimeTolerance("an update or a drain", update);
     } else {
@@ -172,7 +172,7 @@ public final class ProofText {
       addPlannedDowntimeTolerance("a drain", drain);
     }
     if (proof.waitsForReplicas()) {
-      add("both wait until the replicas of a restarted broker are in sync");
+      addWrappedLine("both wait until the replicas of a restarted broker are in sync");
     }
   }
 
@@ -181,11 +181,11 @@ public final class ProofText {
       int number = extraFailures.getAsInt();
       String pods =
           number == 0 ? "no other pod" : number == 1 ? "one more pod" : number + " more pods";
-      add("during " + event + " " + pods + " may fail");
+      addWrappedLine("during " + event + " " + pods + " may fail");
     }
   }
 
-  private void add(String text) {
+  private void addWrappedLine(String text) {
     lines.addAll(UntrustedText.wordWrap(INDENT, 2 * INDENT.length(), text));
   }
 }

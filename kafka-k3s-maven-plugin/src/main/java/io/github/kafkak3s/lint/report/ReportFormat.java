@@ -18,9 +18,9 @@ public enum ReportFormat {
   SARIF("lint.sarif", SarifFormat::write);
 
   private final String fileName;
-  private final BiFunction<LintReport, Tool, String> writer;
+  private final BiFunction<LintReport, ReportContext, String> writer;
 
-  ReportFormat(String fileName, BiFunction<LintReport, Tool, String> writer) {
+  ReportFormat(String fileName, BiFunction<LintReport, ReportContext, String> writer) {
     this.fileName = fileName;
     this.writer = writer;
   }
@@ -38,7 +38,7 @@ public enum ReportFormat {
    * Returns the content of the report file. {@code tool} supplies the plugin version and path
    * prefixes.
    */
-  public String write(LintReport report, Tool tool) {
+  public String write(LintReport report, ReportContext tool) {
     return writer.apply(report, tool);
   }
 }

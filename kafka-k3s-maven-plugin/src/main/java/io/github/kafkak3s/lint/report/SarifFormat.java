@@ -2,7 +2,7 @@ package io.github.kafkak3s.lint.report;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Place;
-import io.github.kafkak3s.core.diagnostics.Related;
+import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.yaml.Json;
@@ -26,13 +26,13 @@ import java.util.Set;
 final class SarifFormat {
   private static final String SCHEMA =
       "https://docs.oasis-open.org/sarif/sarif/v2.1.0/os/schemas/sarif-schema-2.1.0.json";
-  private static final String ROOT = "%SRCROOT%";
-  private static final String FINGERPRINT = "kafka-k3s/v1";
-  private static final String UNRESERVED = "-._~/!$&'()*+,;=:@";
+  private static final String SOURCE_ROOT_ID = "%SRCROOT%";
+  private static final String FINGERPRINT_KEY = "kafka-k3s/v1";
+  private static final String UNESCAPED_URI_CHARACTERS = "-._~/!$&'()*+,;=:@";
 
   private SarifFormat() {}
 
-  static String write(LintReport report, Tool tool) {
+  static String write(LintReport report, ReportContext tool) {
     Map<String, Rule> rules = new LinkedHashMap<>();
     report.rules().forEach(rule -> rules.put(rule.id(), rule));
     Set<Rule> found = new HashSet<>();
@@ -43,37 +43,37 @@ final class SarifFormat {
     List<String> ids = List.copyOf(rules.keySet());
     Map<String, Object> driver = Json.object(
         "name",
-        Tool.NAME,
+        ReportContext.TOOL_NAME,
         "semanticVersion",
         tool.version(),
         "informationUri",
-        Tool.HOME,
+        ReportContext.PROJECT_URL,
         "rules",
         rules.values().stream()
             .map(rule -> ruleToJson(rule, tool, found.contains(rule)))
             .toList());
     // Omit the absolute path: it is private and would make reports differ between machines.
-    Map<String, Object> root = Json.object("description", message("The root of the checkout"));
+    Map<String, Object> root = Json.object("description", messageToJson("The root of the checkout"));
     Map<String, Object> run = Json.object(
         "tool", Json.object("driver", driver),
-        "automationDetails", Json.object("id", tool.category()),
-        "originalUriBaseIds", Json.object(ROOT, root),
+        "automationDetails", Json.object("id", tool.sarifCategory()),
+        "originalUriBaseIds", Json.object(SOURCE_ROOT_ID, root),
         "columnKind", "unicodeCodePoints",
         "results",
             report.findings().stream()
                 .map(each -> resultToJson(each, tool, ids))
                 .toList(),
-        "properties", Json.object("total", report.total()));
+        "properties", Json.object("total", report.totalFindings()));
     return JsonWriter.write(
         Json.object("$schema", SCHEMA, "version", "2.1.0", "runs", List.of(run)));
   }
 
-  private static Map<String, Object> message(String text) {
+  private static Map<String, Object> messageToJson(String text) {
     return Json.object("text", text);
   }
 
-  private static Map<String, Object> ruleToJson(Rule rule, Tool tool, boolean hasFindings) {
-    Map<String, Object> help = message(rule.summary() + ": see " + Tool.rulePageUrl(rule));
+  private static Map<String, Object> ruleToJson(Rule rule, ReportContext tool, boolean hasFindings) {
+    Map<String, Object> help = messageToJson(rule.summary() + ": see " + ReportContext.rulePageUrl(rule));
     if (hasFindings) {
       // Embed documentation only for rules with findings, to keep the file small.
       tool.pages().apply(rule).ifPresent(text -> help.put("markdown", text));
@@ -88,39 +88,39 @@ final class SarifFormat {
     return Json.object(
         "id", rule.id(),
         "name", rule.slug(),
-        "shortDescription", message(rule.summary()),
-        "fullDescription", message(rule.summary()),
+        "shortDescription", messageToJson(rule.summary()),
+        "fullDescription", messageToJson(rule.summary()),
         "help", help,
-        "helpUri", Tool.rulePageUrl(rule),
-        "defaultConfiguration", Json.object("level", level(rule.severity())),
+        "helpUri", ReportContext.rulePageUrl(rule),
+        "defaultConfiguration", Json.object("level", toSarifLevel(rule.severity())),
         "properties", properties);
   }
 
   private static Map<String, Object> resultToJson(
-      Finding finding, Tool tool, List<String> ruleIds) {
+      Finding finding, ReportContext tool, List<String> ruleIds) {
     Map<String, Object> map = Json.object(
         "ruleId", finding.rule().id(),
         "ruleIndex", ruleIds.indexOf(finding.rule().id()),
-        "level", level(finding.severity()),
-        "message", message(Tool.fullMessage(finding)),
+        "level", toSarifLevel(finding.severity()),
+        "message", messageToJson(ReportContext.fullMessage(finding)),
         "locations", List.of(locationToJson(finding.place(), tool)));
     List<Object> related = new ArrayList<>();
-    for (Related other : finding.related()) {
+    for (RelatedLocation other : finding.related()) {
       Map<String, Object> location = Json.object("id", related.size() + 1);
       location.putAll(locationToJson(other.place(), tool));
-      location.put("message", message(other.text()));
+      location.put("message", messageToJson(other.text()));
       related.add(location);
     }
     if (!related.isEmpty()) {
       map.put("relatedLocations", related);
     }
-    map.put("partialFingerprints", Json.object(FINGERPRINT, finding.identity().fingerprint()));
+    map.put("partialFingerprints", Json.object(FINGERPRINT_KEY, finding.identity().fingerprint()));
     return map;
   }
 
-  private static Map<String, Object> locationToJson(Place place, Tool tool) {
+  private static Map<String, Object> locationToJson(Place place, ReportContext tool) {
     Map<String, Object> physical = Json.object(
-        "artifactLocation", Json.object("uri", encodeUri(tool.file(place)), "uriBaseId", ROOT),
+        "artifactLocation", Json.object("uri", encodeUri(tool.repositoryPathOf(place)), "uriBaseId", SOURCE_ROOT_ID),
         "region",
             Json.object(
                 "startLine", Math.max(1, place.line()),
@@ -128,7 +128,7 @@ final class SarifFormat {
     return Json.object("physicalLocation", physical);
   }
 
-  private static String level(Severity severity) {
+  private static String toSarifLevel(Severity severity) {
     return severity == Severity.INFO ? "note" : severity.label();
   }
 
@@ -138,7 +138,7 @@ final class SarifFormat {
     for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
       char c = (char) (b & 0xFF);
       boolean letter = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9';
-      if (letter || UNRESERVED.indexOf(c) >= 0) {
+      if (letter || UNESCAPED_URI_CHARACTERS.indexOf(c) >= 0) {
         uri.append(c);
       } else {
         uri.append('%').append(HexFormat.of().withUpperCase().toHexDigits(b));

@@ -32,7 +32,7 @@ final class SourceExcerpt {
    * @param isSecret whether the line is in a Secret, so that its value must be masked
    */
   List<String> lines(Place place, boolean isSecret) {
-    load(place.file());
+    loadFileIfChanged(place.file());
     if (place.line() < 1 || place.line() > lines.length) {
       return List.of();
     }
@@ -51,7 +51,7 @@ final class SourceExcerpt {
         "  " + margin + " | " + " ".repeat(mark) + "^".repeat(lengthOfWord(cut, mark)));
   }
 
-  private void load(String name) {
+  private void loadFileIfChanged(String name) {
     if (!file.equals(name)) {
       file = name;
       lines = sources.apply(name).map(text -> text.split("\r\n|\n|\r", -1)).orElse(new String[0]);

@@ -22,8 +22,8 @@ public final class SuppressionHint {
    * @param prefix the path from the working directory to the project, which is prepended to file
    *     names. It is either empty or ends with {@code /}
    */
-  public static List<String> lines(LintReport report, String prefix) {
-    List<Finding> findings = new CauseOrder(report.findings()).findings();
+  public static List<String> formatSuggestions(LintReport report, String prefix) {
+    List<Finding> findings = new FindingRanking(report.findings()).findings();
     // Suggest suppressions only for the highest severity, because those findings fail the build.
     Severity worst =
         findings.stream().map(Finding::severity).min(Comparator.naturalOrder()).orElse(null);

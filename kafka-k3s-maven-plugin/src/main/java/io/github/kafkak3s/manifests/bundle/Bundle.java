@@ -26,9 +26,9 @@ public record Bundle(String directory, SortedMap<String, String> files) {
    */
   public Bundle {
     files = Collections.unmodifiableSortedMap(new TreeMap<>((Map<String, String>) files));
-    requireSegment(directory);
+    requireSinglePathSegment(directory);
     for (String name : files.keySet()) {
-      requireSegment(name);
+      requireSinglePathSegment(name);
     }
   }
 
@@ -58,18 +58,18 @@ public record Bundle(String directory, SortedMap<String, String> files) {
     return new Bundle(directory, files);
   }
 
-  private static void requireSegment(String name) {
+  private static void requireSinglePathSegment(String name) {
     boolean dots = name.isEmpty() || name.equals(".") || name.equals("..");
     boolean separator =
         name.indexOf('/') >= 0 || name.indexOf('\\') >= 0 || name.indexOf('\0') >= 0;
-    if (dots || separator || Ownership.isTemporary(name)) {
+    if (dots || separator || GeneratedFileMarkers.isTemporary(name)) {
       throw new IllegalArgumentException("not a name for a file or directory: " + name);
     }
   }
 
   private static String withHeader(String text) {
     String body = text.replace("\r\n", "\n");
-    String header = Ownership.HEADER + "\n";
+    String header = GeneratedFileMarkers.HEADER + "\n";
     return (body.startsWith(header) ? "" : header)
         + body
         + (body.isEmpty() || body.endsWith("\n") ? "" : "\n");

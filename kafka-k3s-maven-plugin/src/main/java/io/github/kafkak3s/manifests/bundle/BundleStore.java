@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.bundle;
 
-import static io.github.kafkak3s.core.diagnostics.InputRules.FOREIGN_FILE;
+import static io.github.kafkak3s.core.diagnostics.InputRules.UNMANAGED_OUTPUT_FILE;
 import static io.github.kafkak3s.core.diagnostics.InputRules.UNWRITABLE_OUTPUT;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -31,8 +31,8 @@ public record BundleStore(Path output, String displayName) {
    * @param findings receives KK0014 if a file cannot be read
    * @return the comparison, or empty if an error was reported
    */
-  public Optional<Comparison> compare(GeneratedOutput generatedOutput, Findings findings) {
-    DiskComparison comparison = new DiskComparison(output, displayName);
+  public Optional<OutputComparison> compare(GeneratedOutput generatedOutput, Findings findings) {
+    OutputComparer comparison = new OutputComparer(output, displayName);
     try {
       return Optional.of(comparison.compareWith(generatedOutput));
     } catch (IOException e) {
@@ -55,13 +55,13 @@ public record BundleStore(Path output, String displayName) {
    *     KK0014 with the progress made after an I/O error
    * @return the result, or empty if an error was reported
    */
-  public Optional<WriteResult> write(Comparison comparison, Findings findings) {
+  public Optional<WriteResult> write(OutputComparison comparison, Findings findings) {
     if (reportConflicts(comparison, findings)) {
       return Optional.empty();
     }
-    AtomicWrite write = new AtomicWrite();
+    AtomicFileWriter write = new AtomicFileWriter();
     try {
-      write.perform(comparison);
+      write.applyChanges(comparison);
       return Optional.of(
           new WriteResult(write.writtenFiles(), comparison.unchangedCount(), write.removedFiles()));
     } catch (IOException e) {
@@ -70,7 +70,7 @@ public record BundleStore(Path output, String displayName) {
           UNWRITABLE_OUTPUT,
           Place.ofFile(write.currentFileName()),
           "this cannot be %s: %s; %s"
-              .formatted(write.action(), YamlSource.describeError(e), write.describeProgress()),
+              .formatted(write.currentOperation(), YamlSource.describeError(e), write.describeProgress()),
           write.writtenFiles().isEmpty()
               ? "nothing was changed; fix the cause and run it again"
               : "every file is complete; fix the cause and run it again");
@@ -84,13 +84,13 @@ public record BundleStore(Path output, String displayName) {
    *
    * @param maxLines the maximum total number of lines; a truncated diff ends with a marker line
    */
-  public List<String> diff(Comparison comparison, int maxLines) {
+  public List<String> diff(OutputComparison comparison, int maxLines) {
     List<String> lines = new ArrayList<>();
-    for (Comparison.Item item : comparison.files()) {
+    for (OutputComparison.ComparedFile item : comparison.files()) {
       if (item.state() == FileState.EDITED && lines.size() <= maxLines) {
         try {
           lines.addAll(LineDiff.unifiedDiff(
-              item.name(), Files.readAllBytes(item.path()), "compiled", item.text()));
+              item.name(), Files.readAllBytes(item.path()), "compiled", item.compiledText()));
         } catch (IOException e) {
           lines.add("--- " + item.name() + ": cannot be read: " + YamlSource.describeError(e));
         }
@@ -104,21 +104,21 @@ public record BundleStore(Path output, String displayName) {
     return first;
   }
 
-  private static boolean reportConflicts(Comparison comparison, Findings findings) {
+  private static boolean reportConflicts(OutputComparison comparison, Findings findings) {
     int before = findings.errorCount();
-    for (Comparison.Item item : comparison.files()) {
+    for (OutputComparison.ComparedFile item : comparison.files()) {
       Place place = Place.ofFile(item.name());
       String message = "this " + item.state().description();
       switch (item.state()) {
         case FOREIGN ->
           findings.add(
-              FOREIGN_FILE,
+              UNMANAGED_OUTPUT_FILE,
               place,
               message,
               "move it away, or name another kafka-k3s.outputDirectory; nothing was written");
         case LINK ->
           findings.add(
-              FOREIGN_FILE,
+              UNMANAGED_OUTPUT_FILE,
               place,
               message,
               "remove the link, or name the directory itself in kafka-k3s.outputDirectory; nothing was written");

@@ -73,9 +73,9 @@ public final class CanonicalOrder {
    *
    * @param object a tree of {@code Map}, {@code List} and scalar values
    */
-  public static Map<String, Object> of(Map<String, ?> object) {
+  public static Map<String, Object> sortKeys(Map<String, ?> object) {
     List<String> keys = new ArrayList<>(object.keySet());
-    keys.sort(CanonicalOrder::compare);
+    keys.sort(CanonicalOrder::compareKeys);
     Map<String, Object> ordered = new LinkedHashMap<>();
     for (String key : keys) {
       Object value = object.get(key);
@@ -84,7 +84,7 @@ public final class CanonicalOrder {
     return ordered;
   }
 
-  private static int compare(String key, String otherKey) {
+  private static int compareKeys(String key, String otherKey) {
     int order = Integer.compare(rank(key), rank(otherKey));
     return order == 0 ? key.compareTo(otherKey) : order;
   }
@@ -99,7 +99,7 @@ public final class CanonicalOrder {
           "unchecked") // The cast is safe because map keys are always strings; the YAML writer
       // rejects any other type.
       Map<String, ?> object = (Map<String, ?>) map;
-      return of(object);
+      return sortKeys(object);
     }
     if (value instanceof List<?> list) {
       List<Object> items = new ArrayList<>(list.size());

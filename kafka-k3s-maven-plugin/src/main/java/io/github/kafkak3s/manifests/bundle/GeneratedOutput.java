@@ -8,19 +8,19 @@ import java.util.Set;
  * All files that one run writes to the output directory.
  *
  * @param bundles the compiled clusters, each with its own directory
- * @param images the content of {@code images.txt}, which lists the images of all environments
- * @param complete whether all environments were compiled; if so, any other bundle on disk is
+ * @param imageListText the content of {@code images.txt}, which lists the images of all environments
+ * @param includesAllEnvironments whether all environments were compiled; if so, any other bundle on disk is
  *     obsolete
  */
-public record GeneratedOutput(List<Bundle> bundles, String images, boolean complete) {
+public record GeneratedOutput(List<Bundle> bundles, String imageListText, boolean includesAllEnvironments) {
   /**
    * The name of the file that lists the container images. This file has no generated-file header,
    * because K3s would try to pull the header line as an image.
    */
-  public static final String IMAGES = "images.txt";
+  public static final String IMAGE_LIST_FILE = "images.txt";
 
   /** The reserved directory for Argo CD and Flux resources. It is not a bundle. */
-  public static final String GITOPS = "gitops";
+  public static final String GITOPS_DIRECTORY = "gitops";
 
   /**
    * Validates the bundle directories.
@@ -30,7 +30,7 @@ public record GeneratedOutput(List<Bundle> bundles, String images, boolean compl
    */
   public GeneratedOutput {
     bundles = List.copyOf(bundles);
-    Set<String> taken = new HashSet<>(Set.of(IMAGES, GITOPS));
+    Set<String> taken = new HashSet<>(Set.of(IMAGE_LIST_FILE, GITOPS_DIRECTORY));
     for (Bundle bundle : bundles) {
       if (!taken.add(bundle.directory())) {
         throw new IllegalArgumentException("this directory is taken: " + bundle.directory());

@@ -10,7 +10,7 @@ import java.util.List;
  * long lines are truncated.
  */
 public final class LineDiff {
-  private static final int CONTEXT = 3;
+  private static final int CONTEXT_LINES = 3;
   private static final int MAX_LINE_LENGTH = 160;
   private static final int MAX_BYTES = 1 << 20;
 
@@ -18,7 +18,7 @@ public final class LineDiff {
    * The maximum number of cells in the longest-common-subsequence table. For larger inputs, all
    * lines between the first and last difference are shown as replaced.
    */
-  private static final int MAX_PAIRS = 4_000_000;
+  private static final int MAX_LCS_TABLE_CELLS = 4_000_000;
 
   private record Line(char sign, String text) {}
 
@@ -83,7 +83,7 @@ public final class LineDiff {
   private static void addLcsDiff(List<String> before, List<String> after, List<Line> out) {
     int n = before.size();
     int m = after.size();
-    int[][] longest = (long) n * m > MAX_PAIRS ? null : new int[n + 1][m + 1];
+    int[][] longest = (long) n * m > MAX_LCS_TABLE_CELLS ? null : new int[n + 1][m + 1];
     for (int i = n - 1; longest != null && i >= 0; i--) {
       for (int j = m - 1; j >= 0; j--) {
         longest[i][j] = before.get(i).equals(after.get(j))
@@ -111,7 +111,7 @@ public final class LineDiff {
     int last = -1; // The index of the last line that was added to the diff output.
     for (int i = 0; i < lines.size(); i++) {
       List<Line> near =
-          lines.subList(Math.max(0, i - CONTEXT), Math.min(lines.size(), i + CONTEXT + 1));
+          lines.subList(Math.max(0, i - CONTEXT_LINES), Math.min(lines.size(), i + CONTEXT_LINES + 1));
       if (near.stream().anyMatch(line -> line.sign() != ' ')) {
         if (last != i - 1 || i == 0) {
           out.add("@@ -" + oldLine + " +" + newLine + " @@");

@@ -47,7 +47,7 @@ public final class ClusterDns {
    *     search domain
    * @param isFullyQualified whether the host is a fully qualified cluster DNS name
    */
-  private record Interpretation(
+  private record HostNameParts(
       String host,
       String pod,
       String service,
@@ -89,7 +89,7 @@ public final class ClusterDns {
         return ResolvedHost.of(host, Kind.HOSTS_FILE);
       }
     }
-    boolean isOwn = !from.object().is("StatefulSet")
+    boolean isOwn = !from.object().hasKind("StatefulSet")
         && from.podSpec().textAt("hostname").equals(host)
         && !from.isOnHostNetwork();
     return isOwn && !host.isEmpty()
@@ -99,7 +99,7 @@ public final class ClusterDns {
 
   /** Resolves a host as a pod in the given namespace would, ignoring {@code /etc/hosts} entries. */
   public ResolvedHost resolve(String host, String namespace) {
-    switch (HostForm.of(host)) {
+    switch (HostSyntax.classify(host)) {
       case LOOPBACK:
         return ResolvedHost.of(host, Kind.LOOPBACK);
       case WILDCARD:
@@ -109,14 +109,14 @@ public final class ClusterDns {
       default:
         break;
     }
-    List<Interpretation> readings = interpretations(host, namespace);
-    for (Interpretation reading : readings) {
-      ResolvedHost found = resolveInterpretation(reading);
+    List<HostNameParts> readings = possibleHostNameParts(host, namespace);
+    for (HostNameParts reading : readings) {
+      ResolvedHost found = resolveHostNameParts(reading);
       if (found != null) {
         return found;
       }
     }
-    for (Interpretation reading : readings) {
+    for (HostNameParts reading : readings) {
       ResolvedHost meant =
           reading.pod.isEmpty() ? diagnoseMissingService(reading) : diagnoseMissingPod(reading);
       if (meant != null) {
@@ -127,7 +127,7 @@ public final class ClusterDns {
   }
 
   /** Returns the possible interpretations of a host name, in search domain order. */
-  private static List<Interpretation> interpretations(String host, String namespace) {
+  private static List<HostNameParts> possibleHostNameParts(String host, String namespace) {
     boolean isAbsolute = host.endsWith(".");
     String[] labels = (isAbsolute ? host.substring(0, host.length() - 1) : host)
         .toLowerCase(Locale.ROOT)
@@ -141,19 +141,19 @@ public final class ClusterDns {
     }
     boolean isFull = end < labels.length;
     int count = isFull ? end : labels.length;
-    List<Interpretation> readings = new ArrayList<>();
+    List<HostNameParts> readings = new ArrayList<>();
     if (!isFull && !isAbsolute && count < 3) {
-      readings.add(new Interpretation(
+      readings.add(new HostNameParts(
           host, count == 2 ? labels[0] : "", labels[count - 1], namespace, false, false));
     }
     if ((isFull || !isAbsolute) && (count == 2 || count == 3)) {
-      readings.add(new Interpretation(
+      readings.add(new HostNameParts(
           host, count == 3 ? labels[0] : "", labels[count - 2], labels[count - 1], true, isFull));
     }
     return readings;
   }
 
-  private ResolvedHost resolveInterpretation(Interpretation interpretation) {
+  private ResolvedHost resolveHostNameParts(HostNameParts interpretation) {
     Optional<Service> service = service(interpretation.namespace, interpretation.service);
     if (service.isEmpty()) {
       return null;
@@ -168,11 +168,11 @@ public final class ClusterDns {
       return isHere ? interpretation.toResolvedHost(Kind.SERVICE, service, Optional.empty()) : null;
     }
     for (Workload workload : workloads) {
-      Optional<PodIdentity> pod = pod(workload, interpretation.pod);
+      Optional<PodIdentity> pod = findPodByHostName(workload, interpretation.pod);
       if (pod.isPresent()
-          && exists(pod.get())
-          && K8sObject.maybeSameNamespace(workload.object().namespace(), interpretation.namespace)
-          && K8sObject.maybeSameNamespace(
+          && isWithinReplicaCount(pod.get())
+          && K8sObject.mayBeSameNamespace(workload.object().namespace(), interpretation.namespace)
+          && K8sObject.mayBeSameNamespace(
               workload.object().namespace(), service.get().object().namespace())
           && workload.subdomain().equals(interpretation.service)
           && (service.get().selector().isEmpty() || service.get().selects(workload))) {
@@ -186,26 +186,26 @@ public final class ClusterDns {
    * Diagnoses an unresolvable name of the form {@code <pod>.<service>}. Returns null if it does not
    * look like a pod name.
    */
-  private ResolvedHost diagnoseMissingPod(Interpretation interpretation) {
+  private ResolvedHost diagnoseMissingPod(HostNameParts interpretation) {
     Optional<Service> service = service(interpretation.namespace, interpretation.service);
     boolean isCluster = interpretation.isFullyQualified || service.isPresent();
     ResolvedHost elsewhere = null;
     for (Workload workload : workloads) {
-      Optional<PodIdentity> pod = pod(workload, interpretation.pod);
+      Optional<PodIdentity> pod = findPodByHostName(workload, interpretation.pod);
       boolean isGoverned = workload.subdomain().equals(interpretation.service);
       if (pod.isEmpty()
           || !isCluster && !isGoverned && !looksLikeService(interpretation, workload)) {
         continue;
       }
-      if (K8sObject.maybeSameNamespace(workload.object().namespace(), interpretation.namespace)) {
-        Kind kind = !exists(pod.get())
+      if (K8sObject.mayBeSameNamespace(workload.object().namespace(), interpretation.namespace)) {
+        Kind kind = !isWithinReplicaCount(pod.get())
             ? Kind.NO_SUCH_POD
             : isGoverned && service.isEmpty()
-                ? set.hasAll("Service") ? Kind.NO_SERVICE : Kind.NOT_IN_BUNDLE
+                ? set.hasAllObjectsOfKind("Service") ? Kind.NO_SERVICE : Kind.NOT_IN_BUNDLE
                 : Kind.BELOW_OTHER_SERVICE;
         return interpretation.toResolvedHost(kind, service, pod);
       }
-      if (elsewhere == null && exists(pod.get()) && isGoverned) {
+      if (elsewhere == null && isWithinReplicaCount(pod.get()) && isGoverned) {
         elsewhere = interpretation.toResolvedHost(Kind.OTHER_NAMESPACE, Optional.empty(), pod);
       }
     }
@@ -214,7 +214,7 @@ public final class ClusterDns {
     }
     for (Workload workload : workloads) {
       if (workload.subdomain().equals(interpretation.service)
-          && K8sObject.maybeSameNamespace(workload.object().namespace(), interpretation.namespace)
+          && K8sObject.mayBeSameNamespace(workload.object().namespace(), interpretation.namespace)
           && !isNamespace(interpretation.service)) {
         return interpretation.toResolvedHost(Kind.NO_SUCH_POD, service, Optional.empty());
       }
@@ -229,7 +229,7 @@ public final class ClusterDns {
    * local domain such as {@code lan}. The label counts as a Service name if it contains a hyphen or
    * resembles the workload's Service name.
    */
-  private boolean looksLikeService(Interpretation interpretation, Workload workload) {
+  private boolean looksLikeService(HostNameParts interpretation, Workload workload) {
     String own = workload.subdomain();
     return isNamespace(interpretation.namespace)
         && (interpretation.service.indexOf('-') > 0
@@ -242,7 +242,7 @@ public final class ClusterDns {
   /**
    * Diagnoses an unresolvable Service name. Returns null if it does not look like a Service name.
    */
-  private ResolvedHost diagnoseMissingService(Interpretation interpretation) {
+  private ResolvedHost diagnoseMissingService(HostNameParts interpretation) {
     if (interpretation.hasExplicitNamespace
         && !interpretation.isFullyQualified
         && !isNamespace(interpretation.namespace)) {
@@ -255,19 +255,19 @@ public final class ClusterDns {
       }
     }
     for (Workload workload : workloads) {
-      Optional<PodIdentity> pod = workload.object().is("StatefulSet")
-          ? pod(workload, interpretation.service)
+      Optional<PodIdentity> pod = workload.object().hasKind("StatefulSet")
+          ? findPodByHostName(workload, interpretation.service)
           : Optional.of(new PodIdentity(workload, 0));
       if (!interpretation.hasExplicitNamespace
           && pod.isPresent()
-          && exists(pod.get())
+          && isWithinReplicaCount(pod.get())
           && pod.get().hostName().equals(Optional.of(interpretation.service))
-          && K8sObject.maybeSameNamespace(
+          && K8sObject.mayBeSameNamespace(
               workload.object().namespace(), interpretation.namespace)) {
         return interpretation.toResolvedHost(Kind.BARE_POD, Optional.empty(), pod);
       }
     }
-    boolean isKnown = set.hasAll("Service");
+    boolean isKnown = set.hasAllObjectsOfKind("Service");
     return interpretation.toResolvedHost(
         !interpretation.hasExplicitNamespace
             ? isKnown ? Kind.UNKNOWN_LABEL : Kind.OUTSIDE
@@ -319,7 +319,7 @@ public final class ClusterDns {
   public Optional<Service> service(String namespace, String name) {
     for (Service service : services) {
       if (service.name().equals(name)
-          && K8sObject.maybeSameNamespace(service.object().namespace(), namespace)) {
+          && K8sObject.mayBeSameNamespace(service.object().namespace(), namespace)) {
         return Optional.of(service);
       }
     }
@@ -330,8 +330,8 @@ public final class ClusterDns {
    * Returns the workload's pod with the given host name, even if its ordinal exceeds the replica
    * count.
    */
-  private static Optional<PodIdentity> pod(Workload workload, String label) {
-    if (!workload.object().is("StatefulSet")) {
+  private static Optional<PodIdentity> findPodByHostName(Workload workload, String label) {
+    if (!workload.object().hasKind("StatefulSet")) {
       return !label.isEmpty() && workload.podSpec().textAt("hostname").equals(label)
           ? Optional.of(new PodIdentity(workload, 0))
           : Optional.empty();
@@ -347,13 +347,13 @@ public final class ClusterDns {
         : Optional.empty();
   }
 
-  private static boolean exists(PodIdentity pod) {
+  private static boolean isWithinReplicaCount(PodIdentity pod) {
     return pod.index() >= 0 && pod.index() < pod.workload().replicas();
   }
 
   private boolean hasWorkloads(String namespace) {
     return workloads.stream()
-        .anyMatch(each -> K8sObject.maybeSameNamespace(each.object().namespace(), namespace));
+        .anyMatch(each -> K8sObject.mayBeSameNamespace(each.object().namespace(), namespace));
   }
 
   /**
@@ -363,6 +363,6 @@ public final class ClusterDns {
     return name.equals("default")
         || set.objects().stream()
             .anyMatch(object -> object.namespace().equals(name)
-                || object.is("Namespace") && object.name().equals(name));
+                || object.hasKind("Namespace") && object.name().equals(name));
   }
 }

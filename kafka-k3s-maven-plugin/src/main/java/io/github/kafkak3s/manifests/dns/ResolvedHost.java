@@ -66,7 +66,7 @@ public record ResolvedHost(
   }
 
   /** Returns whether the cluster DNS resolves the host to a Service or pod in the bundle. */
-  public boolean resolves() {
+  public boolean resolvesToServiceOrPod() {
     return kind == Kind.SERVICE || kind == Kind.POD;
   }
 
@@ -106,7 +106,7 @@ public record ResolvedHost(
    * Returns the pod port that a connection to {@code port} reaches. Returns empty if the host does
    * not point to the workload or the Service lacks the port.
    */
-  public Optional<Integer> portOf(Workload workload, int port) {
+  public Optional<Integer> findTargetPort(Workload workload, int port) {
     if (pod.isPresent()) {
       return kind == Kind.POD && pod.get().workload().equals(workload)
           ? Optional.of(port)
@@ -120,7 +120,7 @@ public record ResolvedHost(
     }
     for (Service.Port each : service.get().ports()) {
       if (each.port() == port) {
-        return Ports.resolve(workload, each.target());
+        return Ports.resolve(workload, each.targetPort());
       }
     }
     return Optional.empty();

@@ -14,7 +14,7 @@ final class GitIgnore {
    * The maximum number of wildcards in a .gitignore pattern. Patterns with more wildcards are
    * skipped, because matching them can be slow.
    */
-  private static final int MAX_STARS = 4;
+  private static final int MAX_WILDCARDS = 4;
 
   private GitIgnore() {}
 
@@ -27,7 +27,7 @@ final class GitIgnore {
     for (Path above = full.getParent(); above != null; above = above.getParent()) {
       Path list = above.resolve(".gitignore");
       List<String> lines = Files.isRegularFile(list)
-          ? YamlSource.read(list, "", YamlLimits.LANGUAGE, new Findings())
+          ? YamlSource.read(list, "", YamlLimits.KAFKA_YAML, new Findings())
               .orElse("")
               .lines()
               .toList()
@@ -48,7 +48,7 @@ final class GitIgnore {
     String glob = (pattern.contains("/") ? "" : "**/") + pattern.replaceFirst("^/", "");
     try {
       return !pattern.isEmpty()
-          && pattern.chars().filter(c -> c == '*').count() <= MAX_STARS
+          && pattern.chars().filter(c -> c == '*').count() <= MAX_WILDCARDS
           && path.getFileSystem()
               .getPathMatcher("glob:" + glob.replace("**/", "{,**/}") + "{,/**}")
               .matches(path);

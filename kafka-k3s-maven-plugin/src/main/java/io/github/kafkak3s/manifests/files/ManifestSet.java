@@ -10,9 +10,9 @@ import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.manifests.kustomize.KustomizeBuild;
 import io.github.kafkak3s.manifests.kustomize.KustomizeFiles;
-import io.github.kafkak3s.manifests.kustomize.Kustomized;
-import io.github.kafkak3s.manifests.kustomize.ListedFiles;
-import io.github.kafkak3s.manifests.objects.Deployer;
+import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome;
+import io.github.kafkak3s.manifests.kustomize.KustomizeInputFiles;
+import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.nio.charset.StandardCharsets;
@@ -38,8 +38,8 @@ import java.util.TreeMap;
  * @param objects the Kubernetes objects, in file and line order
  * @param otherDocuments the YAML documents that are not Kubernetes objects
  * @param kustomizations the kustomizations that define which files are included
- * @param kustomized the result of evaluating the kustomizations
- * @param sharedFiles the content of files in other bundles that contribute objects, by file name
+ * @param kustomizeOutcome the result of evaluating the kustomizations
+ * @param importedFiles the content of files in other bundles that contribute objects, by file name
  */
 public record ManifestSet(
     String directory,
@@ -47,8 +47,8 @@ public record ManifestSet(
     List<K8sObject> objects,
     List<YamlNode> otherDocuments,
     List<K8sObject> kustomizations,
-    Kustomized kustomized,
-    SortedMap<String, String> sharedFiles) {
+    KustomizeOutcome kustomizeOutcome,
+    SortedMap<String, String> importedFiles) {
   private static final String KUSTOMIZE_API_GROUP = "kustomize.config.k8s.io";
 
   /**
@@ -69,8 +69,8 @@ public record ManifestSet(
   public ManifestSet {
     texts = Collections.unmodifiableSortedMap(new TreeMap<>((Map<String, String>) texts));
     objects = List.copyOf(objects);
-    sharedFiles =
-        Collections.unmodifiableSortedMap(new TreeMap<>((Map<String, String>) sharedFiles));
+    importedFiles =
+        Collections.unmodifiableSortedMap(new TreeMap<>((Map<String, String>) importedFiles));
     otherDocuments = List.copyOf(otherDocuments);
     kustomizations = List.copyOf(kustomizations);
   }
@@ -84,10 +84,10 @@ public record ManifestSet(
    */
   public static ManifestSet of(
       String directory, Map<String, String> texts, Map<String, List<YamlNode>> documents) {
-    return of(directory, new ListedFiles(texts, documents, Map.of(), Set.of()));
+    return of(directory, new KustomizeInputFiles(texts, documents, Map.of(), Set.of()));
   }
 
-  static ManifestSet of(String directory, ListedFiles listedFiles) {
+  static ManifestSet of(String directory, KustomizeInputFiles listedFiles) {
     List<K8sObject> kustomizations = new ArrayList<>();
     Map<String, List<K8sObject>> objects = new LinkedHashMap<>();
     List<YamlNode> otherDocuments = new ArrayList<>();
@@ -98,29 +98,29 @@ public record ManifestSet(
       }
       objects.put(file.getKey(), ofFile);
     }
-    Kustomized kustomized = Kustomized.NOTHING;
+    KustomizeOutcome kustomized = KustomizeOutcome.EMPTY;
     List<K8sObject> applied = new ArrayList<>();
     if (kustomizations.isEmpty()) {
-      objects.values().forEach(ofFile -> ofFile.removeIf(ProgramConfig::isToolConfig));
+      objects.values().forEach(ofFile -> ofFile.removeIf(ToolConfigDetector::isToolConfig));
       objects.values().forEach(applied::addAll);
     } else {
       Set<String> helping = new HashSet<>();
       Set<String> taken = new HashSet<>();
       for (K8sObject kustomization : kustomizations) {
         KustomizeFiles files =
-            KustomizeFiles.of(FileNames.directory(kustomization.file()), kustomization.node());
-        helping.addAll(files.auxiliary());
-        taken.addAll(files.included());
+            KustomizeFiles.of(FileNames.parentDirectory(kustomization.file()), kustomization.node());
+        helping.addAll(files.auxiliaryFiles());
+        taken.addAll(files.includedResources());
       }
       helping.removeAll(taken);
       objects.forEach((file, ofFile) ->
-          ofFile.removeIf(object -> !taken.contains(file) && ProgramConfig.isToolConfig(object)));
+          ofFile.removeIf(object -> !taken.contains(file) && ToolConfigDetector.isToolConfig(object)));
       objects.keySet().removeAll(helping);
       otherDocuments.removeIf(stray -> helping.contains(stray.file()));
       KustomizeBuild.Result built =
           new KustomizeBuild(objects, listedFiles, kustomizations).build(directory, taken);
       applied.addAll(built.objects());
-      kustomized = built.kustomized();
+      kustomized = built.outcome();
     }
     Set<String> ids = new HashSet<>();
     applied.forEach(
@@ -129,12 +129,12 @@ public record ManifestSet(
     SortedMap<String, String> texts = new TreeMap<>(listedFiles.texts());
     // Keep the source files of generated ConfigMaps, because findings and suppression comments
     // refer to them.
-    for (K8sObject object : kustomized.changed()) {
+    for (K8sObject object : kustomized.changedObjects()) {
       for (YamlScalar value : object.node().scalarsAt("data")) {
-        if (listedFiles.data().containsKey(value.file())) {
+        if (listedFiles.generatorInputs().containsKey(value.file())) {
           texts.computeIfAbsent(
               value.file(),
-              file -> new String(listedFiles.data().get(file), StandardCharsets.UTF_8));
+              file -> new String(listedFiles.generatorInputs().get(file), StandardCharsets.UTF_8));
         }
       }
     }
@@ -159,7 +159,7 @@ public record ManifestSet(
     for (Map.Entry<String, String> file : bundle.files().entrySet()) {
       texts.put(FileNames.join(directory, file.getKey()), file.getValue());
     }
-    return Manifests.parse(directory, texts, findings);
+    return ManifestReader.parse(directory, texts, findings);
   }
 
   /**
@@ -167,7 +167,7 @@ public record ManifestSet(
    * applied object is unknown.
    */
   public boolean hasUnknownChanges(K8sObject object) {
-    return kustomized.unresolvedChanges().containsKey(object);
+    return kustomizeOutcome.unresolvedChanges().containsKey(object);
   }
 
   /**
@@ -184,15 +184,15 @@ public record ManifestSet(
   public boolean isReadByKustomize(String file) {
     return FileNames.isKustomization(file)
         || kustomizations.stream()
-            .map(each -> KustomizeFiles.of(FileNames.directory(each.file()), each.node()))
+            .map(each -> KustomizeFiles.of(FileNames.parentDirectory(each.file()), each.node()))
             .anyMatch(
-                files -> files.included().contains(file) || files.auxiliary().contains(file));
+                files -> files.includedResources().contains(file) || files.auxiliaryFiles().contains(file));
   }
 
   /** Returns all objects, including objects in files that no kustomization lists. */
   public List<K8sObject> objectsIncludingUnlisted() {
     Set<K8sObject> all = new LinkedHashSet<>(objects);
-    all.addAll(kustomized.unlisted());
+    all.addAll(kustomizeOutcome.unlistedObjects());
     return List.copyOf(all);
   }
 
@@ -202,8 +202,8 @@ public record ManifestSet(
    */
   public Optional<K8sObject> findModifyingKustomization() {
     for (K8sObject kustomization : kustomizations) {
-      if (!kustomized.changed().isEmpty()
-          && FileNames.directory(kustomization.file()).equals(directory)) {
+      if (!kustomizeOutcome.changedObjects().isEmpty()
+          && FileNames.parentDirectory(kustomization.file()).equals(directory)) {
         return Optional.of(kustomization);
       }
     }
@@ -213,15 +213,15 @@ public record ManifestSet(
   /**
    * Returns a copy with the objects as written in their files, without Kustomize transformations.
    */
-  public ManifestSet asWritten() {
+  public ManifestSet withoutKustomizeChanges() {
     Set<K8sObject> all = new LinkedHashSet<>();
-    objects.forEach(object -> all.add(object.written()));
-    return with(List.copyOf(all), Kustomized.NOTHING, sharedFiles);
+    objects.forEach(object -> all.add(object.beforeKustomize()));
+    return copyWith(List.copyOf(all), KustomizeOutcome.EMPTY, importedFiles);
   }
 
   /** Returns a copy that also includes the files that no kustomization lists. */
   public ManifestSet withUnlisted() {
-    return with(objectsIncludingUnlisted(), kustomized, sharedFiles);
+    return copyWith(objectsIncludingUnlisted(), kustomizeOutcome, importedFiles);
   }
 
   /**
@@ -229,15 +229,15 @@ public record ManifestSet(
    *
    * @param texts the content of the files that define those objects, by file name
    */
-  ManifestSet with(Collection<K8sObject> importedObjects, SortedMap<String, String> texts) {
+  ManifestSet withImportedObjects(Collection<K8sObject> importedObjects, SortedMap<String, String> texts) {
     List<K8sObject> all = new ArrayList<>(objects);
     all.addAll(importedObjects);
-    return with(all, kustomized, texts);
+    return copyWith(all, kustomizeOutcome, texts);
   }
 
-  private ManifestSet with(
+  private ManifestSet copyWith(
       List<K8sObject> newObjects,
-      Kustomized buildResult,
+      KustomizeOutcome buildResult,
       SortedMap<String, String> newSharedFiles) {
     return new ManifestSet(
         directory, texts, newObjects, otherDocuments, kustomizations, buildResult, newSharedFiles);
@@ -251,7 +251,7 @@ public record ManifestSet(
     if (!(root instanceof YamlMap map)
         || map.textAt("kind").isEmpty()
         || map.textAt("apiVersion").isEmpty()
-        || EncryptedDocument.isFullyEncrypted(map)) {
+        || SopsDetector.isFullyEncrypted(map)) {
       if (root instanceof YamlMap fields && FileNames.isKustomization(root.file())) {
         kustomizations.add(new K8sObject(fields));
       } else {
@@ -272,15 +272,15 @@ public record ManifestSet(
   }
 
   public List<K8sObject> ofKind(String kind) {
-    return objects.stream().filter(object -> object.is(kind)).toList();
+    return objects.stream().filter(object -> object.hasKind(kind)).toList();
   }
 
   public Optional<K8sObject> find(String kind, String namespace, String name) {
     K8sObject found = null;
     for (K8sObject object : objects) {
-      if (object.is(kind)
+      if (object.hasKind(kind)
           && object.name().equals(name)
-          && K8sObject.maybeSameNamespace(object.namespace(), namespace)
+          && K8sObject.mayBeSameNamespace(object.namespace(), namespace)
           && (found == null || found.id().equals(object.id()))) {
         found = found == null ? object : effectiveDefinition(found, object);
       }
@@ -309,7 +309,7 @@ public record ManifestSet(
     for (String field : fields.split(" ", -1)) {
       YamlNode one = first.node().at(field.split("/", -1));
       YamlNode other = later.node().at(field.split("/", -1));
-      if (one != null && other != null && !Objects.equals(YamlTrees.of(one), YamlTrees.of(other))) {
+      if (one != null && other != null && !Objects.equals(YamlTrees.toSortedTree(one), YamlTrees.toSortedTree(other))) {
         return first;
       }
     }
@@ -317,22 +317,22 @@ public record ManifestSet(
   }
 
   /** Returns the Flux Kustomizations and Argo CD Applications that apply this directory. */
-  public List<Deployer> deployers() {
+  public List<GitOpsDeployer> deployers() {
     return objects.stream()
-        .flatMap(object -> Deployer.of(object).stream())
-        .filter(each -> isShared(each.object()) || each.mayPointTo(directory))
+        .flatMap(object -> GitOpsDeployer.findAllIn(object).stream())
+        .filter(each -> isImported(each.object()) || each.mayPointTo(directory))
         .toList();
   }
 
   /** Returns whether an object comes from another directory, which may be applied separately. */
-  public boolean isShared(K8sObject object) {
-    return sharedFiles.containsKey(object.file());
+  public boolean isImported(K8sObject object) {
+    return importedFiles.containsKey(object.file());
   }
 
   /** Returns all objects that create pods, in order. */
   public List<Workload> workloads() {
     return distinctObjects().stream()
-        .flatMap(object -> object.workload().stream())
+        .flatMap(object -> object.asWorkload().stream())
         .toList();
   }
 
@@ -340,8 +340,8 @@ public record ManifestSet(
    * Returns whether this set contains every object of a kind. Returns false if a kustomization
    * includes an unreadable source, such as a remote URL, that may add objects of that kind.
    */
-  public boolean hasAll(String kind) {
-    return kustomized.external().values().stream()
+  public boolean hasAllObjectsOfKind(String kind) {
+    return kustomizeOutcome.externalSources().values().stream()
         .noneMatch(source -> source.kind().isEmpty() || source.kind().equals(kind));
   }
 }

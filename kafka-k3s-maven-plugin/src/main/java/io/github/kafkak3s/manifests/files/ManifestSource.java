@@ -29,12 +29,12 @@ public final class ManifestSource {
 
   private final Set<String> ignored;
 
-  /** The file contents that {@link #mentions} searches, decoded as ISO-8859-1. */
+  /** The file contents that {@link #containsText} searches, decoded as ISO-8859-1. */
   private final Map<String, String> loaded = new ConcurrentHashMap<>();
 
-  private Parsed shared;
+  private ParseResult shared;
 
-  private record Parsed(ManifestSet set, Findings errors) {}
+  private record ParseResult(ManifestSet set, Findings errors) {}
 
   ManifestSource(
       String directory, SortedMap<String, Path> files, Set<String> data, Set<String> ignored) {
@@ -53,8 +53,8 @@ public final class ManifestSource {
    * @param displayName the path to show in messages, or an empty string to make locations relative
    *     to the directory
    */
-  public static List<ManifestSource> find(Path directory, String displayName, Findings findings) {
-    return new ManifestTree(findings).find(directory, displayName);
+  public static List<ManifestSource> findBundles(Path directory, String displayName, Findings findings) {
+    return new ManifestTree(findings).findBundles(directory, displayName);
   }
 
   /** Returns the display name of the directory, or an empty string for the base directory. */
@@ -68,11 +68,11 @@ public final class ManifestSource {
   }
 
   /**
-   * Loads the files into memory so that {@link #mentions} can search them.
+   * Loads the files into memory so that {@link #containsText} can search them.
    *
    * @param remainingBytes the number of bytes that may still be loaded, shared by all bundles
    */
-  void load(AtomicLong remainingBytes) {
+  void loadForSearch(AtomicLong remainingBytes) {
     files.forEach((name, path) -> {
       try {
         long size = Files.size(path);
@@ -86,12 +86,12 @@ public final class ManifestSource {
   }
 
   /** Returns whether any loaded file contains the given ASCII text. */
-  boolean mentions(String word) {
+  boolean containsText(String word) {
     return loaded.values().stream().anyMatch(file -> file.contains(word));
   }
 
-  public ManifestSet read(Findings findings) {
-    Parsed parsed = parseFiles(false);
+  public ManifestSet readManifests(Findings findings) {
+    ParseResult parsed = parseFiles(false);
     findings.addAll(parsed.errors());
     return parsed.set();
   }
@@ -101,7 +101,7 @@ public final class ManifestSource {
     return parseFiles(true).set();
   }
 
-  private Parsed parseFiles(boolean shouldCache) {
+  private ParseResult parseFiles(boolean shouldCache) {
     synchronized (this) {
       if (shared != null) {
         return shared;
@@ -116,19 +116,19 @@ public final class ManifestSource {
         YamlSource.readBytes(path, name, YamlLimits.MANIFESTS, unreadable)
             .ifPresent(bytes -> contents.put(name, bytes));
       } else {
-        text(name, path, unreadable).ifPresent(text -> texts.put(name, text));
+        readFileText(name, path, unreadable).ifPresent(text -> texts.put(name, text));
       }
-      Manifests.reportReadErrors(unreadable, faults);
+      ManifestReader.reportReadErrors(unreadable, faults);
     });
-    Parsed parsed =
-        new Parsed(Manifests.parse(directory, texts, contents, ignored, faults), faults);
+    ParseResult parsed =
+        new ParseResult(ManifestReader.parse(directory, texts, contents, ignored, faults), faults);
     synchronized (this) {
       shared = shouldCache ? parsed : shared;
     }
     return parsed;
   }
 
-  private Optional<String> text(String name, Path path, Findings errors) {
+  private Optional<String> readFileText(String name, Path path, Findings errors) {
     String bytes = loaded.get(name);
     return bytes == null
         ? YamlSource.read(path, name, YamlLimits.MANIFESTS, errors)

@@ -36,7 +36,7 @@ public final class ManifestTree {
   /** A depth value that makes the directory scan skip subdirectories. */
   private static final int NO_RECURSION = MAX_DEPTH + 1;
 
-  private static final String CHART = "Chart.yaml";
+  private static final String HELM_CHART_FILE = "Chart.yaml";
   private static final String TEMPLATES = "templates";
   private static final String PLUGIN_OUTPUT_DIRECTORY = "target/kafka-k3s";
 
@@ -65,33 +65,33 @@ public final class ManifestTree {
    */
   private record Directory(Path path, Set<String> files, List<KustomizeFiles> kustomizations) {}
 
-  List<ManifestSource> find(Path root, String displayName) {
+  List<ManifestSource> findBundles(Path root, String displayName) {
     if (Files.isRegularFile(root)) {
       String name = displayName.isEmpty() ? root.getFileName().toString() : displayName;
       if (FileNames.isKustomization(name)) {
-        return find(root.toAbsolutePath().getParent(), FileNames.directory(name));
+        return findBundles(root.toAbsolutePath().getParent(), FileNames.parentDirectory(name));
       }
       SortedMap<String, Path> file = new TreeMap<>(Map.of(name, root));
-      return List.of(new ManifestSource(FileNames.directory(name), file, data, ignored));
+      return List.of(new ManifestSource(FileNames.parentDirectory(name), file, data, ignored));
     }
     Path full = root.toAbsolutePath().normalize();
-    if (full.endsWith(TEMPLATES) && Files.isRegularFile(full.resolveSibling(CHART))) {
-      rejectChart(displayName.isEmpty() ? "." : displayName);
+    if (full.endsWith(TEMPLATES) && Files.isRegularFile(full.resolveSibling(HELM_CHART_FILE))) {
+      reportHelmChart(displayName.isEmpty() ? "." : displayName);
       return List.of();
     }
-    visit(root, displayName, 0);
-    visitBases();
+    visitDirectory(root, displayName, 0);
+    visitExternalBases();
     Set<String> parts = new LinkedHashSet<>();
     Set<String> manifests = new HashSet<>();
     directories.forEach((name, directory) -> {
       for (KustomizeFiles kustomization : directory.kustomizations) {
-        kustomization.included().stream().filter(other -> !other.equals(name)).forEach(parts::add);
-        Stream.of(kustomization.included(), kustomization.auxiliary(), kustomization.data())
+        kustomization.includedResources().stream().filter(other -> !other.equals(name)).forEach(parts::add);
+        Stream.of(kustomization.includedResources(), kustomization.auxiliaryFiles(), kustomization.generatorInputs())
             .flatMap(Set::stream)
-            .forEach(file -> recordReference(name, file, kustomization.data().contains(file)));
-        data.addAll(kustomization.data());
-        manifests.addAll(kustomization.included());
-        manifests.addAll(kustomization.auxiliary());
+            .forEach(file -> recordReference(name, file, kustomization.generatorInputs().contains(file)));
+        data.addAll(kustomization.generatorInputs());
+        manifests.addAll(kustomization.includedResources());
+        manifests.addAll(kustomization.auxiliaryFiles());
       }
     });
     data.removeAll(manifests);
@@ -117,7 +117,7 @@ public final class ManifestTree {
     referencedBy.computeIfAbsent(file, each -> new HashSet<>()).add(name);
     Path directory = directories.get(name).path;
     if (FileNames.isBelow(name, file) && (isData || !files.containsKey(file))) {
-      path(directory, name, file).ifPresent(path -> {
+      resolveDisplayName(directory, name, file).ifPresent(path -> {
         if (Files.isRegularFile(path) && isInside(path, directory)) {
           files.put(file, path);
         }
@@ -147,7 +147,7 @@ public final class ManifestTree {
     if (!covered.contains(name)) {
       SortedMap<String, Path> of = new TreeMap<>();
       Set<String> seen = new HashSet<>();
-      collect(name, of, seen);
+      collectBundleFiles(name, of, seen);
       covered.addAll(seen);
       if (!of.isEmpty()) {
         sources.add(new ManifestSource(name, of, data, ignored));
@@ -156,7 +156,7 @@ public final class ManifestTree {
   }
 
   /** Collects the files of a directory, except files referenced only by other kustomizations. */
-  private void collect(String name, SortedMap<String, Path> bundleFiles, Set<String> seen) {
+  private void collectBundleFiles(String name, SortedMap<String, Path> bundleFiles, Set<String> seen) {
     Directory directory = directories.get(name);
     if (directory == null || !seen.add(name)) {
       return;
@@ -169,16 +169,16 @@ public final class ManifestTree {
       }
     }
     for (KustomizeFiles kustomization : directory.kustomizations) {
-      kustomization.data().forEach(file -> addFileIfKnown(file, bundleFiles));
-      for (String file : kustomization.auxiliary()) {
+      kustomization.generatorInputs().forEach(file -> addFileIfKnown(file, bundleFiles));
+      for (String file : kustomization.auxiliaryFiles()) {
         addFileIfKnown(file, bundleFiles);
-        collectUnlisted(name, FileNames.directory(file), bundleFiles, seen);
+        collectUnlisted(name, FileNames.parentDirectory(file), bundleFiles, seen);
       }
-      for (String other : kustomization.included()) {
+      for (String other : kustomization.includedResources()) {
         if (addFileIfKnown(other, bundleFiles)) {
-          collectUnlisted(name, FileNames.directory(other), bundleFiles, seen);
+          collectUnlisted(name, FileNames.parentDirectory(other), bundleFiles, seen);
         } else {
-          collect(other, bundleFiles, seen);
+          collectBundleFiles(other, bundleFiles, seen);
         }
       }
       collectUnlisted(name, FileNames.join(name, "patches"), bundleFiles, seen);
@@ -195,7 +195,7 @@ public final class ManifestTree {
     if (directory != null
         && directory.kustomizations.isEmpty()
         && FileNames.isBelow(name, subdirectory)) {
-      collect(subdirectory, bundleFiles, seen);
+      collectBundleFiles(subdirectory, bundleFiles, seen);
     }
   }
 
@@ -208,18 +208,18 @@ public final class ManifestTree {
   }
 
   /** Reads the base kustomizations that are referenced from the tree but located outside it. */
-  private void visitBases() {
+  private void visitExternalBases() {
     Deque<String> open = new ArrayDeque<>(directories.keySet());
     while (!open.isEmpty()) {
       String name = open.remove();
       Directory directory = directories.get(name);
       for (KustomizeFiles kustomization : directory.kustomizations) {
-        for (String base : kustomization.included()) {
+        for (String base : kustomization.includedResources()) {
           Optional<Path> path = directories.containsKey(base)
               ? Optional.empty()
-              : path(directory.path, name, base).filter(ManifestTree::hasKustomization);
+              : resolveDisplayName(directory.path, name, base).filter(ManifestTree::hasKustomization);
           if (path.isPresent()) {
-            visit(path.get(), base, NO_RECURSION);
+            visitDirectory(path.get(), base, NO_RECURSION);
             open.add(base);
           }
         }
@@ -231,7 +231,7 @@ public final class ManifestTree {
    * Converts a display name to a file system path, using a directory whose path and display name
    * are known as the base. Returns empty if the name is not a valid path.
    */
-  private static Optional<Path> path(Path directory, String name, String targetName) {
+  private static Optional<Path> resolveDisplayName(Path directory, String name, String targetName) {
     try {
       String way = Path.of(name).relativize(Path.of(targetName)).toString();
       return Optional.of(directory.resolve(way).normalize());
@@ -241,24 +241,24 @@ public final class ManifestTree {
   }
 
   private static boolean hasKustomization(Path directory) {
-    return FileNames.KUSTOMIZATIONS.stream()
+    return FileNames.KUSTOMIZATION_FILE_NAMES.stream()
         .anyMatch(file -> Files.isRegularFile(directory.resolve(file)));
   }
 
-  private void visit(Path path, String name, int depth) {
+  private void visitDirectory(Path path, String name, int depth) {
     SortedMap<String, Path> here = new TreeMap<>();
     SortedMap<String, Path> below = new TreeMap<>();
     try (Stream<Path> entries = Files.list(path)) {
       entries.forEach(entry -> {
         String file = entry.getFileName().toString();
         if (!Files.isDirectory(entry)) {
-          if (FileNames.isManifest(file) && !PluginFiles.isReport(entry)) {
+          if (FileNames.isManifest(file) && !PluginOutputDetector.isReport(entry)) {
             here.put(FileNames.join(name, file), entry);
           }
         } else if (!file.startsWith(".")
             && !Files.isSymbolicLink(entry)
-            && !isOutput(entry)
-            && !PluginFiles.isLocalClusterDirectory(entry)) {
+            && !isPluginOutputDirectory(entry)
+            && !PluginOutputDetector.isLocalClusterDirectory(entry)) {
           below.put(file, entry);
         }
       });
@@ -270,16 +270,16 @@ public final class ManifestTree {
           "");
       return;
     }
-    if (here.containsKey(FileNames.join(name, CHART))) {
-      rejectChart(FileNames.join(name, CHART));
+    if (here.containsKey(FileNames.join(name, HELM_CHART_FILE))) {
+      reportHelmChart(FileNames.join(name, HELM_CHART_FILE));
       return;
     }
     if (!here.isEmpty()) {
       files.putAll(here);
-      directories.put(name, new Directory(path, here.keySet(), kustomizations(name, here)));
+      directories.put(name, new Directory(path, here.keySet(), readKustomizations(name, here)));
     }
     if (depth < MAX_DEPTH) {
-      below.forEach((file, entry) -> visit(entry, FileNames.join(name, file), depth + 1));
+      below.forEach((file, entry) -> visitDirectory(entry, FileNames.join(name, file), depth + 1));
     } else if (depth == MAX_DEPTH && !below.isEmpty()) {
       findings.add(
           ManifestRules.NOT_A_MANIFEST,
@@ -290,12 +290,12 @@ public final class ManifestTree {
   }
 
   /** Returns whether a directory is the plugin's own directory for reports and local brokers. */
-  private static boolean isOutput(Path directory) {
+  private static boolean isPluginOutputDirectory(Path directory) {
     return directory.endsWith("kafka-k3s")
         && directory.toAbsolutePath().normalize().endsWith(PLUGIN_OUTPUT_DIRECTORY);
   }
 
-  private void rejectChart(String name) {
+  private void reportHelmChart(String name) {
     findings.add(
         ManifestRules.NOT_ANALYZED,
         Place.ofFile(name),
@@ -303,7 +303,7 @@ public final class ManifestTree {
         "render it with helm template and lint the result");
   }
 
-  private static List<KustomizeFiles> kustomizations(String name, Map<String, Path> files) {
+  private static List<KustomizeFiles> readKustomizations(String name, Map<String, Path> files) {
     List<KustomizeFiles> kustomizations = new ArrayList<>();
     files.forEach((file, path) -> {
       if (FileNames.isKustomization(file)) {

@@ -2,12 +2,12 @@ package io.github.kafkak3s.manifests.files;
 
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
-import io.github.kafkak3s.manifests.objects.Deployer;
+import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.NetworkPolicy;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class SiblingBundles {
   private static final int MAX_PARSED_BUNDLES = 500;
 
   /** The maximum number of bundles to search for one object name. */
-  private static final int MAX_SEARCHED_PER_NAME = 100;
+  private static final int MAX_BUNDLES_SEARCHED_PER_NAME = 100;
 
   /**
    * The maximum total number of imported objects that select pods, such as NetworkPolicies. The
@@ -63,11 +63,11 @@ public final class SiblingBundles {
   private final Map<String, List<ManifestSource>> parts = new HashMap<>();
 
   private final Map<String, List<K8sObject>> named = new ConcurrentHashMap<>();
-  private final Map<String, List<Part>> partsFor = new ConcurrentHashMap<>();
-  private final Map<String, List<Part>> read = new ConcurrentHashMap<>();
+  private final Map<String, List<ImportableObject>> partsFor = new ConcurrentHashMap<>();
+  private final Map<String, List<ImportableObject>> read = new ConcurrentHashMap<>();
   private final Map<String, String> files = new ConcurrentHashMap<>();
   private final AtomicInteger reads = new AtomicInteger();
-  private List<Deployer> deployers;
+  private List<GitOpsDeployer> deployers;
 
   /**
    * An object that another bundle may import.
@@ -75,7 +75,7 @@ public final class SiblingBundles {
    * @param appliesTo a predicate that tests whether the object applies to a workload's pods or
    *     namespace
    */
-  private record Part(K8sObject object, Predicate<Workload> appliesTo) {}
+  private record ImportableObject(K8sObject object, Predicate<Workload> appliesTo) {}
 
   /** Indexes the bundles of one directory tree. */
   public SiblingBundles(Collection<ManifestSource> sources) {
@@ -83,13 +83,13 @@ public final class SiblingBundles {
       return;
     }
     all.addAll(sources);
-    all.forEach(source -> directories.add(Deployer.normalizePath(source.directory())));
+    all.forEach(source -> directories.add(GitOpsDeployer.normalizePath(source.directory())));
     AtomicLong left = new AtomicLong(MAX_SEARCHED_BYTES);
-    all.parallelStream().forEach(source -> source.load(left));
+    all.parallelStream().forEach(source -> source.loadForSearch(left));
     Set<String> above = new HashSet<>();
     List<ManifestSource> withoutPods = new ArrayList<>();
     for (ManifestSource each : all) {
-      if (each.mentions("containers")) {
+      if (each.containsText("containers")) {
         withPods.put(each.directory(), each);
         above.addAll(selfAndAncestors(each.directory()));
       } else {
@@ -110,7 +110,7 @@ public final class SiblingBundles {
   private static List<String> selfAndAncestors(String directory) {
     List<String> paths = new ArrayList<>(List.of(directory));
     for (String each = directory; !each.isEmpty(); ) {
-      each = FileNames.directory(each);
+      each = FileNames.parentDirectory(each);
       paths.add(each);
     }
     return paths;
@@ -125,7 +125,7 @@ public final class SiblingBundles {
     Set<K8sObject> found = new LinkedHashSet<>();
     for (Workload workload : workloads) {
       String namespace = workload.object().namespace();
-      for (Reference reference : Reference.of(workload)) {
+      for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
         if (set.find(reference.kind(), "", reference.name()).isEmpty()) {
           findNearestObject(set, reference.kind(), namespace, reference.name())
               .ifPresent(found::add);
@@ -134,26 +134,26 @@ public final class SiblingBundles {
     }
     int most = Math.min(100, MAX_IMPORTED / withPods.size() + 1);
     for (String directory : selfAndAncestors(set.directory())) {
-      add(partsFor.computeIfAbsent(directory, this::partsFor), set, workloads, most, found);
+      addApplicableObjects(partsFor.computeIfAbsent(directory, this::importableObjectsFor), set, workloads, most, found);
       if (!directory.equals(set.directory()) && withPods.containsKey(directory)) {
-        add(parts(withPods.get(directory)), set, workloads, most, found);
+        addApplicableObjects(cachedImportableObjects(withPods.get(directory)), set, workloads, most, found);
       }
     }
-    for (Deployer deployer : deployers()) {
+    for (GitOpsDeployer deployer : deployers()) {
       if (!set.texts().containsKey(deployer.object().file())
           && deploysDirectory(deployer, set.directory())) {
         found.add(deployer.object());
       }
     }
-    return found.isEmpty() ? set : set.with(found, sourceTextsOf(found));
+    return found.isEmpty() ? set : set.withImportedObjects(found, sourceTextsOf(found));
   }
 
-  private synchronized List<Deployer> deployers() {
+  private synchronized List<GitOpsDeployer> deployers() {
     if (deployers == null) {
       deployers = all.stream()
-          .filter(source -> source.mentions("sourceRef") || source.mentions("repoURL"))
-          .flatMap(source -> parts(source).stream())
-          .flatMap(part -> Deployer.of(part.object()).stream())
+          .filter(source -> source.containsText("sourceRef") || source.containsText("repoURL"))
+          .flatMap(source -> cachedImportableObjects(source).stream())
+          .flatMap(part -> GitOpsDeployer.findAllIn(part.object()).stream())
           .toList();
     }
     return deployers;
@@ -163,22 +163,22 @@ public final class SiblingBundles {
    * Returns whether a Flux or Argo CD object deploys a directory. If the configured path contains
    * no manifests directly, Flux applies all directories below that path.
    */
-  private boolean deploysDirectory(Deployer deployer, String directory) {
+  private boolean deploysDirectory(GitOpsDeployer deployer, String directory) {
     if (directories.contains(deployer.path())) {
-      return deployer.path().equals(Deployer.normalizePath(directory));
+      return deployer.path().equals(GitOpsDeployer.normalizePath(directory));
     }
-    return deployer.object().is("Kustomization") && !deployer.path().isEmpty()
+    return deployer.object().hasKind("Kustomization") && !deployer.path().isEmpty()
         ? selfAndAncestors(directory).stream().anyMatch(deployer::mayPointTo)
         : deployer.mayPointTo(directory);
   }
 
-  private static void add(
-      List<Part> parts,
+  private static void addApplicableObjects(
+      List<ImportableObject> parts,
       ManifestSet set,
       List<Workload> workloads,
       int limit,
       Set<K8sObject> found) {
-    for (Part part : parts) {
+    for (ImportableObject part : parts) {
       if (found.size() >= limit) {
         return;
       }
@@ -198,20 +198,20 @@ public final class SiblingBundles {
     return texts;
   }
 
-  private static Part toImportablePart(K8sObject object) {
+  private static ImportableObject toImportableObject(K8sObject object) {
     Predicate<Workload> isFor = switch (object.kind()) {
       case "Namespace" -> workload -> object.name().equals(workload.object().namespace());
       case "LimitRange", "ResourceQuota" ->
         workload ->
-            K8sObject.maybeSameNamespace(object.namespace(), workload.object().namespace());
+            K8sObject.mayBeSameNamespace(object.namespace(), workload.object().namespace());
       case "NetworkPolicy" -> NetworkPolicy.of(object)::covers;
-      case "PersistentVolume" -> new PersistentVolume(object)::isFor;
+      case "PersistentVolume" -> new PersistentVolume(object)::matchesPvcTemplateOf;
       case "PodDisruptionBudget" -> DisruptionBudget.of(object)::covers;
       case "Service" -> Service.of(object)::selects;
       case "Plan" -> workload -> object.group().equals("upgrade.cattle.io");
       default -> workload -> false;
     };
-    return new Part(object, isFor);
+    return new ImportableObject(object, isFor);
   }
 
   private static boolean isBelow(String directory, String ancestor) {
@@ -225,15 +225,15 @@ public final class SiblingBundles {
   private Optional<K8sObject> findNearestObject(
       ManifestSet set, String kind, String namespace, String name) {
     return named.computeIfAbsent(kind + "/" + name, key -> findObjectsByName(kind, name)).stream()
-        .filter(object -> K8sObject.maybeSameNamespace(object.namespace(), namespace)
+        .filter(object -> K8sObject.mayBeSameNamespace(object.namespace(), namespace)
             && !set.texts().containsKey(object.file()))
         .max(Comparator.comparingInt(object -> commonPathLength(object.file(), set.directory())));
   }
 
   private static int commonPathLength(String file, String directory) {
     String shared = directory;
-    while (!isBelow(FileNames.directory(file), shared)) {
-      shared = FileNames.directory(shared);
+    while (!isBelow(FileNames.parentDirectory(file), shared)) {
+      shared = FileNames.parentDirectory(shared);
     }
     return shared.length();
   }
@@ -247,13 +247,13 @@ public final class SiblingBundles {
     List<K8sObject> makers = new ArrayList<>();
     int asked = 0;
     for (ManifestSource each : all) {
-      if (asked < MAX_SEARCHED_PER_NAME
-          && each.mentions(name)
-          && (each.mentions(kind) || each.mentions("Generator"))) {
+      if (asked < MAX_BUNDLES_SEARCHED_PER_NAME
+          && each.containsText(name)
+          && (each.containsText(kind) || each.containsText("Generator"))) {
         asked++;
-        for (Part part : parts(each)) {
+        for (ImportableObject part : cachedImportableObjects(each)) {
           K8sObject object = part.object();
-          if (object.is(kind) && object.name().equals(name)) {
+          if (object.hasKind(kind) && object.name().equals(name)) {
             found.add(object);
           } else if (!ApiGroups.isBuiltIn(object.group()) && mentionsName(object, name)) {
             makers.add(object);
@@ -268,22 +268,22 @@ public final class SiblingBundles {
     return object.node().scalarsAt().stream().anyMatch(text -> text.text().equals(name));
   }
 
-  private List<Part> partsFor(String directory) {
+  private List<ImportableObject> importableObjectsFor(String directory) {
     return parts.getOrDefault(directory, List.of()).stream()
-        .flatMap(each -> parts(each).stream())
+        .flatMap(each -> cachedImportableObjects(each).stream())
         .toList();
   }
 
-  private List<Part> parts(ManifestSource source) {
-    return read.computeIfAbsent(source.directory(), directory -> read(source));
+  private List<ImportableObject> cachedImportableObjects(ManifestSource source) {
+    return read.computeIfAbsent(source.directory(), directory -> readImportableObjects(source));
   }
 
-  private List<Part> read(ManifestSource source) {
+  private List<ImportableObject> readImportableObjects(ManifestSource source) {
     if (reads.incrementAndGet() > MAX_PARSED_BUNDLES) {
       return List.of();
     }
     ManifestSet set = source.parseAndCache();
     files.putAll(set.texts());
-    return set.objects().stream().map(SiblingBundles::toImportablePart).toList();
+    return set.objects().stream().map(SiblingBundles::toImportableObject).toList();
   }
 }

@@ -4,7 +4,7 @@ import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +35,7 @@ final class BuiltResource {
   final Map<String, String> affixes = new HashMap<>();
 
   /** The unsupported construct that may change this object, or null if there is none. */
-  Unresolved gap;
+  UnresolvedConstruct gap;
 
   /** Whether a content hash is appended to the name. */
   boolean isHashed;
@@ -67,7 +67,7 @@ final class BuiltResource {
    * Saves the current name and namespace, so that patches and references still match after a
    * rename.
    */
-  void rememberIdentity() {
+  void saveNameAndNamespace() {
     before.add(object);
   }
 
@@ -87,7 +87,7 @@ final class BuiltResource {
   }
 
   /** Returns the key by which Kustomize identifies an object. */
-  static List<String> id(K8sObject object) {
+  static List<String> resourceId(K8sObject object) {
     return List.of(
         object.node().textAt("apiVersion"),
         object.kind(),
@@ -95,7 +95,7 @@ final class BuiltResource {
         object.name());
   }
 
-  static String version(K8sObject object) {
+  static String apiVersionWithoutGroup(K8sObject object) {
     String apiVersion = object.node().textAt("apiVersion");
     return apiVersion.substring(apiVersion.indexOf('/') + 1);
   }

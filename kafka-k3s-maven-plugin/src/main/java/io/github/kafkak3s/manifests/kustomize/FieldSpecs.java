@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * a {@code create} flag, and the {@code group}, {@code version} and {@code kind} it applies to.
  */
 record FieldSpecs(List<YamlNode> specs) {
-  private static final YamlNode DEFAULTS = KustomizationSchema.loadYamlResource("field-specs.yaml");
+  private static final YamlNode BUILT_IN_SPECS = KustomizationSchema.loadYamlResource("field-specs.yaml");
   private static final Pattern PATH_SEPARATOR = Pattern.compile("(?<!\\\\)/");
   private static final String LIST_SUFFIX = "[]";
   private static final Map<String, String> POD_SPEC_PATHS = Map.of(
@@ -34,21 +34,21 @@ record FieldSpecs(List<YamlNode> specs) {
   static FieldSpecs of(Layer layer, String... transformers) {
     Map<Object, YamlNode> specs = new LinkedHashMap<>();
     for (String use : transformers) {
-      Stream.concat(Stream.of(DEFAULTS), layer.configurations.stream())
+      Stream.concat(Stream.of(BUILT_IN_SPECS), layer.configurations.stream())
           .flatMap(configuration -> configuration.itemsAt(use).stream())
-          .forEach(spec -> specs.putIfAbsent(YamlTrees.of(spec), spec));
+          .forEach(spec -> specs.putIfAbsent(YamlTrees.toSortedTree(spec), spec));
     }
     return new FieldSpecs(List.copyOf(specs.values()));
   }
 
   /** Returns whether an object matches the group, version and kind of a spec. */
   static boolean appliesTo(YamlNode spec, K8sObject object) {
-    return isOneOf(spec.textAt("kind"), object.kind())
-        && isOneOf(spec.textAt("group"), object.group())
-        && isOneOf(spec.textAt("version"), BuiltResource.version(object));
+    return matchesAnyAlternative(spec.textAt("kind"), object.kind())
+        && matchesAnyAlternative(spec.textAt("group"), object.group())
+        && matchesAnyAlternative(spec.textAt("version"), BuiltResource.apiVersionWithoutGroup(object));
   }
 
-  private static boolean isOneOf(String names, String name) {
+  private static boolean matchesAnyAlternative(String names, String name) {
     return names.isEmpty() || ("|" + names + "|").contains("|" + name + "|");
   }
 
@@ -66,7 +66,7 @@ record FieldSpecs(List<YamlNode> specs) {
         List<String> path = List.of(PATH_SEPARATOR.split(spec.textAt("path").replace("POD/", pod)));
         boolean isCreated = key != null
             && spec.textAt("create").equals("true")
-            && path.size() < YamlLimits.LANGUAGE.depth();
+            && path.size() < YamlLimits.KAFKA_YAML.depth();
         resource.replaceWith(
             editMatchingFields(resource.object().node(), path, isCreated, key, edit));
       }
@@ -93,11 +93,11 @@ record FieldSpecs(List<YamlNode> specs) {
       YamlMap.Entry old = map.byName().get(name);
       boolean isThere = old != null && !YamlEdits.isNull(old.value());
       if (isThere || createMissing && !path.get(0).endsWith(LIST_SUFFIX)) {
-        YamlNode from = isThere ? old.value() : map.with(Map.of());
+        YamlNode from = isThere ? old.value() : map.withEntries(Map.of());
         YamlNode value =
             editMatchingFields(from, path.subList(1, path.size()), createMissing, key, edit);
         boolean isInPlace = isThere && (key == null || value.place().equals(from.place()));
-        changed = changed.with(isInPlace ? old.key() : key.with(name), value);
+        changed = changed.withEntry(isInPlace ? old.key() : key.withText(name), value);
       }
     }
     return changed;

@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 
 /** Utilities for the file names and paths used in kustomizations. */
 public final class FileNames {
-  public static final List<String> KUSTOMIZATIONS =
+  public static final List<String> KUSTOMIZATION_FILE_NAMES =
       List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
-  private static final Pattern EXAMPLE =
+  private static final Pattern EXAMPLE_FILE_NAME =
       Pattern.compile("(?:^|[._-])(?:dist|example|sample|template|tmpl)s?(?=[._-])");
 
   private FileNames() {}
@@ -25,7 +25,7 @@ public final class FileNames {
 
   /** Returns whether a file has one of the names that Kustomize accepts for a kustomization. */
   public static boolean isKustomization(String file) {
-    return KUSTOMIZATIONS.contains(file.substring(file.lastIndexOf('/') + 1));
+    return KUSTOMIZATION_FILE_NAMES.contains(file.substring(file.lastIndexOf('/') + 1));
   }
 
   /**
@@ -34,7 +34,7 @@ public final class FileNames {
    */
   public static boolean isExample(String file) {
     String name = file.substring(file.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
-    return EXAMPLE.matcher(name).find();
+    return EXAMPLE_FILE_NAME.matcher(name).find();
   }
 
   /**
@@ -60,7 +60,7 @@ public final class FileNames {
     return directory.isEmpty() ? !path.startsWith("..") : path.startsWith(directory + "/");
   }
 
-  public static String directory(String file) {
+  public static String parentDirectory(String file) {
     return file.substring(0, Math.max(file.lastIndexOf('/'), 0));
   }
 

@@ -15,7 +15,7 @@ public final class JsonEscapes {
    *
    * @param isForKustomize true if Kustomize reads the text, false if kubectl does
    */
-  public static String forYaml(String text, boolean isForKustomize) {
+  public static String unescapeSlashesIfJson(String text, boolean isForKustomize) {
     boolean isJson = text.contains("\\/")
         && (isForKustomize ? text.startsWith("[") : text.stripLeading().startsWith("{"));
     return isJson

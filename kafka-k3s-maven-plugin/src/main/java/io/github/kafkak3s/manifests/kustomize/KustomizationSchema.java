@@ -22,22 +22,22 @@ import java.util.Set;
  *
  * @param isStrict whether an unknown field, or a number in place of a string, is an error
  */
-record KustomizationSchema(BuildNotes notes, boolean isStrict) {
-  private static final String GROUP = "kustomize.config.k8s.io/";
+record KustomizationSchema(BuildDiagnostics notes, boolean isStrict) {
+  private static final String API_VERSION_PREFIX = "kustomize.config.k8s.io/";
   private static final Set<String> RESOURCE_LIST_FIELDS = Set.of("apiVersion", "kind", "resources");
-  private static final Set<String> MAY_BE_BLANK =
+  private static final Set<String> FIELDS_ALLOWING_BLANK_ITEMS =
       Set.of("buildMetadata generators imageTags images labels transformers validators".split(" "));
-  private static final Map<String, String> TYPES =
+  private static final Map<String, String> TYPE_DESCRIPTIONS =
       Map.of("text", "a string", "scalar", "a string", "number", "a number", "flag", "a boolean");
 
   /** Loads the schema lazily. */
-  private static final class Table {
+  private static final class SchemaHolder {
     static final YamlNode TYPES = loadYamlResource("schema.yaml");
   }
 
   static YamlNode loadYamlResource(String name) {
     String text = Resources.readText(KustomizationSchema.class, name);
-    return YamlReader.readAll(name, text, YamlLimits.LANGUAGE, new Findings()).get(0);
+    return YamlReader.readAll(name, text, YamlLimits.KAFKA_YAML, new Findings()).get(0);
   }
 
   /** Returns whether a kustomization only lists resources. */
@@ -51,12 +51,12 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
    * Validates a kustomization and returns its fields. Field names are converted to their canonical
    * capitalization, and invalid and null fields are omitted.
    */
-  YamlMap read(YamlMap kustomization) {
+  YamlMap validateKustomization(YamlMap kustomization) {
     YamlMap fields = onlyListsResources(kustomization)
         ? kustomization
-        : (YamlMap) read("", kustomization, Table.TYPES.at("kustomization"));
+        : (YamlMap) validateValue("", kustomization, SchemaHolder.TYPES.at("kustomization"));
     String kind = fields.textAt("kind");
-    String version = GROUP + (kind.equals("Component") ? "v1alpha1" : "v1beta1");
+    String version = API_VERSION_PREFIX + (kind.equals("Component") ? "v1alpha1" : "v1beta1");
     if (!List.of("", "Kustomization", "Component").contains(kind)) {
       reportInvalid(
           fields.at("kind"),
@@ -75,27 +75,27 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
    * Validates the documents of a referenced file against a schema type and returns the valid
    * documents.
    */
-  List<YamlNode> readAll(String type, List<YamlNode> documents) {
-    return readItems(type + "s", documents, Table.TYPES.at(type));
+  List<YamlNode> validateDocuments(String type, List<YamlNode> documents) {
+    return validateItems(type + "s", documents, SchemaHolder.TYPES.at(type));
   }
 
   /** Validates a value against a schema type. Returns null if the value is invalid. */
-  private YamlNode read(String name, YamlNode value, YamlNode type) {
+  private YamlNode validateValue(String name, YamlNode value, YamlNode type) {
     if (!isStrict && type.textAt().equals("text") && !value.textAt().isEmpty()) {
-      return value.emptyText().with(value.textAt());
+      return value.emptyText().withText(value.textAt());
     }
     if (YamlEdits.isNull(value)
         || type.textAt().equals("any")
         || value instanceof YamlScalar && type.textAt().equals("scalar")) {
       return value;
     }
-    String wanted = type instanceof YamlScalar word ? TYPES.get(word.text()) : type.kind();
+    String wanted = type instanceof YamlScalar word ? TYPE_DESCRIPTIONS.get(word.text()) : type.describeKind();
     String found = value instanceof YamlScalar scalar
         ? ScalarTypes.implicitType(scalar)
             .filter(each -> each != ScalarTypes.Type.DATE)
             .map(ScalarTypes.Type::displayName)
             .orElse("a string")
-        : value.kind();
+        : value.describeKind();
     if (!found.equals(wanted)) {
       reportInvalid(
           value,
@@ -108,25 +108,25 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
       return null;
     }
     if (value instanceof YamlList list) {
-      return list.with(readItems(name, list.items(), type.at("0")));
+      return list.withItems(validateItems(name, list.items(), type.at("0")));
     }
-    return value instanceof YamlMap map ? read(name, map, ((YamlMap) type).byName()) : value;
+    return value instanceof YamlMap map ? validateMap(name, map, ((YamlMap) type).byName()) : value;
   }
 
-  private List<YamlNode> readItems(String name, List<YamlNode> items, YamlNode type) {
+  private List<YamlNode> validateItems(String name, List<YamlNode> items, YamlNode type) {
     items.stream()
         .filter(item -> YamlEdits.isNull(item)
             && FileNames.isKustomization(item.file())
-            && !MAY_BE_BLANK.contains(name))
+            && !FIELDS_ALLOWING_BLANK_ITEMS.contains(name))
         .forEach(
             item -> reportInvalid(item, "an item in " + name + " is blank", "remove its dash"));
     return items.stream()
-        .map(item -> read("an item in " + name, item, type))
+        .map(item -> validateValue("an item in " + name, item, type))
         .filter(item -> !YamlEdits.isNull(item))
         .toList();
   }
 
-  private YamlMap read(String name, YamlMap map, Map<String, YamlMap.Entry> types) {
+  private YamlMap validateMap(String name, YamlMap map, Map<String, YamlMap.Entry> types) {
     Map<String, YamlMap.Entry> entries = new LinkedHashMap<>();
     for (YamlMap.Entry entry : map.entries()) {
       String field = types.keySet().stream()
@@ -135,7 +135,7 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
           .orElse(entry.name());
       YamlMap.Entry type = types.getOrDefault(field, types.get("*"));
       YamlNode value =
-          type == null ? null : read(Texts.shortenForDisplay(field), entry.value(), type.value());
+          type == null ? null : validateValue(Texts.shortenForDisplay(field), entry.value(), type.value());
       if (type == null && isStrict) {
         String hint = NearestName.didYouMeanHint(field, types.keySet());
         reportInvalid(
@@ -144,15 +144,15 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
                 + Texts.shortenForDisplay(field),
             hint.isEmpty() ? "remove the field, or correct its name" : hint);
       } else if (!YamlEdits.isNull(value)) {
-        entries.put(field, new YamlMap.Entry(entry.key().with(field), value));
+        entries.put(field, new YamlMap.Entry(entry.key().withText(field), value));
       } else if (value != null && types.containsKey("*")) {
         entries.put(field, new YamlMap.Entry(entry.key(), value.emptyText()));
       }
     }
-    return map.with(entries);
+    return map.withEntries(entries);
   }
 
   private void reportInvalid(YamlNode node, String message, String help) {
-    notes.add(Kustomized.Effect.INVALID, node, message, help);
+    notes.recordProblem(KustomizeOutcome.BuildEffect.INVALID, node, message, help);
   }
 }

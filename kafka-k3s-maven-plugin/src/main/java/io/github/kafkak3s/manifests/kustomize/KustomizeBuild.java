@@ -6,9 +6,9 @@ import io.github.kafkak3s.core.yaml.ScalarTypes;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
-import io.github.kafkak3s.manifests.kustomize.Kustomized.Effect;
+import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome.BuildEffect;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,20 +31,20 @@ public final class KustomizeBuild {
   private static final String LOCAL_CONFIG_ANNOTATION = "config.kubernetes.io/local-config";
 
   private final Map<String, List<K8sObject>> objects;
-  private final ListedFiles files;
+  private final KustomizeInputFiles files;
   private final Map<String, K8sObject> kustomizations = new TreeMap<>();
   private final Set<K8sObject> open = new HashSet<>();
   private final Set<K8sObject> built = new HashSet<>();
   private final Set<K8sObject> taken = new HashSet<>();
-  private final BuildNotes notes;
+  private final BuildDiagnostics notes;
 
   /**
    * The result of a Kustomize build.
    *
    * @param objects the objects as they would be applied, in file and line order
-   * @param kustomized the changed objects and the constructs that could not be evaluated
+   * @param outcome the changed objects and the constructs that could not be evaluated
    */
-  public record Result(List<K8sObject> objects, Kustomized kustomized) {}
+  public record Result(List<K8sObject> objects, KustomizeOutcome outcome) {}
 
   /**
    * Prepares a build.
@@ -53,30 +53,30 @@ public final class KustomizeBuild {
    */
   public KustomizeBuild(
       Map<String, List<K8sObject>> objects,
-      ListedFiles files,
+      KustomizeInputFiles files,
       Collection<K8sObject> allKustomizations) {
     this.objects = objects;
     this.files = files;
     // Size the work budget so that the output can be a few times larger than the input.
     long size = files.texts().values().stream().mapToLong(String::length).sum()
-        + files.data().values().stream().mapToLong(bytes -> bytes.length).sum();
-    this.notes = new BuildNotes(4 * size + 100_000);
+        + files.generatorInputs().values().stream().mapToLong(bytes -> bytes.length).sum();
+    this.notes = new BuildDiagnostics(4 * size + 100_000);
     for (K8sObject each : allKustomizations) {
       K8sObject other = kustomizations.get(directory(each));
       boolean isRead = FileNames.isKustomization(each.file());
       if (other == null || isRead && !FileNames.isKustomization(other.file())) {
         kustomizations.put(directory(each), each);
       } else if (isRead && !other.file().equals(each.file())) {
-        notes.add(
-            Effect.INVALID, each.node(), "the directory has two kustomizations", "remove one");
+        notes.recordProblem(
+            BuildEffect.INVALID, each.node(), "the directory has two kustomizations", "remove one");
       }
     }
     kustomizations.replaceAll(
-        (name, each) -> each.withYaml(new KustomizationSchema(notes, true).read(each.node())));
+        (name, each) -> each.withYaml(new KustomizationSchema(notes, true).validateKustomization(each.node())));
   }
 
   private static String directory(K8sObject kustomization) {
-    return FileNames.directory(kustomization.file());
+    return FileNames.parentDirectory(kustomization.file());
   }
 
   /**
@@ -95,10 +95,10 @@ public final class KustomizeBuild {
       if (!built.contains(root)) {
         Set<K8sObject> before = Set.copyOf(taken);
         Layer layer = new Layer(notes);
-        layer.isIncomplete = root.is("Component");
+        layer.isIncomplete = root.hasKind("Component");
         evaluateKustomization(root, layer);
-        finish(layer);
-        layer.resources.removeIf(each -> before.contains(each.object().written()));
+        finalizeResources(layer);
+        layer.resources.removeIf(each -> before.contains(each.object().beforeKustomize()));
         resources.addAll(layer.resources);
       }
     }
@@ -113,15 +113,15 @@ public final class KustomizeBuild {
   }
 
   private Result buildResult(List<BuiltResource> resources, List<K8sObject> unlisted) {
-    resources.sort(Comparator.comparing(resource -> resource.object().written().place()));
+    resources.sort(Comparator.comparing(resource -> resource.object().beforeKustomize().place()));
     List<K8sObject> all = new ArrayList<>();
     List<K8sObject> unknown = new ArrayList<>();
     Set<K8sObject> changed = new HashSet<>();
-    Map<K8sObject, Unresolved> unfollowed = new HashMap<>();
+    Map<K8sObject, UnresolvedConstruct> unfollowed = new HashMap<>();
     for (BuiltResource resource : resources) {
       K8sObject object = resource.object();
       (resource.isUnknown ? unknown : all).add(object);
-      if (object != object.written() || FileNames.isKustomization(object.file())) {
+      if (object != object.beforeKustomize() || FileNames.isKustomization(object.file())) {
         changed.add(object);
       }
       if (resource.gap != null) {
@@ -130,7 +130,7 @@ public final class KustomizeBuild {
     }
     return new Result(
         all,
-        new Kustomized(
+        new KustomizeOutcome(
             changed,
             unfollowed,
             List.copyOf(notes.unresolved),
@@ -147,41 +147,41 @@ public final class KustomizeBuild {
     YamlMap fields = kustomization.node();
     String directory = directory(kustomization);
     for (YamlNode path : KustomizeFiles.itemsOfFields(fields, "resources", "bases")) {
-      add(directory, (YamlScalar) path, false, layer);
+      includeResource(directory, (YamlScalar) path, false, layer);
     }
     rejectDuplicates(layer);
     if (!KustomizationSchema.onlyListsResources(fields)) {
       for (YamlNode path : fields.itemsAt("configurations")) {
         new KustomizationSchema(notes, true)
-            .readAll("configuration", files.documents(layer, directory, path, false))
-            .forEach(each -> configure(each, layer));
+            .validateDocuments("configuration", files.documents(layer, directory, path, false))
+            .forEach(each -> addTransformerConfiguration(each, layer));
       }
-      generate(fields, directory, layer);
-      fields.itemsAt("components").forEach(path -> add(directory, (YamlScalar) path, true, layer));
-      new KustomizeFields(layer, files, kustomization).apply();
+      runGenerators(fields, directory, layer);
+      fields.itemsAt("components").forEach(path -> includeResource(directory, (YamlScalar) path, true, layer));
+      new KustomizeTransformers(layer, files, kustomization).apply();
       markUnsupportedFields(fields, directory, layer);
     }
     open.remove(kustomization);
   }
 
-  private void add(String directory, YamlScalar path, boolean isComponent, Layer layer) {
+  private void includeResource(String directory, YamlScalar path, boolean isComponent, Layer layer) {
     String name = FileNames.resolve(directory, path.text());
     K8sObject other = kustomizations.get(name);
     String lists = "the kustomization lists " + Texts.shortenForDisplay(path.text());
     if (KustomizeFiles.isRemote(path.text())) {
-      layer.addExternal(
+      layer.addExternalSource(
           path,
-          ListedFiles.describeUnavailablePath(path),
-          new Kustomized.External(path.text(), ""));
+          KustomizeInputFiles.describeUnavailablePath(path),
+          new KustomizeOutcome.ExternalSource(path.text(), ""));
     } else if (other == null
         && !isComponent
         && (FileNames.isManifest(name) || objects.containsKey(name))) {
-      files.find(layer, directory, path, false);
-      if (!objects.containsKey(name) && files.ignored().contains(name)) {
-        layer.addExternal(
+      files.findFile(layer, directory, path, false);
+      if (!objects.containsKey(name) && files.gitIgnoredFiles().contains(name)) {
+        layer.addExternalSource(
             path,
-            ListedFiles.describeUnavailablePath(path),
-            new Kustomized.External(path.text(), name.contains("secret") ? "Secret" : ""));
+            KustomizeInputFiles.describeUnavailablePath(path),
+            new KustomizeOutcome.ExternalSource(path.text(), name.contains("secret") ? "Secret" : ""));
       }
       layer.isIncomplete |= files.documents().getOrDefault(name, List.of()).isEmpty();
       for (K8sObject object : objects.getOrDefault(name, List.of())) {
@@ -191,7 +191,7 @@ public final class KustomizeBuild {
         }
       }
     } else if (other == null || open.contains(other)) {
-      notes.reject(
+      notes.recordBuildError(
           path,
           lists
               + (other == null
@@ -202,10 +202,10 @@ public final class KustomizeBuild {
     } else if (open.size() >= MAX_DEPTH || !notes.spendBudget(COST_PER_KUSTOMIZATION)) {
       // Stop here to prevent exponential growth. For example, ten levels that each include the next
       // level twice would produce 1,024 copies.
-      layer.addExternal(path, "so many nested kustomizations", new Kustomized.External("", ""));
+      layer.addExternalSource(path, "so many nested kustomizations", new KustomizeOutcome.ExternalSource("", ""));
     } else {
-      if (other.is("Component") != isComponent) {
-        notes.reject(
+      if (other.hasKind("Component") != isComponent) {
+        notes.recordBuildError(
             path,
             lists
                 + (isComponent
@@ -213,7 +213,7 @@ public final class KustomizeBuild {
                     : " under resources, which is a Component"),
             "move it to " + (isComponent ? "resources:" : "components:"));
       }
-      Layer own = other.is("Component") ? layer : new Layer(notes);
+      Layer own = other.hasKind("Component") ? layer : new Layer(notes);
       evaluateKustomization(other, own);
       if (own != layer) {
         layer.addAll(own);
@@ -226,7 +226,7 @@ public final class KustomizeBuild {
    * metadata field again for one kind, Kustomize may stop changing that field in other kinds, so
    * the objects are marked as unresolved.
    */
-  private void configure(YamlNode configuration, Layer layer) {
+  private void addTransformerConfiguration(YamlNode configuration, Layer layer) {
     layer.configurations.add(configuration);
     for (YamlNode spec : KustomizeFiles.itemsOfFields(
         configuration, "namePrefix", "nameSuffix", "commonLabels", "commonAnnotations")) {
@@ -245,10 +245,10 @@ public final class KustomizeBuild {
     Map<List<String>, K8sObject> first = new HashMap<>();
     layer.resources.removeIf(resource -> {
       K8sObject object = resource.object();
-      K8sObject other = first.putIfAbsent(BuiltResource.id(object), object);
-      boolean isSame = other != null && other.written() == object.written();
+      K8sObject other = first.putIfAbsent(BuiltResource.resourceId(object), object);
+      boolean isSame = other != null && other.beforeKustomize() == object.beforeKustomize();
       if (isSame || other != null && (resource.isHashed || !other.id().equals(object.id()))) {
-        notes.reject(
+        notes.recordBuildError(
             object.node(),
             "the kustomization contains %s twice".formatted(object.displayName()),
             isSame ? "list its file or its base only once" : "remove or rename one of them");
@@ -257,31 +257,31 @@ public final class KustomizeBuild {
     });
   }
 
-  private void generate(YamlMap fields, String directory, Layer layer) {
+  private void runGenerators(YamlMap fields, String directory, Layer layer) {
     for (String field : List.of("configMapGenerator", "secretGenerator")) {
       for (YamlNode entry : fields.itemsAt(field)) {
         if (entry.textAt("name").isEmpty()) {
-          notes.reject(fields.byName().get(field).key(), "a generator has no name", "add name:");
+          notes.recordBuildError(fields.byName().get(field).key(), "a generator has no name", "add name:");
         } else if (layer.spendBudgetPerObject(entry, 1)) {
           new KustomizeGenerator(layer, files, (YamlMap) entry, field.startsWith("secret"))
-              .generate(fields);
+              .generateObject(fields);
         }
       }
     }
     for (YamlNode chart :
         KustomizeFiles.itemsOfFields(fields, "helmCharts", "helmChartInflationGenerator")) {
       String name = chart.textAt("name") + chart.textAt("chartName");
-      layer.addExternal(
-          chart, "the output of the chart " + name, new Kustomized.External(name, ""));
+      layer.addExternalSource(
+          chart, "the output of the chart " + name, new KustomizeOutcome.ExternalSource(name, ""));
     }
     for (YamlNode path : fields.itemsAt("generators")) {
       boolean isOfSecrets = FileNames.isManifest(path.textAt())
           && files.documents(layer, directory, path, false).stream()
               .allMatch(plugin -> plugin.textAt("kind").matches("ksops|.*Secret.*"));
-      layer.addExternal(
+      layer.addExternalSource(
           path,
           "what a plugin generates",
-          new Kustomized.External("", isOfSecrets ? "Secret" : ""));
+          new KustomizeOutcome.ExternalSource("", isOfSecrets ? "Secret" : ""));
     }
   }
 
@@ -295,27 +295,27 @@ public final class KustomizeBuild {
       fields
           .get(field)
           .ifPresent(value -> notes.markUnresolved(
-              layer.find(object -> !ApiGroups.isBuiltIn(object.group())),
+              layer.findResources(object -> !ApiGroups.isBuiltIn(object.group())),
               value,
               "what the kustomization changes with " + field));
     }
   }
 
-  private void finish(Layer layer) {
+  private void finalizeResources(Layer layer) {
     rejectDuplicates(layer);
     UnaryOperator<YamlNode> quoted = value ->
         value instanceof YamlScalar text && ScalarTypes.implicitType(text).isPresent()
-            ? text.with(text.text())
+            ? text.withText(text.text())
             : value;
     for (BuiltResource resource : layer.resources) {
       if (resource.isHashed && !resource.isUnknown) {
         KustomizeGenerator.appendHashSuffix(resource);
       }
-      for (YamlNode subject : resource.object().is("RoleBinding")
+      for (YamlNode subject : resource.object().hasKind("RoleBinding")
           ? resource.object().node().itemsAt("subjects")
           : List.<YamlNode>of()) {
         if (subject.at("namespace") instanceof YamlScalar namespace && namespace.isNull()) {
-          notes.reject(
+          notes.recordBuildError(
               subject, "the namespace of the subject is blank", "set it, or remove the line");
         }
       }
@@ -328,7 +328,7 @@ public final class KustomizeBuild {
           "metadata",
           "annotations"));
     }
-    new KustomizeNames(layer).updateReferences();
+    new NameReferenceUpdater(layer).updateReferences();
     if (!layer.vars.isEmpty()) {
       KustomizeReplacements.expandVars(layer);
     }

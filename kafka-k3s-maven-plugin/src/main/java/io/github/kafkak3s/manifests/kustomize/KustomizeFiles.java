@@ -12,14 +12,14 @@ import java.util.regex.Pattern;
 /**
  * The files and directories that a kustomization references.
  *
- * @param included the included resources: manifest files and directories of other kustomizations
- * @param auxiliary the files that modify objects but define none: patches, replacements,
+ * @param includedResources the included resources: manifest files and directories of other kustomizations
+ * @param auxiliaryFiles the files that modify objects but define none: patches, replacements,
  *     transformers and configurations
- * @param data the generator inputs, whose content becomes a ConfigMap or Secret
+ * @param generatorInputs the generator inputs, whose content becomes a ConfigMap or Secret
  */
-public record KustomizeFiles(Set<String> included, Set<String> auxiliary, Set<String> data) {
+public record KustomizeFiles(Set<String> includedResources, Set<String> auxiliaryFiles, Set<String> generatorInputs) {
   /** Matches a Git repository that is written without a URL scheme. */
-  private static final Pattern REPOSITORY =
+  private static final Pattern SCHEMELESS_GIT_URL =
       Pattern.compile("(?s)[\\w-]++\\.[\\w.-]++/.*(?://|\\?).*|github\\.com/.*");
 
   private static final List<String> AUXILIARY_FIELDS = List.of(
@@ -36,25 +36,25 @@ public record KustomizeFiles(Set<String> included, Set<String> auxiliary, Set<St
    * @param directory the directory that contains the kustomization
    */
   public static KustomizeFiles of(String directory, YamlMap kustomization) {
-    YamlMap fields = new KustomizationSchema(new BuildNotes(0), true).read(kustomization);
+    YamlMap fields = new KustomizationSchema(new BuildDiagnostics(0), true).validateKustomization(kustomization);
     KustomizeFiles files =
         new KustomizeFiles(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
     for (YamlNode path : itemsOfFields(fields, "resources", "bases", "components")) {
-      add(directory, path, files.included);
+      addIfLocalPath(directory, path, files.includedResources);
     }
     for (YamlNode path : itemsOfFields(fields, AUXILIARY_FIELDS.toArray(String[]::new))) {
-      add(directory, path, files.auxiliary);
+      addIfLocalPath(directory, path, files.auxiliaryFiles);
     }
     for (YamlNode entry : itemsOfFields(fields, "patches", "patchesJson6902", "replacements")) {
-      add(directory, entry.at("path"), files.auxiliary);
+      addIfLocalPath(directory, entry.at("path"), files.auxiliaryFiles);
     }
-    add(directory, fields.at("openapi", "path"), files.auxiliary);
+    addIfLocalPath(directory, fields.at("openapi", "path"), files.auxiliaryFiles);
     for (YamlNode generator : itemsOfFields(fields, "configMapGenerator", "secretGenerator")) {
       for (YamlNode source : itemsOfFields(generator, "files", "envs", "env")) {
-        add(directory, withoutKey((YamlScalar) source), files.data);
+        addIfLocalPath(directory, stripKeyPrefix((YamlScalar) source), files.generatorInputs);
       }
     }
-    files.auxiliary.removeAll(files.included);
+    files.auxiliaryFiles.removeAll(files.includedResources);
     return files;
   }
 
@@ -68,8 +68,8 @@ public record KustomizeFiles(Set<String> included, Set<String> auxiliary, Set<St
   }
 
   /** Returns the path part of a {@code key=path} entry. */
-  static YamlScalar withoutKey(YamlScalar source) {
-    return source.with(source.text().substring(source.text().indexOf('=') + 1));
+  static YamlScalar stripKeyPrefix(YamlScalar source) {
+    return source.withText(source.text().substring(source.text().indexOf('=') + 1));
   }
 
   /** Returns whether an entry is an inline document instead of a path. */
@@ -79,10 +79,10 @@ public record KustomizeFiles(Set<String> included, Set<String> auxiliary, Set<St
 
   /** Returns whether a path refers to a remote repository or file. */
   static boolean isRemote(String path) {
-    return path.contains(":") || REPOSITORY.matcher(path).matches();
+    return path.contains(":") || SCHEMELESS_GIT_URL.matcher(path).matches();
   }
 
-  private static void add(String directory, YamlNode item, Set<String> names) {
+  private static void addIfLocalPath(String directory, YamlNode item, Set<String> names) {
     if (item instanceof YamlScalar path && !isInline(path) && !isRemote(path.text())) {
       names.add(FileNames.resolve(directory, path.text()));
     }

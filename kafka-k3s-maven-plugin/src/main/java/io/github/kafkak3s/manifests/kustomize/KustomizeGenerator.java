@@ -8,7 +8,7 @@ import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.core.yaml.YamlTrees;
-import io.github.kafkak3s.manifests.kustomize.Kustomized.Effect;
+import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome.BuildEffect;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.Arrays;
 import java.util.Base64;
@@ -35,7 +35,7 @@ final class KustomizeGenerator {
   private static final int BASE64_LINE_LENGTH = 70;
 
   private final Layer layer;
-  private final ListedFiles files;
+  private final KustomizeInputFiles files;
   private final YamlMap entry;
   private final YamlScalar name;
   private final boolean isSecret;
@@ -44,7 +44,7 @@ final class KustomizeGenerator {
   private boolean isUnknown;
 
   /** Reads a generator entry, which must have a name. */
-  KustomizeGenerator(Layer layer, ListedFiles files, YamlMap entry, boolean isSecret) {
+  KustomizeGenerator(Layer layer, KustomizeInputFiles files, YamlMap entry, boolean isSecret) {
     this.layer = layer;
     this.files = files;
     this.entry = entry;
@@ -57,10 +57,10 @@ final class KustomizeGenerator {
   }
 
   private void addEnvFile(YamlScalar path) {
-    find(path, isSecret || path.text().matches("(.*/)?\\.env[^/]*")).ifPresent(file -> {
+    findInputFile(path, isSecret || path.text().matches("(.*/)?\\.env[^/]*")).ifPresent(file -> {
       String text = new String(files.bytes(file), UTF_8);
       if (!Arrays.equals(text.getBytes(UTF_8), files.bytes(file))) {
-        reject("reads %s, which is not UTF-8".formatted(path.text()), "save the file as UTF-8");
+        recordGeneratorError("reads %s, which is not UTF-8".formatted(path.text()), "save the file as UTF-8");
         isUnknown = true;
         return;
       }
@@ -69,8 +69,8 @@ final class KustomizeGenerator {
         String[] pair = lines[i].replace("\uFEFF", "").stripLeading().split("=", 2);
         if (!pair[0].isEmpty() && !pair[0].startsWith("#")) {
           String value = pair.length > 1 ? pair[1] : "";
-          YamlScalar line = isSecret ? path : YamlScalar.ofData(file, i + 1, pair[0], value);
-          add(line.with(pair[0]), line.with(value), value.getBytes(UTF_8));
+          YamlScalar line = isSecret ? path : YamlScalar.ofDataEntry(file, i + 1, pair[0], value);
+          addDataEntry(line.withText(pair[0]), line.withText(value), value.getBytes(UTF_8));
         }
       }
     });
@@ -79,23 +79,23 @@ final class KustomizeGenerator {
   private void addLiteral(YamlScalar literal) {
     String[] pair = literal.text().split("=", 2);
     if (pair.length < 2 || pair[0].isEmpty()) {
-      reject("has a literal that is not key=value", "write it as key=value");
+      recordGeneratorError("has a literal that is not key=value", "write it as key=value");
       return;
     }
     String value = pair[1].replaceFirst("(?s)\\A([\"'])(.*)\\1\\z", "$2");
-    add(literal.with(pair[0]), literal.with(value), value.getBytes(UTF_8));
+    addDataEntry(literal.withText(pair[0]), literal.withText(value), value.getBytes(UTF_8));
   }
 
   private void addFile(YamlScalar source) {
-    YamlScalar path = KustomizeFiles.withoutKey(source);
+    YamlScalar path = KustomizeFiles.stripKeyPrefix(source);
     String text = source.text();
     String key = text.contains("=")
         ? text.substring(0, text.indexOf('='))
         : text.substring(text.lastIndexOf('/') + 1);
-    find(path, false).ifPresent(file -> {
+    findInputFile(path, false).ifPresent(file -> {
       byte[] bytes = files.bytes(file);
       String value = new String(bytes, UTF_8);
-      add(path.with(key), isSecret ? path : YamlScalar.ofData(file, 0, key, value), bytes);
+      addDataEntry(path.withText(key), isSecret ? path : YamlScalar.ofDataEntry(file, 0, key, value), bytes);
     });
   }
 
@@ -103,10 +103,10 @@ final class KustomizeGenerator {
    * Locates an input file. A Git-ignored Secret input is not read, because its content differs
    * between checkouts.
    */
-  private Optional<String> find(YamlScalar path, boolean isPrivate) {
-    Optional<String> file = files.find(layer, FileNames.directory(entry.file()), path, isPrivate);
+  private Optional<String> findInputFile(YamlScalar path, boolean isPrivate) {
+    Optional<String> file = files.findFile(layer, FileNames.parentDirectory(entry.file()), path, isPrivate);
     if (file.isPresent()
-        && (isSecret && files.ignored().contains(file.get())
+        && (isSecret && files.gitIgnoredFiles().contains(file.get())
             || !layer.notes.spendBudget(files.bytes(file.get()).length))) {
       layer.notes.markUnresolved(List.of(), path, "the content of " + path.text());
       file = Optional.empty();
@@ -115,9 +115,9 @@ final class KustomizeGenerator {
     return file;
   }
 
-  private void add(YamlScalar key, YamlScalar value, byte[] bytes) {
+  private void addDataEntry(YamlScalar key, YamlScalar value, byte[] bytes) {
     if (texts.containsKey(key.text()) || binaries.containsKey(key.text())) {
-      reject(
+      recordGeneratorError(
           "has the key %s twice".formatted(Texts.shortenForDisplay(key.text())),
           "remove one of them");
     }
@@ -129,11 +129,11 @@ final class KustomizeGenerator {
     String lines = encoded.length() < BASE64_LINE_LENGTH
         ? encoded
         : encoded.replaceAll(".{1," + BASE64_LINE_LENGTH + "}", "$0\n");
-    (isSecret ? texts : binaries).put(key.text(), new YamlMap.Entry(key, key.with(lines)));
+    (isSecret ? texts : binaries).put(key.text(), new YamlMap.Entry(key, key.withText(lines)));
   }
 
-  private void reject(String problem, String help) {
-    layer.notes.reject(name, "the generator %s %s".formatted(name.text(), problem), help);
+  private void recordGeneratorError(String problem, String help) {
+    layer.notes.recordBuildError(name, "the generator %s %s".formatted(name.text(), problem), help);
   }
 
   /**
@@ -141,26 +141,26 @@ final class KustomizeGenerator {
    *
    * @param kustomization the kustomization that supplies {@code generatorOptions}
    */
-  void generate(YamlMap kustomization) {
-    YamlMap node = set(entry.with(Map.of()), name.with("v1"), "apiVersion");
-    node = set(node, name.with(isSecret ? "Secret" : "ConfigMap"), "kind");
-    node = set(set(node, name, "metadata", "name"), entry.at("namespace"), "metadata", "namespace");
+  void generateObject(YamlMap kustomization) {
+    YamlMap node = withValueAtPath(entry.withEntries(Map.of()), name.withText("v1"), "apiVersion");
+    node = withValueAtPath(node, name.withText(isSecret ? "Secret" : "ConfigMap"), "kind");
+    node = withValueAtPath(withValueAtPath(node, name, "metadata", "name"), entry.at("namespace"), "metadata", "namespace");
     if (isSecret) {
-      node = set(node, entry.get("type").orElse(name.with("Opaque")), "type");
+      node = withValueAtPath(node, entry.get("type").orElse(name.withText("Opaque")), "type");
     }
-    node = set(node, texts.isEmpty() && !isSecret ? null : entry.with(texts), "data");
-    node = set(node, binaries.isEmpty() ? null : entry.with(binaries), "binaryData");
+    node = withValueAtPath(node, texts.isEmpty() && !isSecret ? null : entry.withEntries(texts), "data");
+    node = withValueAtPath(node, binaries.isEmpty() ? null : entry.withEntries(binaries), "binaryData");
     boolean isHashed = true;
     for (YamlNode options :
         Arrays.asList(kustomization.at("generatorOptions"), entry.at("options"))) {
       if (options != null) {
         isHashed &= !options.textAt("disableNameSuffixHash").equals("true");
-        node = set(
+        node = withValueAtPath(
             node,
-            options.textAt("immutable").equals("true") ? name.plain("true") : null,
+            options.textAt("immutable").equals("true") ? name.withPlainText("true") : null,
             "immutable");
         for (String field : List.of("labels", "annotations")) {
-          node = set(
+          node = withValueAtPath(
               node,
               YamlEdits.mergeMaps(node.at("metadata", field), options.at(field)),
               "metadata",
@@ -171,8 +171,8 @@ final class KustomizeGenerator {
     addOrMerge(new K8sObject(node), isHashed);
   }
 
-  private YamlMap set(YamlMap map, YamlNode value, String... path) {
-    return YamlEdits.set(map, name, value, path);
+  private YamlMap withValueAtPath(YamlMap map, YamlNode value, String... path) {
+    return YamlEdits.setAtPath(map, name, value, path);
   }
 
   /**
@@ -182,20 +182,20 @@ final class KustomizeGenerator {
   private void addOrMerge(K8sObject object, boolean isHashed) {
     String behavior = entry.textAt("behavior");
     boolean isNew = !behavior.equals("merge") && !behavior.equals("replace");
-    List<String> id = BuiltResource.id(object);
-    List<BuiltResource> found = layer.find(other -> BuiltResource.id(other).equals(id));
+    List<String> id = BuiltResource.resourceId(object);
+    List<BuiltResource> found = layer.findResources(other -> BuiltResource.resourceId(other).equals(id));
     BuiltResource resource = found.isEmpty() ? new BuiltResource(object) : found.get(0);
     if (found.isEmpty()) {
       layer.resources.add(resource);
       if (!isNew) {
         layer.reportNoMatch(
-            Effect.REJECTED,
+            BuildEffect.REJECTED,
             entry.at("behavior"),
             "the kustomization contains no %s to %s".formatted(object.displayName(), behavior),
             "use the name and namespace that it has in the base, or remove behavior");
       }
     } else if (isNew || found.size() > 1) {
-      reject(
+      recordGeneratorError(
           "makes a %s that the kustomization already contains".formatted(object.kind()),
           isNew ? "add behavior: merge or behavior: replace" : "use a name that only one has");
     }
@@ -204,9 +204,9 @@ final class KustomizeGenerator {
     resource.isHashed = isHashed && (found.isEmpty() || resource.isHashed);
     if (!found.isEmpty()) {
       YamlMap old = resource.object().node();
-      YamlMap node = old.with(object.node().byName());
+      YamlMap node = old.withEntries(object.node().byName());
       for (String field : isMerged ? DATA_FIELDS : List.<String>of()) {
-        node = set(node, YamlEdits.mergeMaps(old.at(field), node.at(field)), field);
+        node = withValueAtPath(node, YamlEdits.mergeMaps(old.at(field), node.at(field)), field);
       }
       YamlMap metadata = (YamlMap) object.node().at("metadata");
       for (String field : List.of("name", "namespace", "labels", "annotations")) {
@@ -214,9 +214,9 @@ final class KustomizeGenerator {
         YamlNode value = own == null
             ? old.at("metadata", field)
             : YamlEdits.mergeMaps(old.at("metadata", field), own);
-        metadata = set(metadata.without(field), value, field);
+        metadata = withValueAtPath(metadata.without(field), value, field);
       }
-      resource.replaceWith(set(node, metadata, "metadata"));
+      resource.replaceWith(withValueAtPath(node, metadata, "metadata"));
     }
   }
 
@@ -229,8 +229,8 @@ final class KustomizeGenerator {
     Map<String, Object> content =
         new TreeMap<>(Map.of("kind", object.kind(), "name", "", "data", ""));
     for (String field :
-        List.of("data", "type", object.is("Secret") ? "stringData" : "binaryData")) {
-      object.node().get(field).ifPresent(value -> content.put(field, YamlTrees.of(value)));
+        List.of("data", "type", object.hasKind("Secret") ? "stringData" : "binaryData")) {
+      object.node().get(field).ifPresent(value -> content.put(field, YamlTrees.toSortedTree(value)));
     }
     char[] hash = HexFormat.of()
         .formatHex(Checksum.of(toGoJson(content).getBytes(UTF_8)), 0, 5)
@@ -239,7 +239,7 @@ final class KustomizeGenerator {
       int at = "013ae".indexOf(hash[i]);
       hash[i] = at < 0 ? hash[i] : "ghkmt".charAt(at);
     }
-    resource.rememberIdentity();
+    resource.saveNameAndNamespace();
     resource.replaceWith(YamlEdits.editAtPath(
         object.node(),
         YamlEdits.textEdit(old -> old + "-" + new String(hash)),

@@ -6,9 +6,9 @@ import io.github.kafkak3s.core.yaml.YamlList;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
-import io.github.kafkak3s.manifests.kustomize.Kustomized.Effect;
+import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome.BuildEffect;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +19,11 @@ import java.util.Map;
  * @param isComponent whether the kustomization is a component, whose patch targets may be absent
  *     from a build
  */
-record KustomizePatches(Layer layer, ListedFiles files, String directory, boolean isComponent) {
+record KustomizePatches(Layer layer, KustomizeInputFiles files, String directory, boolean isComponent) {
   private static final String IDENTIFY_TARGET_HELP =
       "use apiVersion, kind, name and namespace from the object's own file";
   private static final String JSON_VALUE = "\"(?:[^\"\\\\]++|\\\\.)*+\"?|true|false|null";
-  private static final String NOT_JSON = "(?s).*(?:[^-+.\\deE\\s\\[\\]{}:,]|,\\s*+[\\]}]).*";
+  private static final String INVALID_JSON_SYNTAX = "(?s).*(?:[^-+.\\deE\\s\\[\\]{}:,]|,\\s*+[\\]}]).*";
 
   /**
    * Applies an entry of {@code patches}, {@code patchesJson6902} or {@code patchesStrategicMerge}.
@@ -32,13 +32,13 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
     YamlNode text = entry instanceof YamlScalar ? entry : entry.at("patch");
     YamlNode path = entry.at("path");
     if (text instanceof YamlScalar == path instanceof YamlScalar) {
-      layer.notes.reject(entry, "a patch needs either path or patch", "set one of them");
+      layer.notes.recordBuildError(entry, "a patch needs either path or patch", "set one of them");
       return;
     }
     boolean hasTarget = entry.at("target") != null;
     if (isJson6902(entry) && hasTarget && entry.textAt("target", "name").isEmpty()) {
       String help = "add name:, or move the entry to patches:";
-      layer.notes.reject(entry, "a target of patchesJson6902 has no name", help);
+      layer.notes.recordBuildError(entry, "a target of patchesJson6902 has no name", help);
       return;
     }
     if (!layer.spendBudgetPerObject(entry, 4)) {
@@ -47,10 +47,10 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
     boolean isInline = path == null && (text != entry || KustomizeFiles.isInline(text));
     List<YamlNode> parts = files.documents(layer, directory, path == null ? text : path, isInline);
     if (text != entry) {
-      checkText(entry, path == null ? text.textAt() : files.text(directory, path));
+      rejectEmptyOrMalformedPatch(entry, path == null ? text.textAt() : files.text(directory, path));
     }
     if (hasTarget && parts.size() > 1 && parts.get(0) instanceof YamlMap) {
-      layer.notes.reject(
+      layer.notes.recordBuildError(
           entry, "a patch with a target has several documents", "list each by itself");
       return;
     }
@@ -58,43 +58,43 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
       if (text != entry
           && part.textAt("$patch").equals("delete")
           && part != parts.get(parts.size() - 1)) {
-        layer.notes.add(
-            Effect.REJECTED_BY_RELEASE,
+        layer.notes.recordProblem(
+            BuildEffect.REJECTED_BY_RELEASE,
             part,
             "the patch has another document after $patch: delete",
             "list each document as a patch of its own");
       }
       if (part instanceof YamlMap && isJson6902(entry)) {
-        layer.notes.reject(entry, "the patch is not a JSON patch", "move the entry to patches:");
+        layer.notes.recordBuildError(entry, "the patch is not a JSON patch", "move the entry to patches:");
       } else if (part instanceof YamlList && part != parts.get(0)) {
-        layer.notes.add(
-            Effect.IGNORED, part, "the JSON patch continues after ---", "remove the ---");
+        layer.notes.recordProblem(
+            BuildEffect.IGNORED, part, "the JSON patch continues after ---", "remove the ---");
       } else if (part instanceof YamlList operations
           && hasTarget
           && !operations.items().isEmpty()) {
         findPatchTargets(entry).forEach(resource -> applyJsonPatch(resource, operations, entry));
       } else if (part instanceof YamlList) {
-        layer.notes.reject(
+        layer.notes.recordBuildError(
             entry, "the JSON patch has no target or no operation", "add what is missing");
       } else if (part.textAt("kind").endsWith("List")) {
         layer.notes.markUnresolved(layer.resources, entry, "a list of patches");
       } else if (part.textAt("kind").isEmpty()
           || part.textAt("metadata", "name").isEmpty()) {
-        layer.notes.reject(part, "the patch has no kind or no metadata.name", IDENTIFY_TARGET_HELP);
+        layer.notes.recordBuildError(part, "the patch has no kind or no metadata.name", IDENTIFY_TARGET_HELP);
       } else {
         K8sObject patch = new K8sObject((YamlMap) part);
         (hasTarget ? findPatchTargets(entry) : findObjectsNamedByPatch(patch))
-            .forEach(each -> merge(each, patch, entry));
+            .forEach(each -> applyStrategicMergePatch(each, patch, entry));
       }
     }
   }
 
-  private void checkText(YamlNode entry, String text) {
+  private void rejectEmptyOrMalformedPatch(YamlNode entry, String text) {
     if (!text.isBlank() && text.lines().allMatch(line -> line.matches("\\s*+(#.*|---)?"))) {
-      layer.notes.add(Effect.REJECTED_BY_RELEASE, entry, "the patch is empty", "remove the entry");
-    } else if (text.startsWith("[") && text.replaceAll(JSON_VALUE, "0").matches(NOT_JSON)) {
+      layer.notes.recordProblem(BuildEffect.REJECTED_BY_RELEASE, entry, "the patch is empty", "remove the entry");
+    } else if (text.startsWith("[") && text.replaceAll(JSON_VALUE, "0").matches(INVALID_JSON_SYNTAX)) {
       String help = "put all strings in double quotes, and remove comments and trailing commas";
-      layer.notes.reject(entry, "the patch begins with [, but is not JSON", help);
+      layer.notes.recordBuildError(entry, "the patch begins with [, but is not JSON", help);
     }
   }
 
@@ -103,8 +103,8 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
   }
 
   private List<BuiltResource> findObjectsNamedByPatch(K8sObject patch) {
-    List<String> id = BuiltResource.id(patch);
-    List<BuiltResource> found = layer.find(object -> BuiltResource.id(object).equals(id));
+    List<String> id = BuiltResource.resourceId(patch);
+    List<BuiltResource> found = layer.findResources(object -> BuiltResource.resourceId(object).equals(id));
     String namespace = patch.namespace();
     String what = "the patch is for %s %s, which the kustomization "
         .formatted(
@@ -113,9 +113,9 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
     if (found.isEmpty()) {
       layer.notes.unmatchedPatches.add(patch);
       layer.reportNoMatch(
-          Effect.REJECTED, patch.node(), what + "does not contain", IDENTIFY_TARGET_HELP);
+          BuildEffect.REJECTED, patch.node(), what + "does not contain", IDENTIFY_TARGET_HELP);
     } else if (found.size() > 1) {
-      layer.notes.reject(patch.node(), what + "contains several times", "add a target");
+      layer.notes.recordBuildError(patch.node(), what + "contains several times", "add a target");
     }
     return found;
   }
@@ -123,14 +123,14 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
   private List<BuiltResource> findPatchTargets(YamlNode entry) {
     KustomizeTarget target = new KustomizeTarget(entry.at("target"));
     if (entry.textAt("target", "name").startsWith("*")) {
-      layer.notes.reject(
+      layer.notes.recordBuildError(
           entry, "the target's name is not a valid regular expression", "write .* for *");
     }
     List<BuiltResource> selected =
         layer.resources.stream().filter(target::matchesPatchTarget).toList();
     if (selected.isEmpty() && !isComponent) {
       layer.reportNoMatch(
-          Effect.IGNORED,
+          BuildEffect.IGNORED,
           target.target(),
           "the target of the patch selects no object: " + target,
           "correct the target, or remove the patch");
@@ -140,7 +140,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
 
   private void applyJsonPatch(BuiltResource resource, YamlList operations, YamlNode entry) {
     if (!isJson6902(entry)) {
-      resource.rememberIdentity();
+      resource.saveNameAndNamespace();
     }
     YamlMap node = resource.object().node();
     // Kustomize stores the previous names of an object in annotations, so a patch can rely on the
@@ -149,7 +149,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         && YamlEdits.isNull(node.at("metadata", "annotations"))
         && operations.items().stream()
             .anyMatch(each -> each.textAt("path").startsWith("/metadata/annotations"));
-    YamlNode result = YamlEdits.set(
+    YamlNode result = YamlEdits.setAtPath(
         node,
         operations.emptyText(),
         isMade ? operations.emptyMap() : null,
@@ -169,7 +169,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         if (resource.gap == null && !resource.isUnknown) {
           // If a JSON patch "test" operation fails, omit the reason from the message, because the
           // reason contains the compared values.
-          layer.notes.reject(
+          layer.notes.recordBuildError(
               operation,
               "the patch of %s fails: %s"
                   .formatted(
@@ -177,7 +177,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
                       operation.textAt("op").equals("test") ? "its test is false" : e.getMessage()),
               "correct the operation; kubectl kustomize of the base shows the object");
         }
-        resource.gap = new Unresolved(operation.place(), "a patch of the kustomization");
+        resource.gap = new UnresolvedConstruct(operation.place(), "a patch of the kustomization");
         return;
       }
       if (!(result instanceof YamlMap)) {
@@ -209,9 +209,9 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
             + (operation.textAt("op").equals("add") ? 1 : 0))
         : path.substring(last);
     YamlNode whole = operation instanceof YamlMap map && map.at("value") == null
-        ? map.with(map.emptyText().with("value"), map.emptyText().plain(""))
+        ? map.withEntry(map.emptyText().withText("value"), map.emptyText().withPlainText(""))
         : YamlEdits.editLegacyBooleans(
-            operation, word -> word.emptyText().plain("" + word.textAt().matches("(?i)y|yes|on")));
+            operation, word -> word.emptyText().withPlainText("" + word.textAt().matches("(?i)y|yes|on")));
     return YamlEdits.editAtPath(
         YamlEdits.editAtPath(
             whole, YamlEdits.textEdit(old -> path.substring(0, last) + end), "path"),
@@ -223,7 +223,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
    * Applies a strategic merge patch. Kind and name are kept unless the patch options allow changing
    * them.
    */
-  private void merge(BuiltResource resource, K8sObject patch, YamlNode entry) {
+  private void applyStrategicMergePatch(BuiltResource resource, K8sObject patch, YamlNode entry) {
     if (!layer.notes.spendBudget(patch.node().scalarsAt().size())) {
       layer.notes.markUnresolved(List.of(resource), entry, "so many patches");
       return;
@@ -236,28 +236,28 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
       return;
     }
     if (entry.at("options") != null) {
-      resource.rememberIdentity();
+      resource.saveNameAndNamespace();
     }
-    merged = withOriginalKey(merged, old.node(), "apiVersion");
+    merged = restoreOriginalEntry(merged, old.node(), "apiVersion");
     if (!entry.textAt("options", "allowKindChange").equals("true")) {
-      merged = withOriginalKey(merged, old.node(), "kind");
+      merged = restoreOriginalEntry(merged, old.node(), "kind");
     }
     boolean isRenamed = entry.textAt("options", "allowNameChange").equals("true");
     YamlNode named = old.node().at("metadata");
     resource.replaceWith(YamlEdits.editAtPath(
         merged,
-        metadata -> withOriginalKey(
-            isRenamed ? metadata : withOriginalKey(metadata, named, "name"), named, "namespace"),
+        metadata -> restoreOriginalEntry(
+            isRenamed ? metadata : restoreOriginalEntry(metadata, named, "name"), named, "namespace"),
         "metadata"));
   }
 
   /**
    * Restores one key of {@code map} from {@code old}, or removes the key if {@code old} lacks it.
    */
-  private static YamlMap withOriginalKey(YamlNode map, YamlNode old, String key) {
+  private static YamlMap restoreOriginalEntry(YamlNode map, YamlNode old, String key) {
     Map<String, YamlMap.Entry> entries = new LinkedHashMap<>(((YamlMap) map).byName());
     entries.compute(
         key, (name, now) -> old instanceof YamlMap was ? was.byName().get(name) : null);
-    return ((YamlMap) map).with(entries);
+    return ((YamlMap) map).withEntries(entries);
   }
 }

@@ -9,7 +9,7 @@ import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.core.yaml.YamlTrees;
-import io.github.kafkak3s.manifests.kustomize.Kustomized.Effect;
+import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome.BuildEffect;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,11 +20,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Evaluates {@code replacements} and {@code vars}, which copy values between objects. */
-record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
+record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String directory) {
   /** Matches one segment of a field path such as {@code containers.[name=kafka].image}. */
   private static final Pattern PATH_SEGMENT = Pattern.compile("\\[[^\\]]*+]|(?:\\\\\\.|[^.])++");
 
-  private static final Pattern VARIABLE = Pattern.compile("\\$\\$|\\$\\(([^()]*+)\\)");
+  private static final Pattern VAR_REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^()]*+)\\)");
 
   /**
    * A traversal that follows a field path and edits the values at its end.
@@ -34,7 +34,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
    * @param isExact whether a filter such as {@code [name=a]} requires an exact match, as it does in
    *     a replacement's source, rather than a regular expression match
    */
-  private record Walk(YamlScalar locationNode, boolean isExact, UnaryOperator<YamlNode> edit) {
+  private record FieldPathEditor(YamlScalar locationNode, boolean isExact, UnaryOperator<YamlNode> edit) {
     /**
      * Returns {@code node} with the values at the path edited. A null node represents an absent
      * field.
@@ -53,8 +53,8 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
       }
       YamlMap.Entry old = map.byName().get(step);
       return old == null
-          ? locationNode == null ? map : map.with(locationNode.with(step), editAtPath(null, rest))
-          : map.with(old.key(), editAtPath(old.value(), rest));
+          ? locationNode == null ? map : map.withEntry(locationNode.withText(step), editAtPath(null, rest))
+          : map.withEntry(old.key(), editAtPath(old.value(), rest));
     }
 
     private YamlNode editListItems(YamlList list, String step, List<String> rest) {
@@ -67,22 +67,22 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
             ? step.equals("*") || step.equals(Integer.toString(i))
             : isExact
                 ? text.equals(pair[1])
-                : KustomizeTarget.matches(".*(?:" + pair[1] + ").*", text)) {
+                : KustomizeTarget.matchesRegex(".*(?:" + pair[1] + ").*", text)) {
           items.set(i, editAtPath(items.get(i), rest));
           isFound = true;
         }
       }
       if (!isFound && locationNode != null && pair.length > 1) {
-        YamlScalar value = locationNode.with(pair[1]);
+        YamlScalar value = locationNode.withText(pair[1]);
         items.add(editAtPath(
             pair[0].isEmpty()
                 ? value
-                : locationNode.emptyMap().with(locationNode.with(pair[0]), value),
+                : locationNode.emptyMap().withEntry(locationNode.withText(pair[0]), value),
             rest));
       } else if (locationNode != null && step.equals(Integer.toString(items.size()))) {
         items.add(editAtPath(null, rest));
       }
-      return list.with(items);
+      return list.withItems(items);
     }
   }
 
@@ -91,15 +91,15 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
         .matcher(path.isEmpty() ? "metadata.name" : path)
         .results()
         .map(step -> step.group().replaceAll("^\\[(.*)]$", "$1").replace("\\.", "."))
-        .limit(YamlLimits.LANGUAGE.depth())
+        .limit(YamlLimits.KAFKA_YAML.depth())
         .toList();
   }
 
   /** Returns the first value at a field path, and reports an error if there is none. */
-  private static Optional<YamlNode> read(
+  private static Optional<YamlNode> readFieldValue(
       Layer layer, BuiltResource source, YamlNode entry, String path) {
     List<YamlNode> found = new ArrayList<>();
-    new Walk(null, true, value -> found.add(value) ? value : null)
+    new FieldPathEditor(null, true, value -> found.add(value) ? value : null)
         .editAtPath(source.object().node(), splitFieldPath(path));
     found.removeIf(YamlEdits::isNull);
     if (found.isEmpty()) {
@@ -111,7 +111,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
   private static void reportMissingField(
       Layer layer, BuiltResource resource, YamlNode node, String path) {
     if (!resource.isUnknown && resource.gap == null) {
-      layer.notes.reject(
+      layer.notes.recordBuildError(
           node,
           "%s has no field %s"
               .formatted(resource.object().displayName(), Texts.shortenForDisplay(path)),
@@ -126,10 +126,10 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
    */
   private Optional<BuiltResource> findSourceObject(YamlNode source) {
     KustomizeTarget target = new KustomizeTarget(source);
-    List<BuiltResource> found = layer.find(target::matchesIdentity);
+    List<BuiltResource> found = layer.findResources(target::matchesIdentity);
     if (found.size() != 1) {
       layer.reportNoMatch(
-          Effect.REJECTED,
+          BuildEffect.REJECTED,
           source,
           "the source selects %s objects, not one: %s".formatted(found.size(), target),
           "use kind and name from the object's own file, and in objref its apiVersion");
@@ -140,31 +140,31 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
   /** Applies an entry of {@code replacements}. */
   void apply(YamlNode entry) {
     if (entry.at("path") == null) {
-      replace(entry);
+      applyReplacement(entry);
       return;
     }
     for (YamlNode document : files.documents(layer, directory, entry.at("path"), false)) {
       new KustomizationSchema(layer.notes, false)
-          .readAll(
+          .validateDocuments(
               "replacement", document instanceof YamlList list ? list.items() : List.of(document))
-          .forEach(this::replace);
+          .forEach(this::applyReplacement);
     }
   }
 
-  private void replace(YamlNode entry) {
+  private void applyReplacement(YamlNode entry) {
     YamlNode source = entry.at("source");
     if (source == null && entry.at("sourceValue") == null || entry.at("targets") == null) {
-      layer.notes.reject(entry, "a replacement needs source and targets", "add what is missing");
+      layer.notes.recordBuildError(entry, "a replacement needs source and targets", "add what is missing");
       return;
     }
     Optional<YamlNode> value = source == null
         ? Optional.of(entry.at("sourceValue"))
         : findSourceObject(source)
-            .flatMap(found -> read(layer, found, source, source.textAt("fieldPath")))
+            .flatMap(found -> readFieldValue(layer, found, source, source.textAt("fieldPath")))
             .flatMap(whole -> extractDelimitedPart(whole, source));
     for (YamlNode target : entry.itemsAt("targets")) {
       if (!(target.at("select") instanceof YamlMap select)) {
-        layer.notes.reject(target, "the target has no select", "add select:");
+        layer.notes.recordBuildError(target, "the target has no select", "add select:");
         continue;
       }
       List<BuiltResource> selected = layer.spendBudgetPerObject(target, 4)
@@ -176,7 +176,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
       }
       for (BuiltResource resource : value.isEmpty() ? List.<BuiltResource>of() : selected) {
         for (YamlNode path : paths.isEmpty() ? List.of(target.emptyText()) : paths) {
-          write(resource, path.emptyText().with(path.textAt()), value.get(), target);
+          writeTargetField(resource, path.emptyText().withText(path.textAt()), value.get(), target);
         }
       }
     }
@@ -184,7 +184,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
 
   private List<BuiltResource> findTargets(YamlMap select, List<YamlNode> rejects) {
     KustomizeTarget target = new KustomizeTarget(select);
-    List<BuiltResource> selected = new ArrayList<>(layer.find(target::matchesIdentity));
+    List<BuiltResource> selected = new ArrayList<>(layer.findResources(target::matchesIdentity));
     selected.removeIf(resource -> !target.matchesSelectors(resource.object()));
     for (YamlNode each : rejects) {
       if (each instanceof YamlMap map) {
@@ -215,7 +215,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
     }
     List<String> parts = splitAtDelimiter(value, source);
     if (delimiterIndex(source) < 0 || delimiterIndex(source) >= parts.size()) {
-      layer.notes.reject(
+      layer.notes.recordBuildError(
           source, "the value has no part " + delimiterIndex(source), "correct the index");
       return Optional.empty();
     }
@@ -227,7 +227,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
    * Writes a value to a target field. An existing field keeps its type; a new field is typed like
    * an unquoted YAML scalar.
    */
-  private void write(BuiltResource resource, YamlScalar path, YamlNode value, YamlNode target) {
+  private void writeTargetField(BuiltResource resource, YamlScalar path, YamlNode value, YamlNode target) {
     if (!layer.spendBudgetPerObject(target, 0)) {
       return;
     }
@@ -240,7 +240,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
       String text = value.textAt();
       String delimiter = target.textAt("options", "delimiter");
       if (!delimiter.isEmpty()) {
-        List<String> parts = splitAtDelimiter(old == null ? path.with("") : old, target);
+        List<String> parts = splitAtDelimiter(old == null ? path.withText("") : old, target);
         int at = delimiterIndex(target);
         if (at >= 0 && at < parts.size()) {
           parts.remove(at);
@@ -248,17 +248,17 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
         parts.add(Math.max(0, Math.min(at, parts.size())), text);
         text = String.join(delimiter, parts);
       }
-      boolean isText = old instanceof YamlScalar scalar && YamlTrees.of(scalar) instanceof String;
+      boolean isText = old instanceof YamlScalar scalar && YamlTrees.toSortedTree(scalar) instanceof String;
       if (old instanceof YamlScalar scalar && !isText && !keepsFieldType(scalar, path, text)) {
-        layer.notes.reject(
+        layer.notes.recordBuildError(
             path,
             "the replacement changes the type of " + Texts.shortenForDisplay(path.text()),
             "give the field a placeholder in quotes, or correct the source");
       }
-      return isText ? path.with(text) : path.plain(text);
+      return isText ? path.withText(text) : path.withPlainText(text);
     };
     boolean isCreated = target.textAt("options", "create").equals("true");
-    YamlNode changed = new Walk(isCreated ? path : null, false, edit)
+    YamlNode changed = new FieldPathEditor(isCreated ? path : null, false, edit)
         .editAtPath(resource.object().node(), splitFieldPath(path.text()));
     if (found.isEmpty()) {
       reportMissingField(layer, resource, path, path.text());
@@ -267,7 +267,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
     try {
       // Copying an object into itself doubles its size each time, so subtract the size of the
       // result from the work budget.
-      int size = value instanceof YamlScalar ? value.textAt().length() : JsonPatch.size(changed);
+      int size = value instanceof YamlScalar ? value.textAt().length() : JsonPatch.sizeWithinLimits(changed);
       if (layer.notes.spendBudget(found.size() * (size / 10L + 1))) {
         resource.replaceWith(changed);
       } else {
@@ -284,12 +284,12 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
    */
   private static boolean keepsFieldType(YamlScalar old, YamlScalar path, String text) {
     return path.text().startsWith("metadata.annotations")
-        || old.isNull() == old.plain(text).isNull()
-            && ScalarTypes.implicitType(old).equals(ScalarTypes.implicitType(old.plain(text)));
+        || old.isNull() == old.withPlainText(text).isNull()
+            && ScalarTypes.implicitType(old).equals(ScalarTypes.implicitType(old.withPlainText(text)));
   }
 
   /** Registers an entry of {@code vars}. Its value is read at the end of the build. */
-  void declare(YamlNode entry) {
+  void declareVar(YamlNode entry) {
     findSourceObject(entry.at("objref") == null ? entry : entry.at("objref"))
         .ifPresentOrElse(
             source -> layer.addVar(entry, source),
@@ -299,18 +299,18 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
   /** Replaces {@code $(NAME)} with the values of {@code vars}, and {@code $$} with {@code $}. */
   static void expandVars(Layer layer) {
     Map<String, YamlNode> values = new HashMap<>();
-    layer.vars.forEach((entry, source) -> read(
+    layer.vars.forEach((entry, source) -> readFieldValue(
             layer, source, entry, entry.textAt("fieldref", "fieldPath").strip().replace("[", ".["))
         .filter(YamlScalar.class::isInstance)
         .ifPresentOrElse(
             value -> values.put(entry.textAt("name"), value),
             () -> layer.notes.markUnresolved(layer.resources, entry, "the value of a variable")));
     UnaryOperator<YamlNode> edit = old -> {
-      Matcher uses = VARIABLE.matcher(old.textAt());
+      Matcher uses = VAR_REFERENCE.matcher(old.textAt());
       if (uses.matches()
           && values.get(uses.group(1)) instanceof YamlScalar value
           && value.isPlain()) {
-        return ((YamlScalar) old).plain(value.text());
+        return ((YamlScalar) old).withPlainText(value.text());
       }
       return YamlEdits.textEdit(text -> uses.replaceAll(use -> {
             YamlNode value = values.get(use.group(1));

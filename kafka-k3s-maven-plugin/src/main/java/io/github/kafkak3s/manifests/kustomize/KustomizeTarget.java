@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.kustomize;
 
-import io.github.kafkak3s.core.diagnostics.CountedText;
+import io.github.kafkak3s.core.diagnostics.ReadCountingCharSequence;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *     {@code source} of a replacement
  */
 record KustomizeTarget(YamlNode target) {
-  private static final List<String> FIELDS = List.of(
+  private static final List<String> SELECTOR_FIELDS = List.of(
       "group", "version", "kind", "namespace", "name", "labelSelector", "annotationSelector");
   private static final Pattern REQUIREMENT_SEPARATOR = Pattern.compile(",(?![^()]*+\\))");
 
@@ -29,7 +29,7 @@ record KustomizeTarget(YamlNode target) {
   private static final Pattern REQUIREMENT =
       Pattern.compile("(!?)\\s*+([\\w./-]++)\\s*+(?:(==?|!=|in|notin)\\s*+\\(?([^()]*+)\\)?)?");
 
-  private static final int MAX_STEPS = 20_000;
+  private static final int MAX_REGEX_STEPS = 20_000;
 
   /**
    * Returns whether the whole text matches a regular expression. An empty expression matches any
@@ -37,7 +37,7 @@ record KustomizeTarget(YamlNode target) {
    *
    * @throws IllegalArgumentException if the expression is invalid or too complex
    */
-  static boolean matches(String pattern, String text) {
+  static boolean matchesRegex(String pattern, String text) {
     // Reject complex patterns up front. Alternations and counted groups can backtrack without
     // reading any input, so the step limit would not stop them.
     if (pattern.length() + text.length() > 1_000
@@ -46,7 +46,7 @@ record KustomizeTarget(YamlNode target) {
       throw new IllegalArgumentException("too complex");
     }
     return pattern.isEmpty()
-        || Pattern.matches(pattern, CountedText.withReadLimit(text, MAX_STEPS));
+        || Pattern.matches(pattern, ReadCountingCharSequence.withReadLimit(text, MAX_REGEX_STEPS));
   }
 
   /**
@@ -57,7 +57,7 @@ record KustomizeTarget(YamlNode target) {
     K8sObject first = resource.before.isEmpty() ? now : resource.before.get(0);
     return fieldMatches("kind", now.kind())
         && fieldMatches("group", now.group())
-        && fieldMatches("version", BuiltResource.version(now))
+        && fieldMatches("version", BuiltResource.apiVersionWithoutGroup(now))
         && (fieldMatches("name", now.name()) || fieldMatches("name", first.name()))
         && (fieldMatches("namespace", BuiltResource.effectiveNamespace(now))
             || fieldMatches("namespace", BuiltResource.effectiveNamespace(first)))
@@ -65,7 +65,7 @@ record KustomizeTarget(YamlNode target) {
   }
 
   private boolean fieldMatches(String field, String text) {
-    return matches(target.textAt(field), text);
+    return matchesRegex(target.textAt(field), text);
   }
 
   /**
@@ -83,12 +83,12 @@ record KustomizeTarget(YamlNode target) {
   }
 
   boolean matchesSelectors(K8sObject object) {
-    return selects(target.textAt("labelSelector"), object.labels())
-        && selects(target.textAt("annotationSelector"), object.annotations());
+    return matchesLabelSelector(target.textAt("labelSelector"), object.labels())
+        && matchesLabelSelector(target.textAt("annotationSelector"), object.annotations());
   }
 
-  private static boolean selects(String selector, Map<String, String> labels) {
-    CharSequence text = CountedText.withReadLimit(selector, MAX_STEPS);
+  private static boolean matchesLabelSelector(String selector, Map<String, String> labels) {
+    CharSequence text = ReadCountingCharSequence.withReadLimit(selector, MAX_REGEX_STEPS);
     for (String part : selector.isBlank() ? new String[0] : REQUIREMENT_SEPARATOR.split(text)) {
       Matcher requirement = REQUIREMENT.matcher(part.strip());
       if (!requirement.matches()) {
@@ -110,7 +110,7 @@ record KustomizeTarget(YamlNode target) {
   /** Formats the selector for messages, such as {@code kind Deployment, name kafka}. */
   @Override
   public String toString() {
-    return FIELDS.stream()
+    return SELECTOR_FIELDS.stream()
         .filter(field -> !target.textAt(field).isEmpty())
         .map(field -> field + " " + Texts.shortenForDisplay(target.textAt(field)))
         .collect(Collectors.joining(", "));

@@ -2,7 +2,7 @@ package io.github.kafkak3s.manifests.kustomize;
 
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * share one layer.
  */
 final class Layer {
-  final BuildNotes notes;
+  final BuildDiagnostics notes;
   final List<BuiltResource> resources = new ArrayList<>();
 
   /** The {@code configurations} documents, which add field specs for transformers. */
@@ -28,7 +28,7 @@ final class Layer {
   /** Whether objects may be missing because a listed resource could not be read. */
   boolean isIncomplete;
 
-  Layer(BuildNotes notes) {
+  Layer(BuildDiagnostics notes) {
     this.notes = notes;
   }
 
@@ -42,14 +42,14 @@ final class Layer {
   void addVar(YamlNode entry, BuiltResource source) {
     String name = entry.textAt("name");
     if (vars.keySet().stream().anyMatch(other -> other.textAt("name").equals(name))) {
-      notes.reject(entry, "the variable %s is declared twice".formatted(name), "use replacements");
+      notes.recordBuildError(entry, "the variable %s is declared twice".formatted(name), "use replacements");
     }
     vars.put(entry, source);
   }
 
-  void addExternal(YamlNode node, String description, Kustomized.External source) {
+  void addExternalSource(YamlNode node, String description, KustomizeOutcome.ExternalSource source) {
     notes.markUnresolved(List.of(), node, description);
-    notes.external.put(new Unresolved(node.place(), description), source);
+    notes.external.put(new UnresolvedConstruct(node.place(), description), source);
     isIncomplete = true;
   }
 
@@ -57,14 +57,14 @@ final class Layer {
    * Reports that a kustomization entry matches no object. Reports nothing if the layer is
    * incomplete, because the object may be in a resource that could not be read.
    */
-  void reportNoMatch(Kustomized.Effect effect, YamlNode node, String message, String help) {
+  void reportNoMatch(KustomizeOutcome.BuildEffect effect, YamlNode node, String message, String help) {
     if (!isIncomplete) {
-      notes.add(effect, node, message, help);
+      notes.recordProblem(effect, node, message, help);
     }
   }
 
   /** Returns the objects that match a predicate under their current or any earlier name. */
-  List<BuiltResource> find(Predicate<K8sObject> test) {
+  List<BuiltResource> findResources(Predicate<K8sObject> test) {
     return resources.stream()
         .filter(resource -> resource.matchesAnyIdentity(test))
         .toList();

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * built-in kinds, lists with an {@code x-kubernetes-patch-merge-key} are merged by that key, with
  * the patch's items first.
  */
-record StrategicMerge(BuiltResource resource, BuildNotes notes) {
-  private static final String DIRECTIVE = "$patch";
+record StrategicMerge(BuiltResource resource, BuildDiagnostics notes) {
+  private static final String PATCH_DIRECTIVE_KEY = "$patch";
   private static final String MERGE_BY_VALUE = ".";
   private static final Map<String, String> MERGE_KEYS = Map.ofEntries(
       Map.entry("containers", "name"),
@@ -43,7 +43,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
 
   /** Returns the patched object, or null if the patch deletes it. */
   YamlMap apply(YamlMap patch) {
-    return (YamlMap) merge("", removeDuplicateItems("", resource.object().node()), patch);
+    return (YamlMap) mergeValues("", removeDuplicateItems("", resource.object().node()), patch);
   }
 
   /**
@@ -54,26 +54,26 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     if (node instanceof YamlMap map) {
       YamlMap changed = map;
       for (YamlMap.Entry entry : map.entries()) {
-        changed = changed.with(entry.key(), removeDuplicateItems(entry.name(), entry.value()));
+        changed = changed.withEntry(entry.key(), removeDuplicateItems(entry.name(), entry.value()));
       }
       return changed;
     }
     String key = node instanceof YamlList ? mergeKeyOf(field) : "";
-    if (key.isEmpty() || !haveKeys(field, key, node.itemsAt())) {
+    if (key.isEmpty() || !requireMergeKeys(field, key, node.itemsAt())) {
       return node;
     }
     Map<String, YamlNode> items = new LinkedHashMap<>();
     node.itemsAt()
         .forEach(item -> items.put(
             mergeKeyValue(item, key) + secondaryKey(item), removeDuplicateItems("", item)));
-    return ((YamlList) node).with(List.copyOf(items.values()));
+    return ((YamlList) node).withItems(List.copyOf(items.values()));
   }
 
   /**
    * Returns whether all list items have the merge key. If not, marks the object as unresolved,
    * because Kustomize may then fail, drop the item or drop the whole list.
    */
-  private boolean haveKeys(String field, String key, List<YamlNode> items) {
+  private boolean requireMergeKeys(String field, String key, List<YamlNode> items) {
     List<YamlNode> without =
         items.stream().filter(item -> mergeKeyValue(item, key).isEmpty()).toList();
     for (YamlNode item : without) {
@@ -95,50 +95,50 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     return item.textAt("protocol") + item.textAt("whenUnsatisfiable");
   }
 
-  private YamlNode merge(String field, YamlNode base, YamlNode patch) {
+  private YamlNode mergeValues(String field, YamlNode base, YamlNode patch) {
     if (!YamlEdits.isNull(base) && base.getClass() != patch.getClass()) {
       String what = "%s of the patch must be %s, as in the object"
-          .formatted(Texts.shortenForDisplay(field), base.kind());
+          .formatted(Texts.shortenForDisplay(field), base.describeKind());
       if (resource.gap == null) {
-        notes.reject(patch, what, "write it as " + base.kind());
+        notes.recordBuildError(patch, what, "write it as " + base.describeKind());
       }
       return base;
     }
-    if (patch.textAt(DIRECTIVE).equals("delete")) {
+    if (patch.textAt(PATCH_DIRECTIVE_KEY).equals("delete")) {
       return null;
     }
     if (patch instanceof YamlMap map) {
-      return merge(base instanceof YamlMap old && !isReplacing(map) ? old : null, map);
+      return mergeMaps(base instanceof YamlMap old && !hasReplaceDirective(map) ? old : null, map);
     }
     if (patch instanceof YamlList list && !mergeKeyOf(field).isEmpty()) {
       List<YamlNode> items = new ArrayList<>(list.items());
       // A list item that contains only "$patch: replace" means that the patch replaces the whole
       // list.
       boolean isReplaced = items.removeIf(
-          item -> item instanceof YamlMap map && map.entries().size() == 1 && isReplacing(map));
+          item -> item instanceof YamlMap map && map.entries().size() == 1 && hasReplaceDirective(map));
       List<YamlNode> old =
           base instanceof YamlList there && !isReplaced ? there.items() : List.of();
-      if (!haveKeys(field, mergeKeyOf(field), items) && !old.isEmpty()) {
+      if (!requireMergeKeys(field, mergeKeyOf(field), items) && !old.isEmpty()) {
         return base;
       }
-      return (old.isEmpty() ? list : (YamlList) base).with(merge(mergeKeyOf(field), old, items));
+      return (old.isEmpty() ? list : (YamlList) base).withItems(mergeListsByKey(mergeKeyOf(field), old, items));
     }
     // Kustomize keeps the quoting of the old value, so patching "3" with 1 produces the string "1".
     boolean isQuoted = base instanceof YamlScalar old
         && !old.isPlain()
         && (resource.keepsOriginalQuotes
-            || ScalarTypes.implicitType(old.plain(old.text())).isPresent());
+            || ScalarTypes.implicitType(old.withPlainText(old.text())).isPresent());
     return isQuoted && patch instanceof YamlScalar value && value.isPlain()
-        ? value.with(value.text())
+        ? value.withText(value.text())
         : patch;
   }
 
-  private static boolean isReplacing(YamlMap map) {
-    return map.textAt(DIRECTIVE).equals("replace");
+  private static boolean hasReplaceDirective(YamlMap map) {
+    return map.textAt(PATCH_DIRECTIVE_KEY).equals("replace");
   }
 
   /** Merges two maps. A null value in the patch removes the key. */
-  private YamlMap merge(YamlMap base, YamlMap patch) {
+  private YamlMap mergeMaps(YamlMap base, YamlMap patch) {
     Map<String, YamlMap.Entry> entries =
         new LinkedHashMap<>(base == null ? Map.of() : base.byName());
     for (YamlMap.Entry entry : patch.entries()) {
@@ -146,8 +146,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
       YamlMap.Entry old = entries.get(name);
       YamlNode value = YamlEdits.isNull(entry.value())
           ? null
-          : merge(name, old == null ? null : old.value(), entry.value());
-      if (value == null || name.equals(DIRECTIVE)) {
+          : mergeValues(name, old == null ? null : old.value(), entry.value());
+      if (value == null || name.equals(PATCH_DIRECTIVE_KEY)) {
         entries.remove(name);
       } else {
         // A merged value keeps its source location in the base object. A replaced value gets the
@@ -158,14 +158,14 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
             new YamlMap.Entry(isJoined ? old.key() : entry.key(), value).asReplacementFor(old));
       }
     }
-    return (base == null ? patch : base).with(entries);
+    return (base == null ? patch : base).withEntries(entries);
   }
 
   /**
    * Merges two lists by key. If any item has a secondary key, existing items keep their order.
    * Kustomize drops a patch item if only one of the two matching items sets the secondary key.
    */
-  private List<YamlNode> merge(String key, List<YamlNode> base, List<YamlNode> patch) {
+  private List<YamlNode> mergeListsByKey(String key, List<YamlNode> base, List<YamlNode> patch) {
     boolean isInPlace = Stream.concat(base.stream(), patch.stream())
         .anyMatch(item -> !secondaryKey(item).isEmpty());
     Map<String, YamlNode> old = new LinkedHashMap<>();
@@ -177,9 +177,9 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     for (YamlNode item : patch) {
       String id = mergeKeyValue(item, key) + secondaryKey(item);
       boolean isOld = old.containsKey(id);
-      if (isOld && item instanceof YamlMap map && isReplacing(map)) {
-        notes.add(
-            Kustomized.Effect.IGNORED,
+      if (isOld && item instanceof YamlMap map && hasReplaceDirective(map)) {
+        notes.recordProblem(
+            KustomizeOutcome.BuildEffect.IGNORED,
             item,
             "$patch: replace does not replace an item of a list",
             "remove it, and set the fields that must go to null");
@@ -187,11 +187,11 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
       } else if (isOld
           || !seconds.contains(
               mergeKeyValue(item, key) + "/" + !secondaryKey(item).isEmpty())) {
-        YamlNode value = merge("", isInPlace ? old.get(id) : old.remove(id), item);
+        YamlNode value = mergeValues("", isInPlace ? old.get(id) : old.remove(id), item);
         boolean isOfPatch = value instanceof YamlMap map
             && map.entries().stream().allMatch(entry -> comesFromPatch(entry, (YamlMap) item));
         (isOld && isInPlace ? old : merged)
-            .put(id, isOfPatch ? ((YamlMap) item).with(((YamlMap) value).byName()) : value);
+            .put(id, isOfPatch ? ((YamlMap) item).withEntries(((YamlMap) value).byName()) : value);
       }
     }
     merged.putAll(old);
@@ -210,11 +210,11 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     K8sObject object = resource.object();
     if (!ApiGroups.isBuiltIn(object.group())
         || object.node().textAt("apiVersion").startsWith("apps/v1beta")
-        || object.is("ServiceAccount") && field.equals("imagePullSecrets")) {
+        || object.hasKind("ServiceAccount") && field.equals("imagePullSecrets")) {
       return "";
     }
     if (field.equals("ports")) {
-      return object.is("Service") ? "port" : object.workload().isPresent() ? "containerPort" : "";
+      return object.hasKind("Service") ? "port" : object.asWorkload().isPresent() ? "containerPort" : "";
     }
     return MERGE_KEYS.getOrDefault(field, "");
   }

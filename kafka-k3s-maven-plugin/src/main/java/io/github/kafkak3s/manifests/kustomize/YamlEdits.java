@@ -34,14 +34,14 @@ final class YamlEdits {
     return entry == null
         ? node
         : ((YamlMap) node)
-            .with(entry.key(), editAtPath(entry.value(), edit, withoutFirstSegment(path)));
+            .withEntry(entry.key(), editAtPath(entry.value(), edit, withoutFirstSegment(path)));
   }
 
   /** Applies an edit to each item of a list, to each value of a map, or to a scalar itself. */
   static YamlNode editEach(YamlNode node, UnaryOperator<YamlNode> edit) {
     if (node instanceof YamlList list) {
       List<YamlNode> items = list.items().stream().map(edit).toList();
-      return items.equals(list.items()) ? list : list.with(items);
+      return items.equals(list.items()) ? list : list.withItems(items);
     }
     if (node instanceof YamlMap map) {
       Map<String, YamlMap.Entry> entries = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ final class YamlEdits {
         isChanged |= value != old.value();
         entries.put(old.name(), new YamlMap.Entry(old.key(), value, old.originalKey()));
       }
-      return isChanged ? map.with(entries) : map;
+      return isChanged ? map.withEntries(entries) : map;
     }
     return edit.apply(node);
   }
@@ -73,7 +73,7 @@ final class YamlEdits {
   static UnaryOperator<YamlNode> textEdit(UnaryOperator<String> edit) {
     return node -> {
       String text = edit.apply(node.textAt());
-      return node instanceof YamlScalar old && !text.equals(old.textAt()) ? old.with(text) : node;
+      return node instanceof YamlScalar old && !text.equals(old.textAt()) ? old.withText(text) : node;
     };
   }
 
@@ -89,7 +89,7 @@ final class YamlEdits {
     other
         .byName()
         .forEach((name, entry) -> entries.put(name, entry.asReplacementFor(entries.get(name))));
-    return map.with(entries);
+    return map.withEntries(entries);
   }
 
   /**
@@ -98,18 +98,18 @@ final class YamlEdits {
    *
    * @param key the YAML node whose source location is given to newly created keys
    */
-  static YamlMap set(YamlMap map, YamlScalar key, YamlNode value, String... path) {
+  static YamlMap setAtPath(YamlMap map, YamlScalar key, YamlNode value, String... path) {
     if (isNull(value)) {
       return map;
     }
     if (path.length == 1) {
-      return map.with(key.with(path[0]), value);
+      return map.withEntry(key.withText(path[0]), value);
     }
     return map.at(path[0]) instanceof YamlMap there
-        ? map.with(
-            map.byName().get(path[0]).key(), set(there, key, value, withoutFirstSegment(path)))
-        : map.with(
-            key.with(path[0]), set(map.with(Map.of()), key, value, withoutFirstSegment(path)));
+        ? map.withEntry(
+            map.byName().get(path[0]).key(), setAtPath(there, key, value, withoutFirstSegment(path)))
+        : map.withEntry(
+            key.withText(path[0]), setAtPath(map.withEntries(Map.of()), key, value, withoutFirstSegment(path)));
   }
 
   private static String[] withoutFirstSegment(String[] path) {

@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.nodes;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.manifests.dns.ClusterDns;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.PodIdentity;
@@ -31,21 +31,21 @@ public final class ClusterReader {
   /**
    * A group of workloads, with the data used to decide which cluster they belong to.
    *
-   * @param members the configured quorum members, identified by pod if the pod is in the bundle
-   * @param hosts the resolved hosts of the quorum members
+   * @param quorumMembers the configured quorum members, identified by pod if the pod is in the bundle
+   * @param quorumHosts the resolved hosts of the quorum members
    */
-  private record Group(
+  private record WorkloadGroup(
       String namespace,
-      String label,
-      Set<String> members,
-      List<ResolvedHost> hosts,
+      String clusterLabel,
+      Set<String> quorumMembers,
+      List<ResolvedHost> quorumHosts,
       List<KafkaNode> nodes) {
 
-    static Group of(List<KafkaNode> nodes, ClusterDns dns) {
+    static WorkloadGroup of(List<KafkaNode> nodes, ClusterDns dns) {
       Workload workload = nodes.get(0).workload();
-      Group group = new Group(
+      WorkloadGroup group = new WorkloadGroup(
           workload.object().namespace(),
-          workload.podLabels().getOrDefault(KafkaCluster.LABEL, ""),
+          workload.podLabels().getOrDefault(KafkaCluster.CLUSTER_NAME_LABEL, ""),
           new HashSet<>(),
           new ArrayList<>(),
           new ArrayList<>(nodes));
@@ -56,36 +56,36 @@ public final class ClusterReader {
             servers.add(voter.host() + ":" + voter.port());
           }
         }
-        servers.addAll(node.declared().list(DynamicQuorum.BOOTSTRAP).orElse(List.of()));
-        Optional<NodeOption> zooKeeper = node.declared().findExplicit("zookeeper.connect");
+        servers.addAll(node.declaredConfig().listValue(DynamicQuorum.BOOTSTRAP_SERVERS_PROPERTY).orElse(List.of()));
+        Optional<NodeProperty> zooKeeper = node.declaredConfig().findExplicit("zookeeper.connect");
         if (zooKeeper.isPresent() && zooKeeper.get().value().isPresent()) {
           servers.add(zooKeeper.get().value().get());
         }
       }
       for (String server : servers) {
-        ResolvedHost host = dns.resolve(HostForm.withoutPort(server), workload);
-        group.hosts.add(host);
+        ResolvedHost host = dns.resolve(HostSyntax.withoutPort(server), workload);
+        group.quorumHosts.add(host);
         PodIdentity own =
             host.kind() == ResolvedHost.Kind.LOOPBACK ? nodes.get(0).pod() : null;
         PodIdentity pod = host.pod().orElse(own);
-        group.members.add(pod == null ? server : pod.workload().object().id() + "-" + pod.index());
+        group.quorumMembers.add(pod == null ? server : pod.workload().object().id() + "-" + pod.index());
       }
       return group;
     }
 
-    boolean isSameCluster(Group other) {
-      if (!K8sObject.maybeSameNamespace(namespace, other.namespace)) {
+    boolean isSameCluster(WorkloadGroup other) {
+      if (!K8sObject.mayBeSameNamespace(namespace, other.namespace)) {
         return false;
       }
-      if (!label.isEmpty() && !other.label.isEmpty()) {
-        return label.equals(other.label);
+      if (!clusterLabel.isEmpty() && !other.clusterLabel.isEmpty()) {
+        return clusterLabel.equals(other.clusterLabel);
       }
-      return !Collections.disjoint(members, other.members);
+      return !Collections.disjoint(quorumMembers, other.quorumMembers);
     }
 
     boolean hasOnlyRole(Role role) {
       for (KafkaNode node : nodes) {
-        if (!node.roles().equals(Set.of(role)) || node.isZooKeeper()) {
+        if (!node.roles().equals(Set.of(role)) || node.usesZooKeeper()) {
           return false;
         }
       }
@@ -97,55 +97,55 @@ public final class ClusterReader {
      * case if the group's quorum host names may be misspelt names of those controllers, or if
      * neither group configures a quorum.
      */
-    boolean mayReferTo(Group controllers) {
-      if (!K8sObject.maybeSameNamespace(namespace, controllers.namespace)
-          || !label.isEmpty() && !controllers.label.isEmpty() && !label.equals(controllers.label)) {
+    boolean mayReferTo(WorkloadGroup controllers) {
+      if (!K8sObject.mayBeSameNamespace(namespace, controllers.namespace)
+          || !clusterLabel.isEmpty() && !controllers.clusterLabel.isEmpty() && !clusterLabel.equals(controllers.clusterLabel)) {
         return false;
       }
-      if (members.isEmpty()) {
-        return controllers.members.isEmpty();
+      if (quorumMembers.isEmpty()) {
+        return controllers.quorumMembers.isEmpty();
       }
-      return hosts.stream()
+      return quorumHosts.stream()
           .anyMatch(host -> host.host().indexOf('.') < 0
               || host.kind() == ResolvedHost.Kind.NO_SERVICE
               || host.refersTo(controllers.nodes.get(0).workload()));
     }
 
-    void add(Group other) {
-      members.addAll(other.members);
-      hosts.addAll(other.hosts);
+    void mergeFrom(WorkloadGroup other) {
+      quorumMembers.addAll(other.quorumMembers);
+      quorumHosts.addAll(other.quorumHosts);
       nodes.addAll(other.nodes);
     }
   }
 
   /** Returns the clusters in the order of their first nodes. */
-  public static List<KafkaCluster> read(List<KafkaNode> nodes, ClusterDns dns) {
+  public static List<KafkaCluster> groupIntoClusters(List<KafkaNode> nodes, ClusterDns dns) {
     Map<Workload, List<KafkaNode>> byWorkload = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
       byWorkload.computeIfAbsent(node.workload(), each -> new ArrayList<>()).add(node);
     }
-    List<Group> groups = new ArrayList<>();
+    List<WorkloadGroup> groups = new ArrayList<>();
     for (List<KafkaNode> of : byWorkload.values()) {
-      join(Group.of(of, dns), groups);
+      mergeIntoMatchingGroups(WorkloadGroup.of(of, dns), groups);
     }
-    joinBrokers(groups);
+    mergeBrokerAndControllerGroups(groups);
     joinGroupsWithoutQuorum(groups);
     List<KafkaCluster> clusters = new ArrayList<>();
-    for (Group group : groups) {
+    for (WorkloadGroup group : groups) {
       clusters.add(toCluster(group));
     }
     return List.copyOf(clusters);
   }
 
-  private static void join(Group group, List<Group> groups) {
-    Group home = null;
-    for (Group other : List.copyOf(groups)) {
+  private static void mergeIntoMatchingGroups(WorkloadGroup group, List<WorkloadGroup> groups) {
+    WorkloadGroup home = null;
+    for (WorkloadGroup other : List.copyOf(groups)) {
       if (other.isSameCluster(group)) {
         if (home == null) {
           home = other;
-          home.add(group);
+          home.mergeFrom(group);
         } else {
-          home.add(other);
+          home.mergeFrom(other);
           groups.remove(other);
         }
       }
@@ -156,10 +156,10 @@ public final class ClusterReader {
   }
 
   /** If there is exactly one broker-only group and one controller-only group, merges them. */
-  private static void joinBrokers(List<Group> groups) {
-    List<Group> brokers = new ArrayList<>();
-    List<Group> controllers = new ArrayList<>();
-    for (Group group : groups) {
+  private static void mergeBrokerAndControllerGroups(List<WorkloadGroup> groups) {
+    List<WorkloadGroup> brokers = new ArrayList<>();
+    List<WorkloadGroup> controllers = new ArrayList<>();
+    for (WorkloadGroup group : groups) {
       if (group.hasOnlyRole(Role.BROKER)) {
         brokers.add(group);
       } else if (group.hasOnlyRole(Role.CONTROLLER)) {
@@ -169,32 +169,32 @@ public final class ClusterReader {
     if (brokers.size() == 1
         && controllers.size() == 1
         && brokers.get(0).mayReferTo(controllers.get(0))) {
-      Group home = groups.indexOf(brokers.get(0)) < groups.indexOf(controllers.get(0))
+      WorkloadGroup home = groups.indexOf(brokers.get(0)) < groups.indexOf(controllers.get(0))
           ? brokers.get(0)
           : controllers.get(0);
-      Group other = home == brokers.get(0) ? controllers.get(0) : brokers.get(0);
-      home.add(other);
+      WorkloadGroup other = home == brokers.get(0) ? controllers.get(0) : brokers.get(0);
+      home.mergeFrom(other);
       groups.remove(other);
     }
   }
 
-  private static void joinGroupsWithoutQuorum(List<Group> groups) {
-    for (Group group : List.copyOf(groups)) {
-      if (!group.members().isEmpty() || !group.label().isEmpty()) {
+  private static void joinGroupsWithoutQuorum(List<WorkloadGroup> groups) {
+    for (WorkloadGroup group : List.copyOf(groups)) {
+      if (!group.quorumMembers().isEmpty() || !group.clusterLabel().isEmpty()) {
         continue;
       }
-      List<Group> homes = groups.stream()
-          .filter(other -> !other.members().isEmpty()
-              && K8sObject.maybeSameNamespace(other.namespace(), group.namespace()))
+      List<WorkloadGroup> homes = groups.stream()
+          .filter(other -> !other.quorumMembers().isEmpty()
+              && K8sObject.mayBeSameNamespace(other.namespace(), group.namespace()))
           .toList();
       if (homes.size() == 1) {
-        homes.get(0).add(group);
+        homes.get(0).mergeFrom(group);
         groups.remove(group);
       }
     }
   }
 
-  private static KafkaCluster toCluster(Group group) {
+  private static KafkaCluster toCluster(WorkloadGroup group) {
     Optional<Voters> voters = DynamicQuorum.voters(group.nodes());
     for (KafkaNode node : group.nodes()) {
       voters = voters.isPresent() ? voters : node.voters();
@@ -206,8 +206,8 @@ public final class ClusterReader {
    * Parses a node's {@code controller.quorum.voters}. Returns empty if it is absent, unknown or
    * malformed.
    */
-  static Optional<Voters> parseVoters(Options declared) {
-    Optional<NodeOption> fact = declared.withImageDefaults("controller.quorum.voters");
+  static Optional<Voters> parseVoters(KafkaNodeConfig declared) {
+    Optional<NodeProperty> fact = declared.findExplicitOrImageDefault("controller.quorum.voters");
     if (fact.isEmpty() || fact.get().value().isEmpty()) {
       return Optional.empty();
     }

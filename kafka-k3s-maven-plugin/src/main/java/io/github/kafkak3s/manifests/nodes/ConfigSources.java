@@ -4,13 +4,13 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.manifests.objects.Container;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ConfigFile.Properties;
 import io.github.kafkak3s.manifests.start.ProcessLaunch;
 import io.github.kafkak3s.manifests.start.ResolvedPod;
-import io.github.kafkak3s.manifests.start.UnsetNamespace;
+import io.github.kafkak3s.manifests.start.NamespaceInference;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,23 +22,23 @@ import java.util.Set;
 final class ConfigSources {
   private final ResolvedPod node;
   private final OptionCatalogue catalogue;
-  private final UnsetNamespace namespace;
-  private final Set<Unresolved> unresolved = new LinkedHashSet<>();
+  private final NamespaceInference namespace;
+  private final Set<UnresolvedConstruct> unresolved = new LinkedHashSet<>();
 
-  ConfigSources(ResolvedPod node, OptionCatalogue catalogue, UnsetNamespace namespace) {
+  ConfigSources(ResolvedPod node, OptionCatalogue catalogue, NamespaceInference namespace) {
     this.node = node;
     this.catalogue = catalogue;
     this.namespace = namespace;
   }
 
   /** Returns the config sources that could not be analyzed so far. */
-  Set<Unresolved> unresolved() {
+  Set<UnresolvedConstruct> unresolved() {
     return unresolved;
   }
 
   /** Returns the configuration that Kafka actually receives. */
-  OptionsBuilder collectEffectiveConfig() {
-    return collect(false, Optional.empty());
+  KafkaNodeConfigBuilder collectEffectiveConfig() {
+    return collectConfig(false, Optional.empty());
   }
 
   /**
@@ -48,30 +48,30 @@ final class ConfigSources {
    * @param unreadFile a mounted properties file that appears to be meant for this node but is never
    *     read
    */
-  OptionsBuilder collectDeclaredConfig(Optional<ConfigFile> unreadFile) {
-    return collect(true, unreadFile);
+  KafkaNodeConfigBuilder collectDeclaredConfig(Optional<ConfigFile> unreadFile) {
+    return collectConfig(true, unreadFile);
   }
 
-  private OptionsBuilder collect(boolean isDeclared, Optional<ConfigFile> unreadFile) {
-    OptionsBuilder options = new OptionsBuilder(
-        node.main().environment(),
+  private KafkaNodeConfigBuilder collectConfig(boolean isDeclared, Optional<ConfigFile> unreadFile) {
+    KafkaNodeConfigBuilder options = new KafkaNodeConfigBuilder(
+        node.mainLaunch().environment(),
         isDeclared,
         node.pod().namespace().isEmpty() ? Optional.of(namespace) : Optional.empty());
     if (unreadFile.isPresent() && unreadFile.get().properties().isPresent()) {
-      options.addPropertiesFile(unreadFile.get().properties().get(), OptionOrigin.FILE);
+      options.addPropertiesFile(unreadFile.get().properties().get(), PropertyOrigin.FILE);
     }
-    switch (node.start().by()) {
+    switch (node.startMethod().mechanism()) {
       case IMAGE -> addEntrypointConfig(options);
       case COMMAND -> addCommandConfig(options);
       case UNKNOWN -> {
-        if (isDeclared && !node.image().isKnown()) {
-          addGuessedVariables(options);
+        if (isDeclared && !node.image().hasKnownEntrypoint()) {
+          addPropertiesGuessedFromEnvironment(options);
         }
         options.markIncomplete();
-        if (node.main().kind() == ProcessLaunch.Kind.OTHER) {
+        if (node.mainLaunch().kind() == ProcessLaunch.Kind.OTHER) {
           recordUnresolved("how this command starts Kafka");
         }
-        if (node.main().kind() == ProcessLaunch.Kind.ENTRYPOINT) {
+        if (node.mainLaunch().kind() == ProcessLaunch.Kind.ENTRYPOINT) {
           recordUnresolved(
               "how the image " + node.container().image().repository() + " starts Kafka");
         }
@@ -81,7 +81,7 @@ final class ConfigSources {
   }
 
   private void recordUnresolved(String description) {
-    unresolved.add(new Unresolved(node.main().program().place(), description));
+    unresolved.add(new UnresolvedConstruct(node.mainLaunch().program().place(), description));
   }
 
   /**
@@ -89,8 +89,8 @@ final class ConfigSources {
    * that it follows the conventions of the known images. If Bitnami's {@code KAFKA_CFG_} prefix is
    * in use, a plain {@code KAFKA_} variable counts only if it names a Kafka property.
    */
-  private void addGuessedVariables(OptionsBuilder options) {
-    boolean hasBoth = node.main().environment().all().stream()
+  private void addPropertiesGuessedFromEnvironment(KafkaNodeConfigBuilder options) {
+    boolean hasBoth = node.mainLaunch().environment().all().stream()
         .anyMatch(variable -> variable.name().startsWith("KAFKA_CFG_"));
     options.addEnvironmentVariables(variable -> KafkaImage.CONFLUENT
         .propertyForVariable(variable)
@@ -103,7 +103,7 @@ final class ConfigSources {
   }
 
   /** Adds the properties file that Kafka reads. Returns false if there is none. */
-  private boolean addFile(OptionsBuilder options) {
+  private boolean addPropertiesFileIfPresent(KafkaNodeConfigBuilder options) {
     Optional<LocatedText> text = node.propertiesFileText();
     Optional<ConfigFile> mounted = node.propertiesFileInUse();
     if (text.isPresent()) {
@@ -111,8 +111,8 @@ final class ConfigSources {
           mounted.isPresent() ? mounted.get().properties() : Optional.empty();
       Properties properties = known.isPresent() ? known.get() : Properties.of(text.get());
       options.addPropertiesFile(
-          properties, mounted.isPresent() ? OptionOrigin.FILE : OptionOrigin.SCRIPT);
-      if (properties.isPartial()) {
+          properties, mounted.isPresent() ? PropertyOrigin.FILE : PropertyOrigin.SCRIPT);
+      if (properties.mayHaveUnknownProperties()) {
         recordUnresolved("the whole file " + node.propertiesFilePath().orElseThrow()
             + ", which a script writes");
       }
@@ -120,26 +120,26 @@ final class ConfigSources {
     return text.isPresent();
   }
 
-  private void addCommandConfig(OptionsBuilder options) {
-    if (!addFile(options)) {
+  private void addCommandConfig(KafkaNodeConfigBuilder options) {
+    if (!addPropertiesFileIfPresent(options)) {
       options.markIncomplete();
       node.propertiesFilePath()
-          .map(path -> SampleConfig.propertiesAt(path, node.container(), node.main(), catalogue))
+          .map(path -> SampleConfig.propertiesAt(path, node.container(), node.mainLaunch(), catalogue))
           .ifPresent(
-              sample -> options.addImageDefaults(sample, node.main().program().place()));
+              sample -> options.addImageDefaults(sample, node.mainLaunch().program().place()));
       recordUnresolved(node.propertiesFilePath()
           .map(path -> "the file " + path + ", which is not in the bundle")
           .orElse("the properties file that Kafka is started with"));
     }
-    options.addOverrides(node.main().arguments());
+    options.addCommandLineOverrides(node.mainLaunch().arguments());
   }
 
-  private void addEntrypointConfig(OptionsBuilder options) {
+  private void addEntrypointConfig(KafkaNodeConfigBuilder options) {
     KafkaImage image = node.image();
-    if (node.changesEntrypoint()) {
+    if (node.modifiesEntrypointScripts()) {
       recordUnresolved("the image's entrypoint, parts of which the start script changes");
     }
-    boolean hasFile = addFile(options);
+    boolean hasFile = addPropertiesFileIfPresent(options);
     boolean mayHaveFile = !hasFile && recordUnavailableFile(options);
     boolean fileWins = hasFile && image == KafkaImage.BITNAMI;
     if (!fileWins) {
@@ -158,12 +158,12 @@ final class ConfigSources {
    * Looks for a properties file that the image may read from a mount whose content is not in the
    * bundle. Records the first such file as unresolved, and returns whether there is one.
    */
-  private boolean recordUnavailableFile(OptionsBuilder options) {
+  private boolean recordUnavailableFile(KafkaNodeConfigBuilder options) {
     for (String path : node.image().mountedPropertiesFiles()) {
-      if (node.files().mayHold(path)) {
+      if (node.files().isUnderUnknownMount(path)) {
         Optional<Container.Mount> mount = node.container().mountOf(path);
         options.markIncomplete();
-        unresolved.add(new Unresolved(
+        unresolved.add(new UnresolvedConstruct(
             mount.isPresent() ? mount.get().place() : node.container().envPlace(),
             "the file " + path + ", which is not in the bundle"));
         return true;
@@ -176,16 +176,16 @@ final class ConfigSources {
    * Adds the default for {@code listeners}. If that property is unset, the Apache and Confluent
    * images derive it from the advertised ports and bind to 0.0.0.0.
    */
-  private void addDerivedListeners(OptionsBuilder options) {
-    Optional<NodeOption> advertised = options.get("advertised.listeners");
+  private void addDerivedListeners(KafkaNodeConfigBuilder options) {
+    Optional<NodeProperty> advertised = options.get("advertised.listeners");
     if (options.get("listeners").isPresent()
-        || isController(options)
+        || isDedicatedController(options)
         || advertised.isEmpty()
-        || advertised.get().origin() == OptionOrigin.FILE) {
+        || advertised.get().origin() == PropertyOrigin.FILE) {
       return;
     }
     List<String> bound = new ArrayList<>();
-    for (ListenerAddress address : advertised.get().addresses()) {
+    for (ListenerAddress address : advertised.get().parseListenerAddresses()) {
       bound.add(address.name() + "://0.0.0.0:" + address.port());
     }
     if (!bound.isEmpty()) {
@@ -194,8 +194,8 @@ final class ConfigSources {
     }
   }
 
-  private static boolean isController(OptionsBuilder options) {
-    Optional<NodeOption> roles = options.get("process.roles");
+  private static boolean isDedicatedController(KafkaNodeConfigBuilder options) {
+    Optional<NodeProperty> roles = options.get("process.roles");
     return roles.isPresent() && roles.get().value().equals(Optional.of("controller"));
   }
 }

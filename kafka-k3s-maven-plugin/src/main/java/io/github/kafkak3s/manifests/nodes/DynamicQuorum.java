@@ -10,7 +10,7 @@ import java.util.Optional;
  * on the controllers' disks, but the provisioner makes every controller a voter.
  */
 public final class DynamicQuorum {
-  static final String BOOTSTRAP = "controller.quorum.bootstrap.servers";
+  static final String BOOTSTRAP_SERVERS_PROPERTY = "controller.quorum.bootstrap.servers";
 
   private DynamicQuorum() {}
 
@@ -21,10 +21,10 @@ public final class DynamicQuorum {
    */
   public static boolean isUsedBy(KafkaNode node) {
     int voters =
-        node.declared().list("controller.quorum.voters").map(List::size).orElse(0);
-    return node.workload().podLabels().containsKey(KafkaCluster.LABEL)
-        && node.declared().findExplicit(BOOTSTRAP).isPresent()
-        && node.declared().list(BOOTSTRAP).map(List::size).orElse(0) >= voters;
+        node.declaredConfig().listValue("controller.quorum.voters").map(List::size).orElse(0);
+    return node.workload().podLabels().containsKey(KafkaCluster.CLUSTER_NAME_LABEL)
+        && node.declaredConfig().findExplicit(BOOTSTRAP_SERVERS_PROPERTY).isPresent()
+        && node.declaredConfig().listValue(BOOTSTRAP_SERVERS_PROPERTY).map(List::size).orElse(0) >= voters;
   }
 
   /**
@@ -33,11 +33,11 @@ public final class DynamicQuorum {
    */
   public static Optional<Voters> voters(List<KafkaNode> nodes) {
     List<Voter> voters = new ArrayList<>();
-    Optional<NodeOption> servers = Optional.empty();
+    Optional<NodeProperty> servers = Optional.empty();
     for (KafkaNode node : nodes) {
       if (node.isController() && isUsedBy(node)) {
-        servers = servers.or(() -> node.declared().findExplicit(BOOTSTRAP));
-        node.declared().list(BOOTSTRAP).orElse(List.of()).stream()
+        servers = servers.or(() -> node.declaredConfig().findExplicit(BOOTSTRAP_SERVERS_PROPERTY));
+        node.declaredConfig().listValue(BOOTSTRAP_SERVERS_PROPERTY).orElse(List.of()).stream()
             .filter(server -> server.startsWith(node.podName() + "."))
             .flatMap(server -> node.nodeId().flatMap(id -> Voter.parse(id + "@" + server)).stream())
             .findFirst()

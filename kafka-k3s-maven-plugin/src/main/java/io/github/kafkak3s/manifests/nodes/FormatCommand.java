@@ -11,10 +11,10 @@ import java.util.Optional;
  *
  * @param clusterId the cluster ID, if known
  * @param clusterIdPlace the location where the ID is set, or where it should be set
- * @param isRandom whether a new cluster ID is generated on each start or in each pod
+ * @param hasRandomClusterId whether a new cluster ID is generated on each start or in each pod
  * @param guard the safeguard that stops a controller from formatting an empty disk
  * @param place the location of the format step
- * @param words the arguments after {@code format}, if known
+ * @param argumentTexts the arguments after {@code format}, if known
  * @param filesWrittenLater the files that are passed as arguments but do not exist yet, because the
  *     script writes them only later
  * @param missingConfigFile the path of the properties file passed to the command, if that file
@@ -28,13 +28,13 @@ public record FormatCommand(
     Formatter formatter,
     Optional<String> clusterId,
     Place clusterIdPlace,
-    boolean isRandom,
-    Guard guard,
+    boolean hasRandomClusterId,
+    EmptyDiskGuard guard,
     Place place,
-    List<ShellText> words,
+    List<ShellText> argumentTexts,
     List<String> filesWrittenLater,
     Optional<String> missingConfigFile,
-    Optional<Options> options,
+    Optional<KafkaNodeConfig> options,
     Optional<Container> container,
     Optional<FormatTarget> target) {
 
@@ -42,13 +42,13 @@ public record FormatCommand(
    * Returns the arguments after {@code format} for use in messages, with placeholders for unknown
    * parts.
    */
-  public List<String> arguments() {
-    return words.stream().map(ShellText::toString).toList();
+  public List<String> displayArguments() {
+    return argumentTexts.stream().map(ShellText::toString).toList();
   }
 
   /** Returns whether the arguments may disable Eligible Leader Replicas in a new cluster. */
   public boolean mayDisableEligibleLeaders() {
-    return arguments().stream()
+    return displayArguments().stream()
         .anyMatch(word -> word.contains("eligible.leader.replicas.version=0")
             || word.startsWith("--release-version")
             || word.equals("-r"));
@@ -70,7 +70,7 @@ public record FormatCommand(
    * The safeguard that stops a controller from formatting an empty disk. Without a safeguard, a
    * majority of empty voters could elect a leader and erase the cluster's metadata.
    */
-  public enum Guard {
+  public enum EmptyDiskGuard {
     /** No safeguard: the format command runs on every start. */
     NONE,
     /**

@@ -5,7 +5,7 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.Formatter;
-import io.github.kafkak3s.manifests.nodes.FormatCommand.Guard;
+import io.github.kafkak3s.manifests.nodes.FormatCommand.EmptyDiskGuard;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
 import io.github.kafkak3s.manifests.start.ConfigFile;
@@ -15,7 +15,7 @@ import io.github.kafkak3s.manifests.start.LocatedWord;
 import io.github.kafkak3s.manifests.start.ProcessLaunch;
 import io.github.kafkak3s.manifests.start.ProcessLaunch.FormatCall;
 import io.github.kafkak3s.manifests.start.ResolvedPod;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -24,13 +24,13 @@ import java.util.regex.Pattern;
 record FormatReader(
     ResolvedPod node, ManifestSet set, OptionCatalogue catalogue, boolean isZooKeeper) {
   /** The key in the generated ConfigMap that lists which empty disks may be formatted. */
-  private static final String POLICY = "format.policy";
+  private static final String FORMAT_POLICY_KEY = "format.policy";
 
   /**
    * The main class that generated pods run to query the other controllers before they format a
    * disk.
    */
-  private static final String PROGRAM = "io.github.kafkak3s.node.EmptyDisk";
+  private static final String EMPTY_DISK_MAIN_CLASS = "io.github.kafkak3s.node.EmptyDisk";
 
   /**
    * Matches commands that may format a disk indirectly: a wrapped kafka-storage call, the Java
@@ -41,13 +41,13 @@ record FormatReader(
 
   FormatCommand read() {
     List<ProcessLaunch> launches = node.launches();
-    ProcessLaunch main = node.main();
+    ProcessLaunch main = node.mainLaunch();
     for (ProcessLaunch launch : launches) {
-      if (!launch.formats().isEmpty()) {
-        return readScriptCall(launch, launch.formats().get(0));
+      if (!launch.formatCalls().isEmpty()) {
+        return readScriptCall(launch, launch.formatCalls().get(0));
       }
     }
-    if (node.changesEntrypoint()) {
+    if (node.modifiesEntrypointScripts()) {
       return withoutFormatStep(Formatter.UNKNOWN, main.program().place());
     }
     if (isZooKeeper && !node.image().isApache()) {
@@ -62,17 +62,17 @@ record FormatReader(
     for (ProcessLaunch launch : launches) {
       isFollowed &= launch.isFullyAnalyzed()
           && launch.kind() != ProcessLaunch.Kind.ENTRYPOINT
-          && launch.runs().stream().noneMatch(FormatReader::mayFormat);
+          && launch.runs().stream().noneMatch(FormatReader::mayFormatIndirectly);
     }
     return withoutFormatStep(
         isFollowed ? Formatter.NOTHING : Formatter.UNKNOWN, main.program().place());
   }
 
   /** Returns whether a script may format the disk without calling kafka-storage directly. */
-  private static boolean mayFormat(ScriptRun run) {
+  private static boolean mayFormatIndirectly(ScriptRun run) {
     return run.commands().stream()
             .anyMatch(command -> INDIRECT_FORMAT_CALL.matcher(command.text()).find())
-        || run.files().entrySet().stream()
+        || run.writtenFiles().entrySet().stream()
             .anyMatch(file -> file.getKey().endsWith("/meta.properties")
                 && !file.getValue().text().raw().isEmpty());
   }
@@ -82,17 +82,17 @@ record FormatReader(
   }
 
   private FormatCommand withoutFormatStep(Formatter formatter, Place place) {
-    return formatWithoutScript(formatter, Optional.empty(), envPlace(), false, place);
+    return createNonScriptCommand(formatter, Optional.empty(), envPlace(), false, place);
   }
 
-  private static FormatCommand formatWithoutScript(
+  private static FormatCommand createNonScriptCommand(
       Formatter formatter, Optional<String> id, Place idPlace, boolean isRandom, Place place) {
     return new FormatCommand(
         formatter,
         id,
         idPlace,
         isRandom,
-        Guard.NONE,
+        EmptyDiskGuard.NONE,
         place,
         List.of(),
         List.of(),
@@ -103,13 +103,13 @@ record FormatReader(
   }
 
   private FormatCommand readScriptCall(ProcessLaunch launch, FormatCall call) {
-    Optional<LocatedWord> id = call.value("--cluster-id", "-t");
+    Optional<LocatedWord> id = call.optionValue("--cluster-id", "-t");
     Optional<String> known = id.isPresent() ? id.get().valueIfKnown() : Optional.empty();
     if (known.isPresent() && known.get().isEmpty()) {
       known = Optional.empty();
     }
     Place place = id.isPresent() ? id.get().place() : call.program().place();
-    for (Variable variable : launch.environment().all()) {
+    for (EnvVariable variable : launch.environment().all()) {
       if (known.isPresent()
           && variable.name().endsWith("CLUSTER_ID")
           && variable.value().equals(known)) {
@@ -138,64 +138,64 @@ record FormatReader(
    */
   private Optional<FormatTarget> findFormatTarget(ProcessLaunch launch, FormatCall call) {
     long calls =
-        node.launches().stream().mapToLong(each -> each.formats().size()).sum();
+        node.launches().stream().mapToLong(each -> each.formatCalls().size()).sum();
     boolean isEdited = node.launches().stream()
-        .flatMap(each -> each.written().keySet().stream())
+        .flatMap(each -> each.writtenFiles().keySet().stream())
         .anyMatch(path -> path.endsWith("/meta.properties"));
     if (calls > 1
         || isEdited
-        || call.config().isEmpty()
+        || call.configPath().isEmpty()
         || call.missingConfigFile().isPresent()) {
       return Optional.empty();
     }
-    String path = call.config().get();
+    String path = call.configPath().get();
     LocatedText text = launch.files().get(path);
-    OptionsBuilder builder = new OptionsBuilder(launch.environment(), false, Optional.empty());
+    KafkaNodeConfigBuilder builder = new KafkaNodeConfigBuilder(launch.environment(), false, Optional.empty());
     if (text == null) {
       builder.markIncomplete();
       builder.addImageDefaults(
           SampleConfig.propertiesAt(path, call.container(), launch, catalogue),
           call.program().place());
-    } else if (Properties.of(text).isPartial()) {
+    } else if (Properties.of(text).mayHaveUnknownProperties()) {
       return Optional.empty();
     } else {
-      builder.addPropertiesFile(Properties.of(text), OptionOrigin.FILE);
+      builder.addPropertiesFile(Properties.of(text), PropertyOrigin.FILE);
     }
-    Options options = builder.build(catalogue, call.program().place());
+    KafkaNodeConfig options = builder.build(catalogue, call.program().place());
     return Optional.of(new FormatTarget(
         path,
         call.container(),
-        KafkaNode.idOption(options).flatMap(NodeOption::value).flatMap(Options::parseLong),
+        KafkaNode.nodeIdProperty(options).flatMap(NodeProperty::value).flatMap(KafkaNodeConfig::parseLong),
         new LogDirectoryReader(node.pod().workload(), call.container(), set, node.runs())
             .read(options, false)));
   }
 
-  private static Guard detectGuard(ProcessLaunch launch) {
+  private static EmptyDiskGuard detectGuard(ProcessLaunch launch) {
     for (LocatedText script : launch.scripts()) {
       String text = script.text().renderWithPlaceholder("");
-      if (text.contains(PROGRAM)) {
-        return Guard.CONTROLLERS;
+      if (text.contains(EMPTY_DISK_MAIN_CLASS)) {
+        return EmptyDiskGuard.CONTROLLERS;
       }
       for (ConfigFile file : launch.configs()) {
-        if (file.key().equals(POLICY) && text.contains(file.path())) {
+        if (file.key().equals(FORMAT_POLICY_KEY) && text.contains(file.path())) {
           boolean isOpen = file.text()
               .text()
               .renderWithPlaceholder("")
               .lines()
               .anyMatch("bootstrap=true"::equals);
-          return isOpen ? Guard.OPEN_POLICY : Guard.POLICY;
+          return isOpen ? EmptyDiskGuard.OPEN_POLICY : EmptyDiskGuard.POLICY;
         }
       }
     }
-    return Guard.NONE;
+    return EmptyDiskGuard.NONE;
   }
 
   /**
    * Returns the configuration that a format command reads, or empty if the command reads the same
    * file as Kafka.
    */
-  private Optional<Options> readFormatConfig(ProcessLaunch launch, FormatCall call) {
-    LocatedText text = call.config().map(launch.files()::get).orElse(null);
+  private Optional<KafkaNodeConfig> readFormatConfig(ProcessLaunch launch, FormatCall call) {
+    LocatedText text = call.configPath().map(launch.files()::get).orElse(null);
     boolean isKafkas = text == null
         || node.propertiesFileText()
             .filter(read -> read.text().equals(text.text()))
@@ -204,18 +204,18 @@ record FormatReader(
       return Optional.empty();
     }
     Properties properties = Properties.of(text);
-    OptionsBuilder options = new OptionsBuilder(launch.environment(), false, Optional.empty());
-    if (properties.isPartial()) {
+    KafkaNodeConfigBuilder options = new KafkaNodeConfigBuilder(launch.environment(), false, Optional.empty());
+    if (properties.mayHaveUnknownProperties()) {
       options.markIncomplete();
     }
-    options.addPropertiesFile(properties, OptionOrigin.FILE);
+    options.addPropertiesFile(properties, PropertyOrigin.FILE);
     List<ConfigFile.Entry> entries = properties.entries();
     Place first = entries.isEmpty() ? call.program().place() : entries.get(0).place();
     return Optional.of(options.build(catalogue, first));
   }
 
   private FormatCommand readEntrypointFormat(Environment environment) {
-    if (!node.image().isKnown()) {
+    if (!node.image().hasKnownEntrypoint()) {
       return withoutFormatStep(Formatter.UNKNOWN, envPlace());
     }
     return node.image() == KafkaImage.BITNAMI
@@ -227,26 +227,26 @@ record FormatReader(
     Optional<String> otherwise = node.image().defaultClusterId();
     Place place = envPlace();
     for (String name : node.image().clusterIdVariables()) {
-      Optional<Variable> variable = environment.get(name);
-      place = variable.map(Variable::valuePlace).orElse(place);
+      Optional<EnvVariable> variable = environment.get(name);
+      place = variable.map(EnvVariable::valuePlace).orElse(place);
       boolean isEmpty =
-          variable.flatMap(Variable::value).filter(String::isEmpty).isPresent();
+          variable.flatMap(EnvVariable::value).filter(String::isEmpty).isPresent();
       if (variable.isPresent() && !(isEmpty && otherwise.isPresent())) {
         return readEntrypointFormat(
             variable.get().value(), variable.get().valuePlace(), differsPerPod(variable.get()));
       }
     }
-    if (otherwise.isPresent() && environment.complete()) {
+    if (otherwise.isPresent() && environment.isComplete()) {
       return readEntrypointFormat(otherwise, place, false);
     }
     return withoutFormatStep(
-        environment.complete() ? Formatter.NOTHING : Formatter.UNKNOWN, envPlace());
+        environment.isComplete() ? Formatter.NOTHING : Formatter.UNKNOWN, envPlace());
   }
 
   /**
    * Returns whether a variable comes from a field that differs per pod: the UID or the IP address.
    */
-  private boolean differsPerPod(Variable variable) {
+  private boolean differsPerPod(EnvVariable variable) {
     return node.container().env().stream()
         .filter(entry -> entry.name().equals(variable.name()))
         .map(entry -> entry.node().textAt("valueFrom", "fieldRef", "fieldPath"))
@@ -263,7 +263,7 @@ record FormatReader(
   }
 
   private FormatCommand readEntrypointFormat(Optional<String> id, Place place, boolean isRandom) {
-    return formatWithoutScript(
+    return createNonScriptCommand(
         Formatter.IMAGE, id, place, isRandom, node.container().place());
   }
 }

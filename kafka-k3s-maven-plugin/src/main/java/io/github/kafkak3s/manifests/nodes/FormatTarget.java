@@ -22,14 +22,14 @@ public record FormatTarget(
     return directories.stream()
         .anyMatch(formatted -> node.logDirectories().stream()
             .anyMatch(
-                used -> location(formatted, container).equals(location(used, node.container()))));
+                used -> volumeLocationKey(formatted, container).equals(volumeLocationKey(used, node.container()))));
   }
 
   /**
    * Returns a key that identifies a directory in every container, even if the containers mount its
    * volume at different paths.
    */
-  private static List<String> location(LogDirectory directory, Container mountingContainer) {
+  private static List<String> volumeLocationKey(LogDirectory directory, Container mountingContainer) {
     return directory
         .mount()
         .map(mount -> List.of(

@@ -9,40 +9,40 @@ import java.util.List;
  */
 public final class InSyncProbe {
   /** The status that {@code node.ReadinessAgent} writes when all replicas are in sync. */
-  public static final String READY = "in sync";
+  public static final String IN_SYNC_STATUS = "in sync";
 
   /** The probe command. It prints the status so that it appears in the pod's events. */
-  private static final String COMMAND =
-      "read -r state <%s; echo \"$state\"; [ \"$state\" = '" + READY + "' ]";
+  private static final String COMMAND_TEMPLATE =
+      "read -r state <%s; echo \"$state\"; [ \"$state\" = '" + IN_SYNC_STATUS + "' ]";
 
-  private static final String AGENT = "-javaagent:%s/node.jar=";
+  private static final String AGENT_OPTION_TEMPLATE = "-javaagent:%s/node.jar=";
 
   private InSyncProbe() {}
 
   public static List<String> command(String file) {
-    return List.of("/bin/sh", "-c", COMMAND.formatted(file));
+    return List.of("/bin/sh", "-c", COMMAND_TEMPLATE.formatted(file));
   }
 
   public static String agentJvmOption(String directory, String properties, String file) {
-    return AGENT.formatted(directory) + properties + "," + file;
+    return AGENT_OPTION_TEMPLATE.formatted(directory) + properties + "," + file;
   }
 
-  public static boolean isAgent(String option) {
-    return option.startsWith("-javaagent:") && option.contains(AGENT.substring(AGENT.indexOf("/")));
+  public static boolean isAgentJvmOption(String option) {
+    return option.startsWith("-javaagent:") && option.contains(AGENT_OPTION_TEMPLATE.substring(AGENT_OPTION_TEMPLATE.indexOf("/")));
   }
 
   /** Returns whether the node's readiness probe is the generated in-sync probe. */
   public static boolean isUsedBy(KafkaNode node) {
     List<String> words = node.container().node().textsAt("readinessProbe", "exec", "command");
-    return isAgentProbe(words) || words.stream().anyMatch(word -> isScript(node, word));
+    return isAgentProbeCommand(words) || words.stream().anyMatch(word -> isLegacyProbeScript(node, word));
   }
 
-  private static boolean isAgentProbe(List<String> words) {
+  private static boolean isAgentProbeCommand(List<String> words) {
     if (words.size() != 3) {
       return false;
     }
     String line = words.get(2);
-    int file = COMMAND.indexOf("%s");
+    int file = COMMAND_TEMPLATE.indexOf("%s");
     int end = line.indexOf(';');
     return end > file && words.equals(command(line.substring(file, end)));
   }
@@ -51,7 +51,7 @@ public final class InSyncProbe {
    * Returns whether a path is the in-sync probe script, which calls a Kafka CLI tool. Only bundles
    * generated with an older defaults version use that script.
    */
-  private static boolean isScript(KafkaNode node, String path) {
+  private static boolean isLegacyProbeScript(KafkaNode node, String path) {
     ConfigFile file = node.resolvedPod().files().configs().get(path);
     return file != null
         && file.text().text().valueIfKnown().filter(InSyncScript::matches).isPresent();

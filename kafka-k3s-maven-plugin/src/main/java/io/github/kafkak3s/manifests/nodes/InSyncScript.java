@@ -10,16 +10,16 @@ import java.util.stream.Collectors;
  * with defaults version 5 use it. The script needs {@code POD_NAME} and a POSIX shell with
  * {@code sed}, {@code grep}, {@code tr} and {@code tail}, which both supported images provide.
  *
- * @param config the directory that contains {@code <pod>.properties}
- * @param scratch a writable directory
- * @param process a file such as {@code /proc/1/stat}, whose 22nd field changes on every restart
- * @param topics the {@code kafka-topics} command line, including connection arguments
+ * @param configDirectory the directory that contains {@code <pod>.properties}
+ * @param scratchDirectory a writable directory
+ * @param processStatFile a file such as {@code /proc/1/stat}, whose 22nd field changes on every restart
+ * @param topicsCommand the {@code kafka-topics} command line, including connection arguments
  */
-public record InSyncScript(String config, String scratch, String process, String topics) {
+public record InSyncScript(String configDirectory, String scratchDirectory, String processStatFile, String topicsCommand) {
   /** The script's ConfigMap key and file name. */
-  public static final String KEY = "in-sync.sh";
+  public static final String FILE_NAME = "in-sync.sh";
 
-  private static final String TEMPLATE = Resources.readText(InSyncScript.class, KEY);
+  private static final String TEMPLATE = Resources.readText(InSyncScript.class, FILE_NAME);
 
   /**
    * Matches the script with any parameter values, as long as each value is a single word or a
@@ -33,10 +33,10 @@ public record InSyncScript(String config, String scratch, String process, String
   /** Returns the script with the parameters filled in. */
   public String text() {
     return TEMPLATE
-        .replace("@config@", config)
-        .replace("@tmp@", scratch)
-        .replace("@process@", process)
-        .replace("@topics@", topics);
+        .replace("@config@", configDirectory)
+        .replace("@tmp@", scratchDirectory)
+        .replace("@process@", processStatFile)
+        .replace("@topics@", topicsCommand);
   }
 
   /** Returns whether a text is this script, with any parameter values. */

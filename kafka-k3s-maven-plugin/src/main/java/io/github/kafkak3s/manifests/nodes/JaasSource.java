@@ -1,9 +1,9 @@
 package io.github.kafkak3s.manifests.nodes;
 
 import io.github.kafkak3s.core.diagnostics.Place;
-import io.github.kafkak3s.core.kafka.JaasText;
-import io.github.kafkak3s.core.kafka.JaasText.Module;
-import io.github.kafkak3s.core.kafka.JaasText.Section;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig.LoginModuleEntry;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig.Section;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import java.util.List;
 import java.util.Locale;
@@ -16,18 +16,18 @@ import java.util.function.IntFunction;
  *
  * @param sourceName the name of the config property, or the path of the JAAS file
  * @param jaas the parsed JAAS configuration
- * @param places maps a 1-based line number to its source location
+ * @param lineLocations maps a 1-based line number to its source location
  */
 public record JaasSource(
-    String sourceName, boolean isFile, JaasText jaas, IntFunction<Place> places) {
+    String sourceName, boolean isFile, ParsedJaasConfig jaas, IntFunction<Place> lineLocations) {
   /** The JAAS config property. Brokers read it only with a listener and mechanism prefix. */
-  public static final String OPTION = "sasl.jaas.config";
+  public static final String JAAS_CONFIG_PROPERTY = "sasl.jaas.config";
 
   /** The JAAS file section used by listeners that have no section of their own. */
-  public static final String SECTION = "KafkaServer";
+  public static final String DEFAULT_SECTION = "KafkaServer";
 
   public static String jaasPropertyName(NodeListener listener, String mechanism) {
-    return listener.prefixedPropertyName(mechanism.toLowerCase(Locale.ROOT) + "." + OPTION);
+    return listener.prefixedPropertyName(mechanism.toLowerCase(Locale.ROOT) + "." + JAAS_CONFIG_PROPERTY);
   }
 
   /**
@@ -36,10 +36,10 @@ public record JaasSource(
    */
   public static Optional<JaasSource> of(KafkaNode node, NodeListener listener, String mechanism) {
     String name = jaasPropertyName(listener, mechanism);
-    Optional<NodeOption> written = node.declared().findExplicit(name);
+    Optional<NodeProperty> written = node.declaredConfig().findExplicit(name);
     return written.isEmpty()
         ? ofFile(node)
-        : JaasText.parsePropertyValue(written.get().text().raw())
+        : ParsedJaasConfig.parsePropertyValue(written.get().text().raw())
             .map(
                 jaas -> new JaasSource(name, false, jaas, line -> written.get().definitionPlace()));
   }
@@ -49,7 +49,7 @@ public record JaasSource(
     Optional<RequiredFile> needed = RequiredFile.jaasFile(node);
     for (ConfigFile file : node.files()) {
       if (needed.isPresent() && file.path().equals(needed.get().path())) {
-        return JaasText.parseFile(file.text().text().raw())
+        return ParsedJaasConfig.parseFile(file.text().text().raw())
             .map(jaas -> new JaasSource(file.path(), true, jaas, file.text()::placeOfLine));
       }
     }
@@ -57,14 +57,14 @@ public record JaasSource(
   }
 
   /** Returns the login modules that Kafka would find for a listener; may be empty. */
-  public List<Module> modules(NodeListener listener) {
-    String own = listener.name().toLowerCase(Locale.ROOT) + "." + SECTION;
-    List<Module> shared = List.of();
+  public List<LoginModuleEntry> modules(NodeListener listener) {
+    String own = listener.name().toLowerCase(Locale.ROOT) + "." + DEFAULT_SECTION;
+    List<LoginModuleEntry> shared = List.of();
     for (Section section : jaas.sections()) {
       if (!isFile || section.name().equals(own) && !section.modules().isEmpty()) {
         return section.modules();
       }
-      if (section.name().equals(SECTION)) {
+      if (section.name().equals(DEFAULT_SECTION)) {
         shared = section.modules();
       }
     }

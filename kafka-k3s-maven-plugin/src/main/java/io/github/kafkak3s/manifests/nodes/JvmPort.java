@@ -2,7 +2,7 @@ package io.github.kafkak3s.manifests.nodes;
 
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.manifests.objects.Ports;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,16 +14,16 @@ import java.util.regex.Pattern;
  * @param owner the component that opens the port
  * @param variable the environment variable that sets the port
  */
-public record JvmPort(Owner owner, int number, Variable variable) {
+public record JvmPort(JvmComponent owner, int number, EnvVariable variable) {
   /** A component of the JVM that opens a port. */
-  public enum Owner {
+  public enum JvmComponent {
     JMX("JMX"),
     AGENT("the Java agent"),
     DEBUGGER("the debugger");
 
     private final String displayName;
 
-    Owner(String displayName) {
+    JvmComponent(String displayName) {
       this.displayName = displayName;
     }
 
@@ -39,31 +39,31 @@ public record JvmPort(Owner owner, int number, Variable variable) {
 
   private static final List<String> JVM_OPTION_VARIABLES =
       List.of("KAFKA_JMX_OPTS", "KAFKA_OPTS", "EXTRA_ARGS", "JAVA_TOOL_OPTIONS");
-  private static final Pattern JMX =
+  private static final Pattern JMX_PORT_OPTION =
       Pattern.compile("-Dcom\\.sun\\.management\\.jmxremote\\.port=([0-9]{1,5})(?![0-9])");
 
   /** Matches the argument of the Prometheus JMX exporter agent: {@code [host:]port:config}. */
-  private static final Pattern AGENT =
+  private static final Pattern JMX_EXPORTER_AGENT_OPTION =
       Pattern.compile("-javaagent:[^ =]{1,512}=(?:[^ =:]{1,255}:)?([0-9]{1,5}):[^ ]");
 
   /** Matches the JDWP debug agent, which listens on a port only with {@code server=y}. */
-  private static final Pattern DEBUGGER = Pattern.compile(
+  private static final Pattern JDWP_AGENT_OPTION = Pattern.compile(
       "jdwp[=:](?=[^ ]{0,255}server=y)[^ ]{0,255}address=(?:[^ ,:]{1,255}:)?([0-9]{1,5})(?![0-9.])");
 
   /**
    * Returns the JVM ports that a Kafka node's environment variables configure, as far as they are
    * known.
    */
-  public static List<JvmPort> of(KafkaNode node) {
+  public static List<JvmPort> findAllIn(KafkaNode node) {
     List<JvmPort> ports = new ArrayList<>();
-    for (Variable variable : node.environment().all()) {
+    for (EnvVariable variable : node.environment().all()) {
       String text = variable.isSecret() ? "" : variable.value().orElse("");
       if (JMX_PORT_VARIABLES.contains(variable.name())) {
-        add(Owner.JMX, text.trim(), variable, ports);
+        addPortIfValid(JvmComponent.JMX, text.trim(), variable, ports);
       } else if (JVM_OPTION_VARIABLES.contains(variable.name())) {
-        addAll(Owner.JMX, JMX.matcher(text), variable, ports);
-        addAll(Owner.AGENT, AGENT.matcher(text), variable, ports);
-        addAll(Owner.DEBUGGER, DEBUGGER.matcher(text), variable, ports);
+        addMatchedPorts(JvmComponent.JMX, JMX_PORT_OPTION.matcher(text), variable, ports);
+        addMatchedPorts(JvmComponent.AGENT, JMX_EXPORTER_AGENT_OPTION.matcher(text), variable, ports);
+        addMatchedPorts(JvmComponent.DEBUGGER, JDWP_AGENT_OPTION.matcher(text), variable, ports);
       }
     }
     return List.copyOf(ports);
@@ -74,7 +74,7 @@ public record JvmPort(Owner owner, int number, Variable variable) {
   }
 
   public boolean isAgentPort() {
-    return owner != Owner.JMX;
+    return owner != JvmComponent.JMX;
   }
 
   /**
@@ -83,17 +83,17 @@ public record JvmPort(Owner owner, int number, Variable variable) {
    * environment the tools do not inherit, or if only the server reads the variable.
    */
   public boolean isOpenedByTools() {
-    return variable.source() != Variable.Source.SCRIPT
+    return variable.source() != EnvVariable.Source.SCRIPT
         && !List.of("KAFKA_JMX_PORT", "EXTRA_ARGS").contains(variable.name());
   }
 
-  private static void addAll(Owner owner, Matcher matcher, Variable variable, List<JvmPort> ports) {
+  private static void addMatchedPorts(JvmComponent owner, Matcher matcher, EnvVariable variable, List<JvmPort> ports) {
     while (matcher.find()) {
-      add(owner, matcher.group(1), variable, ports);
+      addPortIfValid(owner, matcher.group(1), variable, ports);
     }
   }
 
-  private static void add(Owner owner, String number, Variable variable, List<JvmPort> ports) {
+  private static void addPortIfValid(JvmComponent owner, String number, EnvVariable variable, List<JvmPort> ports) {
     if (Ports.parsePort(number) > 0) {
       ports.add(new JvmPort(owner, Ports.parsePort(number), variable));
     }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  */
 public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Voters> voters) {
   /** The label that holds the cluster name on generated objects and pods. */
-  public static final String LABEL = "kafka-k3s/cluster";
+  public static final String CLUSTER_NAME_LABEL = "kafka-k3s/cluster";
 
   public KafkaCluster {
     nodes = List.copyOf(nodes);
@@ -67,9 +67,9 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
   }
 
   /** Returns whether the roles, ID and configuration of every node are known. */
-  public boolean isComplete() {
+  public boolean isFullyAnalyzed() {
     for (KafkaNode node : nodes) {
-      if (!node.declared().complete() || node.roles().isEmpty() || node.nodeId().isEmpty()) {
+      if (!node.declaredConfig().isComplete() || node.roles().isEmpty() || node.nodeId().isEmpty()) {
         return false;
       }
     }
@@ -77,9 +77,9 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
   }
 
   /** Returns whether any node runs in ZooKeeper mode. */
-  public boolean isZooKeeper() {
+  public boolean usesZooKeeper() {
     for (KafkaNode node : nodes) {
-      if (node.isZooKeeper()) {
+      if (node.usesZooKeeper()) {
         return true;
       }
     }
@@ -91,7 +91,7 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
     return nodes.stream().map(KafkaNode::workload).distinct().toList();
   }
 
-  public KafkaRelease release() {
+  public KafkaRelease oldestRelease() {
     KafkaRelease oldest = nodes.get(0).release();
     for (KafkaNode node : nodes) {
       if (node.release().compareTo(oldest) < 0) {
@@ -102,8 +102,8 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
   }
 
   /** Returns whether the cluster has a dynamic quorum with known voters. */
-  public boolean isDynamic() {
-    return voters.isPresent() && voters.get().option().name().equals(DynamicQuorum.BOOTSTRAP);
+  public boolean hasDynamicQuorum() {
+    return voters.isPresent() && voters.get().property().name().equals(DynamicQuorum.BOOTSTRAP_SERVERS_PROPERTY);
   }
 
   /** Returns whether the cluster has a single node, as is typical for development. */

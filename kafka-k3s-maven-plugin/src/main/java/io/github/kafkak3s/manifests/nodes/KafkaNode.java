@@ -18,9 +18,9 @@ import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ContainerRun;
 import io.github.kafkak3s.manifests.start.Environment;
-import io.github.kafkak3s.manifests.start.KafkaStart;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
 import io.github.kafkak3s.manifests.start.ResolvedPod;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -38,12 +38,12 @@ import java.util.regex.Pattern;
  * @param release the Kafka release to check against: the release in the image tag, the nearest
  *     known release, or the newest if the tag has no version
  * @param isReleaseKnown whether the image tag identifies this release or its minor version
- * @param format how the node's disk is formatted
+ * @param formatCommand how the node's disk is formatted
  * @param unreadFiles the mounted Kafka properties files that no pod of the workload reads; empty if
  *     the startup could not be analyzed
- * @param declared the intended configuration: environment, arguments and a mounted properties file,
+ * @param declaredConfig the intended configuration: environment, arguments and a mounted properties file,
  *     even if that file is never read
- * @param effective the configuration that Kafka actually receives
+ * @param effectiveConfig the configuration that Kafka actually receives
  * @param nodeId the declared node ID, or empty if unknown or unset
  * @param roles the declared roles, inferred from voters and listeners if {@code process.roles} is
  *     unset; empty if unknown
@@ -56,10 +56,10 @@ public record KafkaNode(
     ResolvedPod resolvedPod,
     KafkaRelease release,
     boolean isReleaseKnown,
-    FormatCommand format,
+    FormatCommand formatCommand,
     List<ConfigFile> unreadFiles,
-    Options declared,
-    Options effective,
+    KafkaNodeConfig declaredConfig,
+    KafkaNodeConfig effectiveConfig,
     Optional<Integer> nodeId,
     Set<Role> roles,
     List<NodeListener> listeners,
@@ -68,7 +68,7 @@ public record KafkaNode(
     List<ContainerRun> runs) {
 
   private static final Pattern DATA_MOUNT_PATH = Pattern.compile(".*(data|logs?)(/.*)?");
-  private static final Pattern REFERENCE = Pattern.compile("[$][{(]?([A-Za-z_][A-Za-z0-9_]*)");
+  private static final Pattern VARIABLE_REFERENCE = Pattern.compile("[$][{(]?([A-Za-z_][A-Za-z0-9_]*)");
 
   /** Two nodes are equal if they represent the same pod. */
   @Override
@@ -111,7 +111,7 @@ public record KafkaNode(
   }
 
   /** Returns the uid that Kafka runs as: {@code runAsUser}, or the default of a known image. */
-  public Optional<String> user() {
+  public Optional<String> runAsUid() {
     String own = container().node().textAt("securityContext", "runAsUser");
     String written =
         own.isEmpty() ? workload().podSpec().textAt("securityContext", "runAsUser") : own;
@@ -123,15 +123,15 @@ public record KafkaNode(
 
   /** Returns the environment variables of the Kafka process. */
   public Environment environment() {
-    return resolvedPod.main().environment();
+    return resolvedPod.mainLaunch().environment();
   }
 
-  public KafkaStart start() {
-    return resolvedPod.start();
+  public KafkaStartMethod startMethod() {
+    return resolvedPod.startMethod();
   }
 
-  public boolean isStartedByImage() {
-    return start().by() == KafkaStart.By.IMAGE;
+  public boolean isStartedByImageEntrypoint() {
+    return startMethod().mechanism() == KafkaStartMethod.Mechanism.IMAGE;
   }
 
   /** Returns the pod template's volume that contains a path in the container, if any. */
@@ -143,10 +143,10 @@ public record KafkaNode(
    * Returns whether a listener's keystore and truststore are loaded by Kafka itself instead of a
    * custom SSL engine factory.
    */
-  public boolean loadsStores(NodeListener listener) {
-    return declared
-        .firstExplicit(List.of(
-            listener.prefixedPropertyName(CertificateReload.OPTION), CertificateReload.OPTION))
+  public boolean usesBuiltInSslEngineFactory(NodeListener listener) {
+    return declaredConfig
+        .findFirstExplicit(List.of(
+            listener.prefixedPropertyName(CertificateReload.ENGINE_FACTORY_PROPERTY), CertificateReload.ENGINE_FACTORY_PROPERTY))
         .map(option -> option.value().orElse("?").trim().matches("|org\\.apache\\.kafka\\..*"))
         .orElse(true);
   }
@@ -155,7 +155,7 @@ public record KafkaNode(
    * Returns whether the node reloads renewed certificates without a restart, as generated pods do.
    */
   public boolean reloadsCertificates() {
-    return declared.value(CertificateReload.OPTION).equals(Optional.of(CertificateReload.CLASS));
+    return declaredConfig.value(CertificateReload.ENGINE_FACTORY_PROPERTY).equals(Optional.of(CertificateReload.ENGINE_FACTORY_CLASS));
   }
 
   /**
@@ -172,12 +172,12 @@ public record KafkaNode(
   }
 
   /** Returns the config property that sets the node ID: {@code node.id} or {@code broker.id}. */
-  public Optional<NodeOption> idOption() {
-    return idOption(declared);
+  public Optional<NodeProperty> nodeIdProperty() {
+    return nodeIdProperty(declaredConfig);
   }
 
-  static Optional<NodeOption> idOption(Options declared) {
-    Optional<NodeOption> id = declared.withImageDefaults("node.id");
+  static Optional<NodeProperty> nodeIdProperty(KafkaNodeConfig declared) {
+    Optional<NodeProperty> id = declared.findExplicitOrImageDefault("node.id");
     return id.isPresent() ? id : declared.findExplicit("broker.id");
   }
 
@@ -201,11 +201,11 @@ public record KafkaNode(
   }
 
   /** Returns whether the node runs in ZooKeeper mode, which Kafka 4.0 removed. */
-  public boolean isZooKeeper() {
-    return isZooKeeper(declared);
+  public boolean usesZooKeeper() {
+    return usesZooKeeper(declaredConfig);
   }
 
-  static boolean isZooKeeper(Options declared) {
+  static boolean usesZooKeeper(KafkaNodeConfig declared) {
     return declared.findExplicit("process.roles").isEmpty()
         && declared.findExplicit("zookeeper.connect").isPresent();
   }
@@ -215,8 +215,8 @@ public record KafkaNode(
    * also works for releases that the config catalogue does not cover. Returns false if the tag has
    * no version.
    */
-  public boolean isBefore(Threshold threshold) {
-    return ReleaseReader.isBefore(threshold, container().image());
+  public boolean runsReleaseBefore(Threshold threshold) {
+    return DetectedRelease.isBefore(threshold, container().image());
   }
 
   /**
@@ -225,10 +225,10 @@ public record KafkaNode(
    * the files are then simply unused.
    */
   public List<ConfigFile> intendedConfigFiles() {
-    return isConfigured(effective) ? List.of() : unreadFiles;
+    return hasKraftOrZooKeeperConfig(effectiveConfig) ? List.of() : unreadFiles;
   }
 
-  static boolean isConfigured(Options effective) {
+  static boolean hasKraftOrZooKeeperConfig(KafkaNodeConfig effective) {
     boolean namesQuorum = effective.findExplicit("controller.quorum.voters").isPresent()
         || effective.findExplicit("controller.quorum.bootstrap.servers").isPresent();
     return namesQuorum
@@ -238,19 +238,19 @@ public record KafkaNode(
   }
 
   /** Returns the names of the variables referenced by a start script or by another variable. */
-  public Set<String> usedVariables() {
+  public Set<String> referencedVariableNames() {
     List<String> texts = new ArrayList<>();
     for (ContainerRun run : runs) {
       for (LocatedText script : run.scripts()) {
         texts.add(script.text().renderWithPlaceholder(""));
       }
     }
-    for (Variable variable : environment().all()) {
-      texts.add(variable.raw());
+    for (EnvVariable variable : environment().all()) {
+      texts.add(variable.rawValue());
     }
     Set<String> used = new HashSet<>();
     for (String text : texts) {
-      Matcher reference = REFERENCE.matcher(text);
+      Matcher reference = VARIABLE_REFERENCE.matcher(text);
       while (reference.find()) {
         used.add(reference.group(1));
       }
@@ -272,7 +272,7 @@ public record KafkaNode(
    * Returns whether any log directory survives the deletion of the pod. Returns true if the
    * directories are unknown.
    */
-  public boolean hasPersistentLog() {
+  public boolean hasPersistentLogDirectory() {
     for (LogDirectory directory : logDirectories) {
       if (directory.isPersistent()) {
         return true;
@@ -285,7 +285,7 @@ public record KafkaNode(
    * Returns whether this node's Kafka release fails to start when a controller listener binds to
    * 0.0.0.0 and has no separate advertised address. Only Kafka 3.9.0 has this bug (KAFKA-18281).
    */
-  public boolean rejectsWildcardController() {
+  public boolean rejectsWildcardControllerListener() {
     String tag = container().image().tag().orElse("");
     // Bitnami never published a 3.9 release after 3.9.0, so its tags 3 and 3.9 also mean Kafka
     // 3.9.0.
@@ -299,14 +299,14 @@ public record KafkaNode(
   /** Returns whether a Service selects this node's pod. */
   public boolean isSelectedBy(Service service) {
     return !service.selector().isEmpty()
-        && K8sObject.maybeSameNamespace(service.object().namespace(), namespace())
+        && K8sObject.mayBeSameNamespace(service.object().namespace(), namespace())
         && workload().isSelectedBy(service.selector(), index());
   }
 
   /** Returns the listener that binds to a port, if any. */
   public Optional<NodeListener> listenerAt(int port) {
     for (NodeListener listener : listeners) {
-      if (port > 0 && listener.bind().port() == port) {
+      if (port > 0 && listener.bindAddress().port() == port) {
         return Optional.of(listener);
       }
     }
@@ -315,25 +315,25 @@ public record KafkaNode(
 
   /** Returns the listener that a Service port targets, if any. */
   public Optional<NodeListener> listenerAt(Service.Port port) {
-    return listenerAt(Ports.resolve(workload(), port.target()).orElse(0));
+    return listenerAt(Ports.resolve(workload(), port.targetPort()).orElse(0));
   }
 
   /** Returns the SASL mechanisms enabled on a listener, or empty if unknown. */
-  public Optional<List<String>> mechanisms(NodeListener listener) {
-    return declared
-        .ofListener(listener.name(), "sasl.enabled.mechanisms")
-        .flatMap(NodeOption::value)
-        .map(Options::splitCommaList);
+  public Optional<List<String>> saslMechanisms(NodeListener listener) {
+    return declaredConfig
+        .findForListener(listener.name(), "sasl.enabled.mechanisms")
+        .flatMap(NodeProperty::value)
+        .map(KafkaNodeConfig::splitCommaList);
   }
 
   /**
    * Returns whether a listener is definitely advertised with an empty host, so that Kafka uses the
    * pod's host name. If {@code advertised.listeners} is unset, Kafka advertises the bind addresses.
    */
-  public boolean advertisesOwnName(NodeListener listener) {
-    Optional<NodeOption> advertised = advertisedListenersProperty();
+  public boolean advertisesPodHostName(NodeListener listener) {
+    Optional<NodeProperty> advertised = advertisedListenersProperty();
     String entries = advertised.isPresent()
-            && (declared.complete() || !advertised.get().name().equals("listeners"))
+            && (declaredConfig.isComplete() || !advertised.get().name().equals("listeners"))
         ? advertised.get().text().raw()
         : "";
     return ("," + entries.replace(" ", "").toUpperCase(Locale.ROOT))
@@ -344,10 +344,10 @@ public record KafkaNode(
    * Returns a listener's advertised host as written, including brackets and variables, or an empty
    * string if there is none.
    */
-  public String advertisedAsWritten(NodeListener listener) {
+  public String rawAdvertisedHost(NodeListener listener) {
     Matcher entry = Pattern.compile(
             "(?i)(?:^|,)\\s*" + Pattern.quote(listener.name()) + "://([^,]*):")
-        .matcher(advertisedListenersProperty().map(NodeOption::raw).orElse(""));
+        .matcher(advertisedListenersProperty().map(NodeProperty::rawValue).orElse(""));
     return entry.find() ? entry.group(1) : "";
   }
 
@@ -355,21 +355,21 @@ public record KafkaNode(
    * Returns the source location of {@code advertised.listeners}. If that property is unset, returns
    * the location of {@code listeners}.
    */
-  public Place advertisedPlace() {
+  public Place advertisedListenersPlace() {
     return advertisedListenersProperty().isPresent()
         ? advertisedListenersProperty().get().keyPlace()
-        : declared.placeOfAbsent();
+        : declaredConfig.placeForMissingProperty();
   }
 
-  private Optional<NodeOption> advertisedListenersProperty() {
-    Optional<NodeOption> advertised = declared.withImageDefaults("advertised.listeners");
-    return advertised.isPresent() ? advertised : declared.withDefaults("listeners");
+  private Optional<NodeProperty> advertisedListenersProperty() {
+    Optional<NodeProperty> advertised = declaredConfig.findExplicitOrImageDefault("advertised.listeners");
+    return advertised.isPresent() ? advertised : declaredConfig.findOrDefault("listeners");
   }
 
   public boolean isInterBrokerListener(NodeListener listener) {
     return isBroker()
         && !listener.isController()
-        && declared.isInterBrokerListener(listener.name());
+        && declaredConfig.isInterBrokerListener(listener.name());
   }
 
   /** Returns whether a listener carries inter-broker or controller traffic to this node. */
@@ -382,7 +382,7 @@ public record KafkaNode(
    * inter-broker listener is unknown.
    */
   public boolean mayBeInterNodeListener(NodeListener listener) {
-    Optional<String> between = declared.interBrokerListener();
+    Optional<String> between = declaredConfig.interBrokerListener();
     return listener.isController() || between.isEmpty() || between.get().equals(listener.name());
   }
 

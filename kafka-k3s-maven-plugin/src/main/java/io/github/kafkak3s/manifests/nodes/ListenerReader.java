@@ -22,17 +22,17 @@ public final class ListenerReader {
    * @param podIpListeners the names of the listeners that are advertised by the IP address of the
    *     pod
    */
-  static List<NodeListener> read(Options options, Set<String> podIpListeners) {
+  static List<NodeListener> read(KafkaNodeConfig options, Set<String> podIpListeners) {
     List<ListenerAddress> bound = parseAddresses(options, "listeners");
     Map<String, ListenerAddress> advertised = new LinkedHashMap<>();
     for (ListenerAddress address : parseAddresses(options, "advertised.listeners")) {
       advertised.putIfAbsent(address.name(), address);
     }
     Set<String> controllers = new HashSet<>();
-    for (String name : options.list("controller.listener.names").orElse(List.of())) {
+    for (String name : options.listValue("controller.listener.names").orElse(List.of())) {
       controllers.add(name.toUpperCase(Locale.ROOT));
     }
-    Optional<NodeOption> map = options.findExplicit("listener.security.protocol.map");
+    Optional<NodeProperty> map = options.findExplicit("listener.security.protocol.map");
     Map<String, SecurityProtocol> protocols = parseProtocolMap(options);
     List<NodeListener> listeners = new ArrayList<>();
     for (ListenerAddress address : bound) {
@@ -48,19 +48,19 @@ public final class ListenerReader {
           podIpListeners.contains(address.name()),
           isController,
           protocol,
-          ClientCertificate.of(options, address.name(), protocol)));
+          SslClientAuth.of(options, address.name(), protocol)));
     }
     return List.copyOf(listeners);
   }
 
-  private static List<ListenerAddress> parseAddresses(Options options, String name) {
-    return options.withDefaults(name).map(NodeOption::addresses).orElse(List.of());
+  private static List<ListenerAddress> parseAddresses(KafkaNodeConfig options, String name) {
+    return options.findOrDefault(name).map(NodeProperty::parseListenerAddresses).orElse(List.of());
   }
 
   /** Returns the security protocol of each listener, keyed by upper-case listener name. */
-  public static Map<String, SecurityProtocol> parseProtocolMap(Options options) {
+  public static Map<String, SecurityProtocol> parseProtocolMap(KafkaNodeConfig options) {
     Map<String, SecurityProtocol> protocols = new HashMap<>();
-    for (String pair : options.list("listener.security.protocol.map").orElse(List.of())) {
+    for (String pair : options.listValue("listener.security.protocol.map").orElse(List.of())) {
       int colon = pair.indexOf(':');
       Optional<SecurityProtocol> protocol = SecurityProtocol.findByName(pair.substring(colon + 1));
       if (colon > 0 && protocol.isPresent()) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * A directory from {@code log.dirs} or {@code metadata.log.dir}, and the storage that backs it.
  *
- * @param option the config property that sets the directory
+ * @param property the config property that sets the directory
  * @param mount the volume mount that contains the directory, if any
  * @param volume the volume claim template, PVC or volume, if any
  * @param shadowingImageVolume the path of a {@code VOLUME} declared by the image that is below the
@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 public record LogDirectory(
     String path,
-    NodeOption option,
+    NodeProperty property,
     Optional<Container.Mount> mount,
     Kind kind,
     Optional<YamlMap> volume,
@@ -50,7 +50,7 @@ public record LogDirectory(
   }
 
   /** Returns whether the directory is on a PVC or volume claim template. */
-  public boolean isOnClaim() {
+  public boolean isOnPvc() {
     return kind == Kind.CLAIM_TEMPLATE || kind == Kind.CLAIM;
   }
 
@@ -58,20 +58,20 @@ public record LogDirectory(
    * Returns whether the directory is on a PVC with the default storage class (local-path on K3s).
    */
   public boolean usesDefaultStorageClass() {
-    return isOnClaim()
+    return isOnPvc()
         && storageClass().isEmpty()
         && volume.filter(claim -> claim.at("spec") != null).isPresent();
   }
 
   /** Returns the PersistentVolumes in {@code objects} that the pod's PVC may bind to. */
-  public List<PersistentVolume> boundVolumes(List<K8sObject> objects, String pod) {
+  public List<PersistentVolume> findBindableVolumes(List<K8sObject> objects, String pod) {
     if (volume.isEmpty() || volume.get().at("spec") == null) {
       return List.of();
     }
     String claim =
         volume.get().textAt("metadata", "name") + (kind == Kind.CLAIM_TEMPLATE ? "-" + pod : "");
-    return PersistentVolume.of(objects).stream()
-        .filter(each -> each.isFor(claim, volume.get().at("spec")))
+    return PersistentVolume.findAllIn(objects).stream()
+        .filter(each -> each.mayBindToPvc(claim, volume.get().at("spec")))
         .toList();
   }
 
@@ -103,6 +103,6 @@ public record LogDirectory(
   public Place volumePlace() {
     return volume
         .map(YamlMap::place)
-        .orElse(mount.map(Container.Mount::place).orElse(option.keyPlace()));
+        .orElse(mount.map(Container.Mount::place).orElse(property.keyPlace()));
   }
 }

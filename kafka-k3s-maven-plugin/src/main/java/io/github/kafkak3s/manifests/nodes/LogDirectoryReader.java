@@ -25,22 +25,22 @@ record LogDirectoryReader(
    * assumed to be on its persistent volume, or in the container's file system if it has no such
    * volume.
    */
-  List<LogDirectory> read(Options options, boolean isCustomImage) {
+  List<LogDirectory> read(KafkaNodeConfig options, boolean isCustomImage) {
     Map<String, LogDirectory> directories = new LinkedHashMap<>();
-    Optional<NodeOption> dirs = options.withDefaults("log.dirs");
+    Optional<NodeProperty> dirs = options.findOrDefault("log.dirs");
     if (dirs.isEmpty()
         || dirs.get().value().isPresent() && dirs.get().value().get().isBlank()) {
-      dirs = options.withDefaults("log.dir");
+      dirs = options.findOrDefault("log.dir");
     }
     if (dirs.isPresent()) {
-      add(dirs.get(), directories);
+      addDirectoriesOf(dirs.get(), directories);
     }
-    Optional<NodeOption> metadata = options.findExplicit("metadata.log.dir");
+    Optional<NodeProperty> metadata = options.findExplicit("metadata.log.dir");
     if (metadata.isPresent()) {
-      add(metadata.get(), directories);
+      addDirectoriesOf(metadata.get(), directories);
     }
     if (directories.isEmpty() && isCustomImage && dirs.isEmpty()) {
-      return List.of(guessLogDirectory(options.placeOfAbsent()));
+      return List.of(guessLogDirectory(options.placeForMissingProperty()));
     }
     return List.copyOf(directories.values());
   }
@@ -53,16 +53,16 @@ record LogDirectoryReader(
       }
     }
     return resolveLogDirectory(
-        path, NodeOption.ofDefault("log.dirs", path, place, OptionOrigin.IMAGE));
+        path, NodeProperty.ofDefault("log.dirs", path, place, PropertyOrigin.IMAGE));
   }
 
-  private void add(NodeOption property, Map<String, LogDirectory> directories) {
-    for (String item : Options.splitCommaList(property.value().orElse(""))) {
+  private void addDirectoriesOf(NodeProperty property, Map<String, LogDirectory> directories) {
+    for (String item : KafkaNodeConfig.splitCommaList(property.value().orElse(""))) {
       String directory = item.startsWith("/") ? "" : container.node().textAt("workingDir");
       String path = ((directory.isEmpty() ? "" : directory + "/") + item)
           .replaceAll("/(?:[.]?/)++", "/")
           .replaceFirst("(?<=.)/$", "");
-      if (container.mountOf(path).isPresent() || !isLinked(path)) {
+      if (container.mountOf(path).isPresent() || !isReplacedBySymlink(path)) {
         directories.putIfAbsent(path, resolveLogDirectory(path, property));
       }
     }
@@ -72,7 +72,7 @@ record LogDirectoryReader(
    * Returns whether a script replaces the directory or an ancestor with a link, in which case the
    * directory's volume is unknown.
    */
-  private boolean isLinked(String path) {
+  private boolean isReplacedBySymlink(String path) {
     return runs.stream()
         .flatMap(run -> run.commands().stream())
         .filter(command -> command.name().equals("ln"))
@@ -80,7 +80,7 @@ record LogDirectoryReader(
         .anyMatch(link -> (path + "/").startsWith(link + "/"));
   }
 
-  private LogDirectory resolveLogDirectory(String path, NodeOption property) {
+  private LogDirectory resolveLogDirectory(String path, NodeProperty property) {
     Optional<Mount> mount = container.mountOf(path);
     if (mount.isEmpty()) {
       return new LogDirectory(
@@ -91,7 +91,7 @@ record LogDirectoryReader(
         template.isPresent() ? template : workload.volume(mount.get().volume());
     Kind kind = template.isPresent()
         ? Kind.CLAIM_TEMPLATE
-        : switch (workload.volumeSource(mount.get().volume())) {
+        : switch (workload.volumeSourceType(mount.get().volume())) {
           case "persistentVolumeClaim" -> Kind.CLAIM;
           case "emptyDir", "ephemeral" -> Kind.EMPTY_DIR;
           case "hostPath" -> Kind.HOST_PATH;

@@ -3,27 +3,27 @@ package io.github.kafkak3s.manifests.nodes;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import java.util.Optional;
 
 /**
  * A listener of a Kafka node.
  *
  * @param name the listener name in upper case
- * @param advertised the advertised address, if any
+ * @param advertisedAddress the advertised address, if any
  * @param isAdvertisedByPodIp whether the advertised host is the IP address of the pod
  * @param isController whether the listener is in {@code controller.listener.names}
  * @param protocol the security protocol, or empty if the protocol map has no entry
- * @param clientCertificate whether the listener requests a client certificate
+ * @param sslClientAuth whether the listener requests a client certificate
  */
 public record NodeListener(
     String name,
-    ListenerAddress bind,
-    Optional<ListenerAddress> advertised,
+    ListenerAddress bindAddress,
+    Optional<ListenerAddress> advertisedAddress,
     boolean isAdvertisedByPodIp,
     boolean isController,
     Optional<SecurityProtocol> protocol,
-    ClientCertificate clientCertificate) {
+    SslClientAuth sslClientAuth) {
   public String prefixedPropertyName(String name) {
     return ListenerOption.prefix(this.name) + name;
   }
@@ -32,7 +32,7 @@ public record NodeListener(
    * Returns whether the listener advertises a loopback address, as is needed for port forwarding.
    */
   public boolean isAdvertisedAsLocalhost() {
-    return advertised.isPresent() && HostForm.isLoopback(advertised.get().host());
+    return advertisedAddress.isPresent() && HostSyntax.isLoopback(advertisedAddress.get().host());
   }
 
   public boolean isSasl() {
@@ -54,7 +54,7 @@ public record NodeListener(
     return protocol.isPresent() && !isSecured();
   }
 
-  public boolean needsCertificate() {
-    return clientCertificate == ClientCertificate.REQUIRED;
+  public boolean requiresClientCertificate() {
+    return sslClientAuth == SslClientAuth.REQUIRED;
   }
 }

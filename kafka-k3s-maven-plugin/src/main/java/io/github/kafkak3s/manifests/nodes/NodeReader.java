@@ -11,16 +11,16 @@ import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.ImageRef;
 import io.github.kafkak3s.manifests.objects.PodIdentity;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.start.ConfigFile;
-import io.github.kafkak3s.manifests.start.ConfigObjects;
-import io.github.kafkak3s.manifests.start.KafkaStart;
+import io.github.kafkak3s.manifests.start.ConfigObjectCache;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
 import io.github.kafkak3s.manifests.start.Placeholders;
 import io.github.kafkak3s.manifests.start.ResolvedPod;
-import io.github.kafkak3s.manifests.start.StartReader;
-import io.github.kafkak3s.manifests.start.UnsetNamespace;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.PodStartupTracer;
+import io.github.kafkak3s.manifests.start.NamespaceInference;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -47,10 +47,10 @@ public final class NodeReader {
   private final ManifestSet set;
   private final Optional<KafkaRelease> declaredRelease;
   private final OptionCatalogues catalogues;
-  private final StartReader starts;
-  private final StartReader startsWithPodIp;
-  private final UnsetNamespace namespace;
-  private final Set<Unresolved> unknowns = new LinkedHashSet<>();
+  private final PodStartupTracer starts;
+  private final PodStartupTracer startsWithPodIp;
+  private final NamespaceInference namespace;
+  private final Set<UnresolvedConstruct> unknowns = new LinkedHashSet<>();
   private int pods;
 
   /**
@@ -63,14 +63,14 @@ public final class NodeReader {
     this.set = set;
     this.declaredRelease = declaredRelease;
     this.catalogues = catalogues;
-    ConfigObjects objects = new ConfigObjects(set);
-    this.starts = new StartReader(objects);
-    this.startsWithPodIp = new StartReader(objects, Optional.of(SAMPLE_POD_IP));
-    this.namespace = new UnsetNamespace(set.texts().values());
+    ConfigObjectCache objects = new ConfigObjectCache(set);
+    this.starts = new PodStartupTracer(objects);
+    this.startsWithPodIp = new PodStartupTracer(objects, Optional.of(SAMPLE_POD_IP));
+    this.namespace = new NamespaceInference(set.texts().values());
   }
 
   /** Returns the constructs that could not be analyzed so far. */
-  public Set<Unresolved> unknowns() {
+  public Set<UnresolvedConstruct> unresolvedConstructs() {
     return unknowns;
   }
 
@@ -83,7 +83,7 @@ public final class NodeReader {
     }
     List<ResolvedPod> started = new ArrayList<>();
     for (int index = 0; index < workload.replicas() && pods < Workload.MAX_PODS; index++) {
-      List<ResolvedPod> nodes = starts.read(new PodIdentity(workload, index));
+      List<ResolvedPod> nodes = starts.traceKafkaContainers(new PodIdentity(workload, index));
       if (nodes.isEmpty()) {
         break;
       }
@@ -91,14 +91,14 @@ public final class NodeReader {
       pods++;
     }
     if (pods == Workload.MAX_PODS && started.size() < workload.replicas()) {
-      unknowns.add(new Unresolved(
+      unknowns.add(new UnresolvedConstruct(
           workload.object().placeOf("spec", "replicas"),
           "the pods of the bundle beyond the first " + Workload.MAX_PODS));
     }
     Set<String> read = new HashSet<>();
     for (ResolvedPod node : started) {
       if (node.propertiesFileInUse().isPresent()) {
-        read.add(node.propertiesFileInUse().get().identity());
+        read.add(node.propertiesFileInUse().get().sourceKeyId());
       }
     }
     List<KafkaNode> nodes = new ArrayList<>();
@@ -116,14 +116,14 @@ public final class NodeReader {
   private void recordUnknownValues(List<KafkaNode> nodes) {
     Map<String, Place> places = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
-      for (NodeOption fact : node.effective().all()) {
-        if (fact.value().isEmpty() && !canIgnoreUnknownValue(fact, node.effective())) {
+      for (NodeProperty fact : node.effectiveConfig().allProperties()) {
+        if (fact.value().isEmpty() && !canIgnoreUnknownValue(fact, node.effectiveConfig())) {
           places.putIfAbsent(fact.name(), fact.valuePlace());
         }
       }
     }
     if (!places.isEmpty()) {
-      unknowns.add(new Unresolved(
+      unknowns.add(new UnresolvedConstruct(
           Collections.min(places.values()),
           "the value of " + String.join(", ", places.keySet()) + ", which is only known in the"
               + " running pods of " + nodes.get(0).workload().object().displayName()));
@@ -135,7 +135,7 @@ public final class NodeReader {
    * secret, if only listener host names are unknown, or if another rule reports that the source of
    * the value is missing.
    */
-  private static boolean canIgnoreUnknownValue(NodeOption property, Options options) {
+  private static boolean canIgnoreUnknownValue(NodeProperty property, KafkaNodeConfig options) {
     String name = property.name().replaceFirst("^listener\\.name\\.[^.]+\\.(?=ssl\\.)", "");
     Optional<KafkaOption> option = options.catalogue().findBrokerProperty(name);
     boolean isPassword = option.isPresent() && option.get().type() == KafkaOption.Type.PASSWORD
@@ -143,11 +143,11 @@ public final class NodeReader {
         || property.name().endsWith("password");
     boolean isHeld = property.variable().isPresent()
         && (property.variable().get().isSecret()
-            || property.variable().get().source() == Variable.Source.CONFIG_MAP);
-    boolean isProvided = Placeholders.findReferences(property.raw()).stream()
+            || property.variable().get().source() == EnvVariable.Source.CONFIG_MAP);
+    boolean isProvided = Placeholders.findReferences(property.rawValue()).stream()
         .anyMatch(reference -> !reference.provider().isEmpty());
     boolean isReadable =
-        property.name().endsWith("listeners") && !property.addresses().isEmpty();
+        property.name().endsWith("listeners") && !property.parseListenerAddresses().isEmpty();
     return isPassword
         || isReadable
         || isHeld
@@ -156,52 +156,52 @@ public final class NodeReader {
 
   private KafkaNode buildNode(ResolvedPod resolvedPod, Set<String> filesInUse) {
     ImageRef image = resolvedPod.container().image();
-    ReleaseReader release = ReleaseReader.of(image, declaredRelease);
+    DetectedRelease release = DetectedRelease.of(image, declaredRelease);
     KafkaNode node = buildNode(resolvedPod, filesInUse, release);
-    return node.isZooKeeper() && release.isGuess(image)
-        ? buildNode(resolvedPod, filesInUse, ReleaseReader.LAST_WITH_ZOOKEEPER)
+    return node.usesZooKeeper() && release.isGuess(image)
+        ? buildNode(resolvedPod, filesInUse, DetectedRelease.LAST_WITH_ZOOKEEPER)
         : node;
   }
 
   private KafkaNode buildNode(
-      ResolvedPod resolvedPod, Set<String> filesInUse, ReleaseReader release) {
+      ResolvedPod resolvedPod, Set<String> filesInUse, DetectedRelease release) {
     Container container = resolvedPod.container();
     Workload workload = resolvedPod.pod().workload();
-    if (!release.release().isKnown() && declaredRelease.isEmpty()) {
-      unknowns.add(new Unresolved(
+    if (!release.release().hasExactCatalogue() && declaredRelease.isEmpty()) {
+      unknowns.add(new UnresolvedConstruct(
           container.node().at("image").place(),
           "what is new in Kafka %s: it is checked as %s"
-              .formatted(release.release().version(), release.release().catalogue())));
+              .formatted(release.release().version(), release.release().catalogueVersion())));
     }
     OptionCatalogue catalogue = catalogues.of(release.release());
-    List<ConfigFile> unread = unreadFiles(resolvedPod, filesInUse);
+    List<ConfigFile> unread = findUnreadConfigFiles(resolvedPod, filesInUse);
     Optional<ConfigFile> readFile = resolvedPod.propertiesFileInUse();
     ConfigSources views = new ConfigSources(resolvedPod, catalogue, namespace);
-    Options effective =
-        views.collectEffectiveConfig().build(catalogue, placeOfAbsent(resolvedPod, readFile));
+    KafkaNodeConfig effective =
+        views.collectEffectiveConfig().build(catalogue, placeForMissingProperty(resolvedPod, readFile));
     Optional<ConfigFile> unreadFile =
-        resolvedPod.propertiesFileText().isPresent() || KafkaNode.isConfigured(effective)
+        resolvedPod.propertiesFileText().isPresent() || KafkaNode.hasKraftOrZooKeeperConfig(effective)
             ? Optional.empty()
             : intendedConfigFile(resolvedPod, unread);
-    Options declared = withRandomId(views.collectDeclaredConfig(unreadFile), resolvedPod, catalogue)
-        .build(catalogue, placeOfAbsent(resolvedPod, readFile.isPresent() ? readFile : unreadFile));
+    KafkaNodeConfig declared = withSampleNodeId(views.collectDeclaredConfig(unreadFile), resolvedPod, catalogue)
+        .build(catalogue, placeForMissingProperty(resolvedPod, readFile.isPresent() ? readFile : unreadFile));
     unknowns.addAll(resolvedPod.unresolved());
     unknowns.addAll(views.unresolved());
 
-    Optional<NodeOption> idFact = KafkaNode.idOption(declared);
+    Optional<NodeProperty> idFact = KafkaNode.nodeIdProperty(declared);
     Optional<Integer> nodeId = idFact.isPresent() && idFact.get().value().isPresent()
         ? parseNodeId(idFact.get().value().get())
         : Optional.empty();
     List<NodeListener> listeners =
-        ListenerReader.read(declared, advertisedByPodIp(resolvedPod, declared, unreadFile));
-    Set<Role> roles = resolvedPod.image().isKnown() || declared.complete()
+        ListenerReader.read(declared, findListenersAdvertisingPodIp(resolvedPod, declared, unreadFile));
+    Set<Role> roles = resolvedPod.image().hasKnownEntrypoint() || declared.isComplete()
         ? RoleReader.read(declared, nodeId, resolvedPod.podName(), listeners)
-        : RoleReader.readCustomImage(declared, resolvedPod);
+        : RoleReader.inferRolesOfCustomImage(declared, resolvedPod);
     return new KafkaNode(
         resolvedPod,
         release.release(),
         release.isKnown(),
-        new FormatReader(resolvedPod, set, catalogue, KafkaNode.isZooKeeper(declared)).read(),
+        new FormatReader(resolvedPod, set, catalogue, KafkaNode.usesZooKeeper(declared)).read(),
         unread,
         declared,
         effective,
@@ -209,7 +209,7 @@ public final class NodeReader {
         roles,
         listeners,
         new LogDirectoryReader(workload, container, set, resolvedPod.runs())
-            .read(declared, !resolvedPod.image().isKnown()),
+            .read(declared, !resolvedPod.image().hasKnownEntrypoint()),
         ClusterReader.parseVoters(declared),
         resolvedPod.runs());
   }
@@ -218,11 +218,11 @@ public final class NodeReader {
    * Substitutes an example value for {@code node.id} if it is derived from the random suffix of the
    * pod name.
    */
-  private OptionsBuilder withRandomId(
-      OptionsBuilder options, ResolvedPod resolvedPod, OptionCatalogue catalogue) {
-    if (!resolvedPod.pod().workload().object().is("StatefulSet")
+  private KafkaNodeConfigBuilder withSampleNodeId(
+      KafkaNodeConfigBuilder options, ResolvedPod resolvedPod, OptionCatalogue catalogue) {
+    if (!resolvedPod.pod().workload().object().hasKind("StatefulSet")
         && options.get("node.id").filter(id -> id.value().isEmpty()).isPresent()) {
-      starts.read(new PodIdentity(resolvedPod.pod().workload(), PodIdentity.EXAMPLE)).stream()
+      starts.traceKafkaContainers(new PodIdentity(resolvedPod.pod().workload(), PodIdentity.SAMPLE_POD_INDEX)).stream()
           .filter(example -> example.container().equals(resolvedPod.container()))
           .flatMap(example -> new ConfigSources(example, catalogue, namespace)
               .collectEffectiveConfig().get("node.id").stream())
@@ -237,8 +237,8 @@ public final class NodeReader {
    * pass through variables, scripts and files, so this method analyzes the pod's startup again with
    * a sample address.
    */
-  private Set<String> advertisedByPodIp(
-      ResolvedPod resolvedPod, Options declared, Optional<ConfigFile> unreadFile) {
+  private Set<String> findListenersAdvertisingPodIp(
+      ResolvedPod resolvedPod, KafkaNodeConfig declared, Optional<ConfigFile> unreadFile) {
     boolean readsPodIp = resolvedPod.pod().workload().allContainers().stream()
         .flatMap(container -> container.env().stream())
         .anyMatch(entry ->
@@ -246,18 +246,18 @@ public final class NodeReader {
     if (!readsPodIp || declared.value(ADVERTISED_LISTENERS).isPresent()) {
       return Set.of();
     }
-    return startsWithPodIp.read(resolvedPod.pod()).stream()
+    return startsWithPodIp.traceKafkaContainers(resolvedPod.pod()).stream()
         .filter(sample -> sample.container().equals(resolvedPod.container()))
         .map(sample -> new ConfigSources(sample, declared.catalogue(), namespace)
             .collectDeclaredConfig(unreadFile))
         .flatMap(options -> options.get(ADVERTISED_LISTENERS).stream())
-        .flatMap(option -> option.addresses().stream())
+        .flatMap(option -> option.parseListenerAddresses().stream())
         .filter(address -> address.host().equals(SAMPLE_POD_IP))
         .map(ListenerAddress::name)
         .collect(Collectors.toSet());
   }
 
-  private static Place placeOfAbsent(ResolvedPod resolvedPod, Optional<ConfigFile> file) {
+  private static Place placeForMissingProperty(ResolvedPod resolvedPod, Optional<ConfigFile> file) {
     Optional<ConfigFile.Properties> properties =
         file.isPresent() ? file.get().properties() : Optional.empty();
     if (properties.isEmpty() && resolvedPod.propertiesFileText().isPresent()) {
@@ -271,17 +271,17 @@ public final class NodeReader {
 
   /** Parses a node ID, which must be a non-negative 32-bit integer. */
   private static Optional<Integer> parseNodeId(String text) {
-    Optional<Long> id = Options.parseLong(text);
+    Optional<Long> id = KafkaNodeConfig.parseLong(text);
     return id.isPresent() && id.get() >= 0 && id.get() <= Integer.MAX_VALUE
         ? Optional.of(id.get().intValue())
         : Optional.empty();
   }
 
-  private static List<ConfigFile> unreadFiles(ResolvedPod resolvedPod, Set<String> filesInUse) {
+  private static List<ConfigFile> findUnreadConfigFiles(ResolvedPod resolvedPod, Set<String> filesInUse) {
     List<ConfigFile> unread = new ArrayList<>();
-    if (resolvedPod.start().by() != KafkaStart.By.UNKNOWN) {
-      for (ConfigFile file : resolvedPod.files().kafkaFiles()) {
-        if (!filesInUse.contains(file.identity()) && !resolvedPod.mayBeCopied(file)) {
+    if (resolvedPod.startMethod().mechanism() != KafkaStartMethod.Mechanism.UNKNOWN) {
+      for (ConfigFile file : resolvedPod.files().kafkaPropertiesFiles()) {
+        if (!filesInUse.contains(file.sourceKeyId()) && !resolvedPod.mayReadCopyOf(file)) {
           unread.add(file);
         }
       }
@@ -294,10 +294,10 @@ public final class NodeReader {
    */
   private static Optional<ConfigFile> intendedConfigFile(
       ResolvedPod resolvedPod, List<ConfigFile> unread) {
-    return switch (resolvedPod.start().by()) {
+    return switch (resolvedPod.startMethod().mechanism()) {
       case COMMAND -> Optional.empty();
       case IMAGE -> findBestMatchingFile(resolvedPod, unread);
-      case UNKNOWN -> findBestMatchingFile(resolvedPod, resolvedPod.files().kafkaFiles());
+      case UNKNOWN -> findBestMatchingFile(resolvedPod, resolvedPod.files().kafkaPropertiesFiles());
     };
   }
 

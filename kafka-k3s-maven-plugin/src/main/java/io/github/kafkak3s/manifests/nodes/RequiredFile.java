@@ -1,7 +1,7 @@
 package io.github.kafkak3s.manifests.nodes;
 
 import io.github.kafkak3s.manifests.start.Environment;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,20 +14,20 @@ import java.util.Optional;
  * @param path the expected path of the file
  * @param variable the variable that names the file
  */
-public record RequiredFile(String path, Variable variable) {
+public record RequiredFile(String path, EnvVariable variable) {
   private static final String JAAS_CONFIG_FLAG = "-Djava.security.auth.login.config=";
-  private static final String SECRETS = "/etc/kafka/secrets/";
+  private static final String SECRETS_DIRECTORY = "/etc/kafka/secrets/";
   private static final List<String> KEYSTORE_VARIABLES =
       List.of("KEYSTORE_FILENAME", "KEYSTORE_CREDENTIALS", "KEY_CREDENTIALS");
   private static final List<String> TRUSTSTORE_VARIABLES =
       List.of("TRUSTSTORE_FILENAME", "TRUSTSTORE_CREDENTIALS");
 
   /** Returns the files that a node requires, or an empty list if its image is unknown. */
-  public static List<RequiredFile> of(KafkaNode node) {
+  public static List<RequiredFile> findAllFor(KafkaNode node) {
     List<RequiredFile> files = new ArrayList<>();
     if (node.image().mapsAllKafkaVariables()) {
       jaasFile(node).ifPresent(files::add);
-      if (node.isStartedByImage()) {
+      if (node.isStartedByImageEntrypoint()) {
         addSslStoreFiles(node.environment(), files);
       }
     }
@@ -40,8 +40,8 @@ public record RequiredFile(String path, Variable variable) {
    */
   static Optional<RequiredFile> jaasFile(KafkaNode node) {
     boolean isKnown = node.image().mapsAllKafkaVariables();
-    Optional<Variable> options = node.environment().get("KAFKA_OPTS");
-    String text = options.flatMap(Variable::value).orElse("");
+    Optional<EnvVariable> options = node.environment().get("KAFKA_OPTS");
+    String text = options.flatMap(EnvVariable::value).orElse("");
     int at = text.lastIndexOf(JAAS_CONFIG_FLAG);
     if (isKnown && at >= 0 && node.listeners().stream().anyMatch(NodeListener::isSasl)) {
       String path = text.substring(at + JAAS_CONFIG_FLAG.length()).split("\\s", 2)[0];
@@ -53,20 +53,20 @@ public record RequiredFile(String path, Variable variable) {
   }
 
   private static void addSslStoreFiles(Environment environment, List<RequiredFile> files) {
-    boolean isSsl = environment.text("KAFKA_ADVERTISED_LISTENERS").orElse("").contains("SSL://");
-    if (!isSsl || !environment.lacks("KAFKA_SSL_KEYSTORE_LOCATION")) {
+    boolean isSsl = environment.knownValue("KAFKA_ADVERTISED_LISTENERS").orElse("").contains("SSL://");
+    if (!isSsl || !environment.isDefinitelyUnset("KAFKA_SSL_KEYSTORE_LOCATION")) {
       return;
     }
     List<String> names = new ArrayList<>(KEYSTORE_VARIABLES);
-    String asked = environment.text("KAFKA_SSL_CLIENT_AUTH").orElse("");
+    String asked = environment.knownValue("KAFKA_SSL_CLIENT_AUTH").orElse("");
     if (asked.equals("required") || asked.equals("requested")) {
       names.addAll(TRUSTSTORE_VARIABLES);
     }
     for (String name : names) {
-      Optional<Variable> variable = environment.get("KAFKA_SSL_" + name);
-      String file = variable.flatMap(Variable::value).orElse("");
+      Optional<EnvVariable> variable = environment.get("KAFKA_SSL_" + name);
+      String file = variable.flatMap(EnvVariable::value).orElse("");
       if (!file.isEmpty() && !variable.get().isSecret()) {
-        files.add(new RequiredFile(SECRETS + file, variable.get()));
+        files.add(new RequiredFile(SECRETS_DIRECTORY + file, variable.get()));
       }
     }
   }

@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.nodes;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.manifests.start.ResolvedPod;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -26,9 +26,9 @@ final class RoleReader {
    * Infers the roles for a custom image from {@code process.roles}, a variable such as
    * {@code KAFKA_ROLE}, or the workload and container names.
    */
-  static Set<Role> readCustomImage(Options options, ResolvedPod node) {
+  static Set<Role> inferRolesOfCustomImage(KafkaNodeConfig options, ResolvedPod node) {
     Set<Role> roles = configuredRoles(options);
-    for (Variable variable : node.main().environment().all()) {
+    for (EnvVariable variable : node.mainLaunch().environment().all()) {
       if (roles.isEmpty() && variable.name().matches(".*ROLES?")) {
         roles = parseRoles(variable.value().orElse(""));
       }
@@ -39,9 +39,9 @@ final class RoleReader {
         : roles;
   }
 
-  private static Set<Role> configuredRoles(Options options) {
+  private static Set<Role> configuredRoles(KafkaNodeConfig options) {
     return parseRoles(
-        options.withImageDefaults("process.roles").flatMap(NodeOption::value).orElse(""));
+        options.findExplicitOrImageDefault("process.roles").flatMap(NodeProperty::value).orElse(""));
   }
 
   private static Set<Role> parseRoles(String text) {
@@ -57,11 +57,11 @@ final class RoleReader {
   }
 
   static Set<Role> read(
-      Options options, Optional<Integer> nodeId, String podName, List<NodeListener> listeners) {
+      KafkaNodeConfig options, Optional<Integer> nodeId, String podName, List<NodeListener> listeners) {
     Set<Role> roles = EnumSet.noneOf(Role.class);
-    Optional<NodeOption> written = options.withImageDefaults("process.roles");
+    Optional<NodeProperty> written = options.findExplicitOrImageDefault("process.roles");
     if (written.isPresent()) {
-      List<String> words = Options.splitCommaList(written.get().value().orElse(""));
+      List<String> words = KafkaNodeConfig.splitCommaList(written.get().value().orElse(""));
       for (Role role : Role.values()) {
         if (words.contains(role.configValue())) {
           roles.add(role);
@@ -69,11 +69,11 @@ final class RoleReader {
       }
       return Collections.unmodifiableSet(roles);
     }
-    if (!options.complete()) {
+    if (!options.isComplete()) {
       return Set.of();
     }
     Optional<String> voters =
-        options.findExplicit("controller.quorum.voters").flatMap(NodeOption::value);
+        options.findExplicit("controller.quorum.voters").flatMap(NodeProperty::value);
     boolean votes = voters.flatMap(Voter::parseAll).orElse(List.of()).stream()
         .anyMatch(voter -> nodeId.filter(id -> id == voter.id()).isPresent()
             || voter.host().equals(podName)

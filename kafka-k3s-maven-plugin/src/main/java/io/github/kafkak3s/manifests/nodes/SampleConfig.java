@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
  * releases are known.
  */
 final class SampleConfig {
-  private static final String HOME = "/opt/kafka/";
+  private static final String KAFKA_HOME_DIRECTORY = "/opt/kafka/";
 
   /**
    * Matches the path of a sample properties file, either absolute or relative to Kafka's home
    * directory.
    */
-  private static final Pattern PATH = Pattern.compile(
+  private static final Pattern SAMPLE_FILE_PATH = Pattern.compile(
       "(?:/opt/kafka/|\\./)?(config/(kraft/)?(?:reconfig-)?(server|broker|controller)\\.properties)");
 
   private SampleConfig() {}
@@ -32,13 +32,13 @@ final class SampleConfig {
    */
   static Map<String, String> propertiesAt(
       String path, Container container, ProcessLaunch launch, OptionCatalogue catalogue) {
-    Matcher sample = PATH.matcher(path);
+    Matcher sample = SAMPLE_FILE_PATH.matcher(path);
     boolean isPublic = container.image().kafkaImageFamily().isApache()
         || container.image().shortRepository().equals("strimzi/kafka");
     if (!isPublic
         || !sample.matches()
-        || container.mountOf(HOME + sample.group(1)).isPresent()
-        || mayChange(launch, path.substring(path.lastIndexOf('/') + 1))) {
+        || container.mountOf(KAFKA_HOME_DIRECTORY + sample.group(1)).isPresent()
+        || mayModifySampleFile(launch, path.substring(path.lastIndexOf('/') + 1))) {
       return Map.of();
     }
     // Up to Kafka 3.9, the samples outside config/kraft are for ZooKeeper mode.
@@ -57,9 +57,9 @@ final class SampleConfig {
     return new TreeMap<>(Map.of("process.roles", roles, "node.id", id, "log.dirs", directory));
   }
 
-  private static boolean mayChange(ProcessLaunch launch, String fileName) {
+  private static boolean mayModifySampleFile(ProcessLaunch launch, String fileName) {
     return !launch.isFullyAnalyzed()
-        || launch.written().keySet().stream().anyMatch(path -> path.endsWith("/" + fileName))
+        || launch.writtenFiles().keySet().stream().anyMatch(path -> path.endsWith("/" + fileName))
         || launch.runs().stream()
             .flatMap(run -> run.commands().stream())
             .anyMatch(SampleConfig::mayEditConfig);

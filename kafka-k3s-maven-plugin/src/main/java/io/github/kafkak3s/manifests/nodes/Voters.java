@@ -9,10 +9,10 @@ import java.util.Set;
 /**
  * The quorum voters configured on a node.
  *
- * @param option the config property that defines the voters, usually
+ * @param property the config property that defines the voters, usually
  *     {@code controller.quorum.voters}
  */
-public record Voters(NodeOption option, List<Voter> voters) {
+public record Voters(NodeProperty property, List<Voter> voters) {
   public Set<Integer> ids() {
     Set<Integer> ids = new HashSet<>();
     for (Voter voter : voters) {

@@ -13,7 +13,7 @@ public final class CertificateSecrets {
    * Returns the names of the Secrets with node certificates, which the {@code secrets} goal
    * creates.
    */
-  public static Set<String> ofNodes(Collection<Workload> workloads) {
+  public static Set<String> nodeSecretNames(Collection<Workload> workloads) {
     return secretNamesOfVolumes(workloads, volume -> volume.equals("tls"));
   }
 
@@ -21,9 +21,9 @@ public final class CertificateSecrets {
    * Returns the names of the Secrets with listener-specific certificates, which are issued
    * externally.
    */
-  public static Set<String> ofListeners(Collection<Workload> workloads) {
+  public static Set<String> listenerSecretNames(Collection<Workload> workloads) {
     Set<String> names = secretNamesOfVolumes(workloads, volume -> volume.startsWith("tls-"));
-    names.removeAll(ofNodes(workloads));
+    names.removeAll(nodeSecretNames(workloads));
     return names;
   }
 

@@ -25,21 +25,21 @@ public record ConfigKey(
    * Returns the keys of a ConfigMap or Secret, in order. {@code stringData} overrides {@code data}.
    */
   public static Map<String, ConfigKey> of(K8sObject object) {
-    return object.keys();
+    return object.dataKeys();
   }
 
-  static Map<String, ConfigKey> read(K8sObject object) {
-    boolean isSecret = object.is("Secret");
+  static Map<String, ConfigKey> readKeys(K8sObject object) {
+    boolean isSecret = object.hasKind("Secret");
     Map<String, ConfigKey> held = new LinkedHashMap<>();
-    add(object, "data", isSecret, held);
-    add(object, "binaryData", true, held);
+    addKeysFromField(object, "data", isSecret, held);
+    addKeysFromField(object, "binaryData", true, held);
     if (isSecret) {
-      add(object, "stringData", false, held);
+      addKeysFromField(object, "stringData", false, held);
     }
     return held;
   }
 
-  private static void add(
+  private static void addKeysFromField(
       K8sObject object, String field, boolean isBase64, Map<String, ConfigKey> keys) {
     for (YamlMap.Entry entry : object.node().entriesAt(field)) {
       if (entry.value() instanceof YamlScalar scalar) {
@@ -48,7 +48,7 @@ public record ConfigKey(
         String key = entry.name();
         keys.put(
             key,
-            new ConfigKey(object, key, entry.keyPlace(), scalar, text.map(object::withVaultPaths)));
+            new ConfigKey(object, key, entry.keyPlace(), scalar, text.map(object::expandVaultPlaceholders)));
       }
     }
   }
@@ -72,7 +72,7 @@ public record ConfigKey(
 
   /** Returns the source location of a 1-based line of the value. */
   public Place placeOfLine(int line) {
-    return text.isPresent() && text.get().equals(object.withVaultPaths(scalar.text()))
+    return text.isPresent() && text.get().equals(object.expandVaultPlaceholders(scalar.text()))
         ? scalar.placeOfLine(line)
         : scalar.place();
   }

@@ -37,11 +37,11 @@ public record DisruptionBudget(K8sObject object, Selector selector) {
    */
   public OptionalInt maxEvictablePods(int pods) {
     if (!maxUnavailable().isEmpty()) {
-      OptionalInt away = PodShare.of(maxUnavailable(), pods, true);
+      OptionalInt away = PodCountParser.parse(maxUnavailable(), pods, true);
       return away.isEmpty() ? away : OptionalInt.of(Math.min(pods, away.getAsInt()));
     }
     OptionalInt stay =
-        minAvailable().isEmpty() ? OptionalInt.of(pods) : PodShare.of(minAvailable(), pods, true);
+        minAvailable().isEmpty() ? OptionalInt.of(pods) : PodCountParser.parse(minAvailable(), pods, true);
     return stay.isEmpty() ? stay : OptionalInt.of(Math.max(0, pods - stay.getAsInt()));
   }
 
@@ -49,7 +49,7 @@ public record DisruptionBudget(K8sObject object, Selector selector) {
   public int countSelectedPods(List<Workload> workloads) {
     int pods = 0;
     for (Workload workload : workloads) {
-      if (selector.selectsSinglePods()) {
+      if (selector.usesPerPodLabel()) {
         for (int index = 0; index < Math.min(workload.replicas(), Workload.MAX_PODS); index++) {
           pods += covers(workload, index) ? 1 : 0;
         }
@@ -62,7 +62,7 @@ public record DisruptionBudget(K8sObject object, Selector selector) {
 
   /** Returns whether this budget selects the workload's pod with the given index. */
   public boolean covers(Workload workload, int index) {
-    return mayCover(workload) && workload.isSelectedBy(selector, index);
+    return hasSelectorInNamespaceOf(workload) && workload.isSelectedBy(selector, index);
   }
 
   /**
@@ -70,11 +70,11 @@ public record DisruptionBudget(K8sObject object, Selector selector) {
    * nothing.
    */
   public boolean covers(Workload workload) {
-    return mayCover(workload) && workload.isSelectedBy(selector);
+    return hasSelectorInNamespaceOf(workload) && workload.isSelectedBy(selector);
   }
 
-  private boolean mayCover(Workload workload) {
+  private boolean hasSelectorInNamespaceOf(Workload workload) {
     return object.node().at("spec", "selector") != null
-        && K8sObject.maybeSameNamespace(object.namespace(), workload.object().namespace());
+        && K8sObject.mayBeSameNamespace(object.namespace(), workload.object().namespace());
   }
 }

@@ -47,7 +47,7 @@ public record ImageRef(
   }
 
   /** Returns the shell behind {@code /bin/sh} in this image, or an empty string if unknown. */
-  public String shell() {
+  public String defaultShell() {
     return kafkaImageFamily().shell(tag.orElse(""));
   }
 
@@ -55,17 +55,17 @@ public record ImageRef(
    * Returns whether two references have the same digest but tags with different versions. The
    * digest determines the image, so one tag must be wrong.
    */
-  public boolean contradicts(ImageRef other) {
+  public boolean hasSameDigestButOtherVersion(ImageRef other) {
     if (digest.isEmpty() || !digest.equals(other.digest)) {
       return false;
     }
-    String version = version();
-    String otherVersion = other.version();
+    String version = versionPrefix();
+    String otherVersion = other.versionPrefix();
     return !version.startsWith(otherVersion) && !otherVersion.startsWith(version);
   }
 
   /** Returns the tag's version with a trailing dot, such as {@code 4.3.1.}, or an empty string. */
-  private String version() {
+  private String versionPrefix() {
     Matcher matcher = VERSION.matcher(tag.orElse(""));
     return matcher.matches() ? matcher.group(1) + "." : "";
   }

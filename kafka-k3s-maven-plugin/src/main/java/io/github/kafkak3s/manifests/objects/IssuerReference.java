@@ -15,13 +15,13 @@ public record IssuerReference(String group, String kind, String name, String nam
    */
   public static final Duration MIN_CA_LIFETIME = Duration.ofDays(365);
 
-  private static final String GROUP = "cert-manager.io";
+  private static final String CERT_MANAGER_API_GROUP = "cert-manager.io";
 
   public static IssuerReference of(K8sObject certificate) {
     String group = certificate.node().textAt("spec", "issuerRef", "group");
     String kind = certificate.node().textAt("spec", "issuerRef", "kind");
     return new IssuerReference(
-        group.isEmpty() ? GROUP : group,
+        group.isEmpty() ? CERT_MANAGER_API_GROUP : group,
         kind.isEmpty() ? "Issuer" : kind,
         certificate.node().textAt("spec", "issuerRef", "name"),
         certificate.namespace());
@@ -29,7 +29,7 @@ public record IssuerReference(String group, String kind, String name, String nam
 
   /** Returns whether a controller other than cert-manager implements the issuer. */
   public boolean isExternal() {
-    return !group.equals(GROUP);
+    return !group.equals(CERT_MANAGER_API_GROUP);
   }
 
   public boolean isClusterIssuer() {
@@ -41,10 +41,10 @@ public record IssuerReference(String group, String kind, String name, String nam
    */
   public Optional<K8sObject> findIn(List<K8sObject> objects) {
     return objects.stream()
-        .filter(each -> !isExternal() && each.is(kind) && each.group().equals(GROUP))
+        .filter(each -> !isExternal() && each.hasKind(kind) && each.group().equals(CERT_MANAGER_API_GROUP))
         .filter(each -> each.name().equals(name))
         .filter(
-            each -> isClusterIssuer() || K8sObject.maybeSameNamespace(each.namespace(), namespace))
+            each -> isClusterIssuer() || K8sObject.mayBeSameNamespace(each.namespace(), namespace))
         .findFirst();
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * them.
  */
 public final class K8sObject {
-  public static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
+  public static final String ARGO_CD_SYNC_OPTIONS_ANNOTATION = "argocd.argoproj.io/sync-options";
 
   /**
    * Fragments of annotation and label names that make a controller add keys to a Secret or
@@ -58,7 +58,7 @@ public final class K8sObject {
   }
 
   /** Returns the object as written in its source file, before any Kustomize transformation. */
-  public K8sObject written() {
+  public K8sObject beforeKustomize() {
     return written;
   }
 
@@ -82,16 +82,16 @@ public final class K8sObject {
   }
 
   /** Returns this object as a workload, or empty if it does not create pods. */
-  public Optional<Workload> workload() {
+  public Optional<Workload> asWorkload() {
     if (workload == null) {
       workload = Workload.of(this);
     }
     return workload;
   }
 
-  Map<String, ConfigKey> keys() {
+  Map<String, ConfigKey> dataKeys() {
     if (keys == null) {
-      keys = Collections.unmodifiableMap(ConfigKey.read(this));
+      keys = Collections.unmodifiableMap(ConfigKey.readKeys(this));
     }
     return keys;
   }
@@ -121,12 +121,12 @@ public final class K8sObject {
   }
 
   /** Returns whether two namespaces may be the same: they are equal, or either is unspecified. */
-  public static boolean maybeSameNamespace(String one, String other) {
+  public static boolean mayBeSameNamespace(String one, String other) {
     return one.isEmpty() || other.isEmpty() || one.equals(other);
   }
 
   /** Returns whether the object has the given kind, in any API group. */
-  public boolean is(String expectedKind) {
+  public boolean hasKind(String expectedKind) {
     return kind.equals(expectedKind);
   }
 
@@ -181,25 +181,25 @@ public final class K8sObject {
 
   /** Returns whether this is an Argo CD resource or has an Argo CD annotation. */
   public boolean usesArgoCd() {
-    return group().equals("argoproj.io") || isAnnotated("argocd.argoproj.io/");
+    return group().equals("argoproj.io") || hasAnnotationWithPrefix("argocd.argoproj.io/");
   }
 
   /** Returns whether the object has an Argo CD sync option, such as {@code Prune=false}. */
   public boolean hasSyncOption(String option) {
-    return node.textAt("metadata", "annotations", SYNC_OPTIONS).contains(option);
+    return node.textAt("metadata", "annotations", ARGO_CD_SYNC_OPTIONS_ANNOTATION).contains(option);
   }
 
   /** Returns whether this is a Flux resource or has a Flux annotation. */
   public boolean usesFlux() {
-    return group().endsWith(".toolkit.fluxcd.io") || isAnnotated("kustomize.toolkit.fluxcd.io/");
+    return group().endsWith(".toolkit.fluxcd.io") || hasAnnotationWithPrefix("kustomize.toolkit.fluxcd.io/");
   }
 
   /**
    * Rewrites the {@code <key>} placeholders of the Argo CD Vault Plugin to the form
    * {@code <path:key>}, if this object's annotations enable the plugin.
    */
-  public String withVaultPaths(String text) {
-    boolean isReplaced = isAnnotated("avp.kubernetes.io/path")
+  public String expandVaultPlaceholders(String text) {
+    boolean isReplaced = hasAnnotationWithPrefix("avp.kubernetes.io/path")
         && !annotations().getOrDefault("avp.kubernetes.io/ignore", "").equals("true");
     return isReplaced ? text.replaceAll("<([^<>\\n]++)>", "<path:$1>") : text;
   }
@@ -214,10 +214,10 @@ public final class K8sObject {
 
   /** Returns whether an annotation makes a controller replicate this object to other namespaces. */
   public boolean isReplicatedByController() {
-    return REPLICATION_ANNOTATIONS.stream().anyMatch(this::isAnnotated);
+    return REPLICATION_ANNOTATIONS.stream().anyMatch(this::hasAnnotationWithPrefix);
   }
 
-  private boolean isAnnotated(String prefix) {
+  private boolean hasAnnotationWithPrefix(String prefix) {
     for (YamlMap.Entry annotation : node.entriesAt("metadata", "annotations")) {
       if (annotation.name().startsWith(prefix)) {
         return true;

@@ -13,7 +13,7 @@ public record NetworkPolicy(K8sObject object, Selector selector) {
   }
 
   public boolean covers(Workload workload) {
-    return K8sObject.maybeSameNamespace(object.namespace(), workload.object().namespace())
+    return K8sObject.mayBeSameNamespace(object.namespace(), workload.object().namespace())
         && workload.isSelectedBy(selector);
   }
 

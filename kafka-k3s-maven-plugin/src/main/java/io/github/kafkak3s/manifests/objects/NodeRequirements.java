@@ -16,25 +16,25 @@ import java.util.function.Function;
  * in the Kubernetes documentation.
  */
 public final class NodeRequirements {
-  public static final String HOSTNAME = "kubernetes.io/hostname";
-  public static final String ZONE = "topology.kubernetes.io/zone";
-  public static final String ARCHITECTURE = "kubernetes.io/arch";
-  public static final String OPERATING_SYSTEM = "kubernetes.io/os";
+  public static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
+  public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+  public static final String ARCHITECTURE_LABEL = "kubernetes.io/arch";
+  public static final String OPERATING_SYSTEM_LABEL = "kubernetes.io/os";
 
   /** Maps deprecated labels and equivalent fields to the standard label. */
   private static final Map<String, String> LABEL_ALIASES = Map.of(
       "beta.kubernetes.io/arch",
-      ARCHITECTURE,
+      ARCHITECTURE_LABEL,
       "beta.kubernetes.io/os",
-      OPERATING_SYSTEM,
+      OPERATING_SYSTEM_LABEL,
       "failure-domain.beta.kubernetes.io/zone",
-      ZONE,
+      ZONE_LABEL,
       "k3s.io/hostname",
-      HOSTNAME,
+      HOSTNAME_LABEL,
       "nodeName",
-      HOSTNAME,
+      HOSTNAME_LABEL,
       "metadata.name",
-      HOSTNAME);
+      HOSTNAME_LABEL);
 
   private final List<Requirement> selected;
   private final List<List<Requirement>> terms;
@@ -72,7 +72,7 @@ public final class NodeRequirements {
       return LABEL_ALIASES.getOrDefault(key, key);
     }
 
-    private boolean isList() {
+    private boolean listsAllowedValues() {
       return operator.isEmpty() || operator.equals("In");
     }
 
@@ -129,11 +129,11 @@ public final class NodeRequirements {
   }
 
   /** Returns the allowed values of a label, or empty if any value is allowed. */
-  public Optional<Set<String>> values(String label) {
-    Optional<Set<String>> values = values(selected, label);
+  public Optional<Set<String>> allowedValues(String label) {
+    Optional<Set<String>> values = allowedValues(selected, label);
     Set<String> ofTerms = new LinkedHashSet<>();
     for (List<Requirement> term : terms) {
-      Optional<Set<String>> ofTerm = values(term, label);
+      Optional<Set<String>> ofTerm = allowedValues(term, label);
       if (ofTerm.isEmpty()) {
         return values;
       }
@@ -146,10 +146,10 @@ public final class NodeRequirements {
     return Optional.of(ofTerms);
   }
 
-  private static Optional<Set<String>> values(List<Requirement> requirements, String label) {
+  private static Optional<Set<String>> allowedValues(List<Requirement> requirements, String label) {
     Optional<Set<String>> values = Optional.empty();
     for (Requirement each : requirements) {
-      if (each.isList() && each.label().equals(label)) {
+      if (each.listsAllowedValues() && each.label().equals(label)) {
         Set<String> listed = new LinkedHashSet<>(each.values());
         values.ifPresent(listed::retainAll);
         values = Optional.of(listed);

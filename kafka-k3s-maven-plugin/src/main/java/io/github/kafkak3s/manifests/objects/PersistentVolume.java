@@ -7,12 +7,12 @@ import java.util.Optional;
 
 /** A PersistentVolume defined in a bundle. */
 public record PersistentVolume(K8sObject object) {
-  private static final String CLASS = "storageClassName";
+  private static final String STORAGE_CLASS_FIELD = "storageClassName";
 
-  public static List<PersistentVolume> of(List<K8sObject> objects) {
+  public static List<PersistentVolume> findAllIn(List<K8sObject> objects) {
     List<PersistentVolume> volumes = new ArrayList<>();
     for (K8sObject object : objects) {
-      if (object.is("PersistentVolume")) {
+      if (object.hasKind("PersistentVolume")) {
         volumes.add(new PersistentVolume(object));
       }
     }
@@ -24,17 +24,17 @@ public record PersistentVolume(K8sObject object) {
    * an existing StorageClass object.
    */
   public String storageClass() {
-    String written = object.node().textAt("spec", CLASS);
+    String written = object.node().textAt("spec", STORAGE_CLASS_FIELD);
     return written.isEmpty()
         ? object.annotations().getOrDefault("volume.beta.kubernetes.io/storage-class", "")
         : written;
   }
 
   /** Returns whether a volume claim template of the workload uses this volume's storage class. */
-  public boolean isFor(Workload workload) {
+  public boolean matchesPvcTemplateOf(Workload workload) {
     return !storageClass().isEmpty()
         && workload.claimTemplates().stream()
-            .anyMatch(claim -> claim.textAt("spec", CLASS).equals(storageClass()));
+            .anyMatch(claim -> claim.textAt("spec", STORAGE_CLASS_FIELD).equals(storageClass()));
   }
 
   /**
@@ -44,10 +44,10 @@ public record PersistentVolume(K8sObject object) {
    * @param name the name of the PVC
    * @param spec the {@code spec} of the PVC
    */
-  public boolean isFor(String name, YamlNode spec) {
+  public boolean mayBindToPvc(String name, YamlNode spec) {
     String asked = spec.textAt("volumeName");
     String reserved = object.node().textAt("spec", "claimRef", "name");
-    return (spec.textAt(CLASS).equals(storageClass()) || spec.at(CLASS) == null && !asked.isEmpty())
+    return (spec.textAt(STORAGE_CLASS_FIELD).equals(storageClass()) || spec.at(STORAGE_CLASS_FIELD) == null && !asked.isEmpty())
         && (asked.isEmpty() || asked.equals(object.name()))
         && (reserved.isEmpty() || reserved.equals(name));
   }
@@ -55,9 +55,9 @@ public record PersistentVolume(K8sObject object) {
   /**
    * Returns the Kubernetes node that the volume is pinned to, or empty unless there is exactly one.
    */
-  public Optional<String> host() {
+  public Optional<String> pinnedNodeName() {
     return NodeRequirements.ofVolume(object)
-        .values(NodeRequirements.HOSTNAME)
+        .allowedValues(NodeRequirements.HOSTNAME_LABEL)
         .filter(hosts -> hosts.size() == 1)
         .map(hosts -> hosts.iterator().next());
   }

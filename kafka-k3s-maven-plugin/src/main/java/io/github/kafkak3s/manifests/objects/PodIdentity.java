@@ -6,11 +6,11 @@ import java.util.Optional;
 /**
  * Identifies one pod of a workload and provides its name, host name and downward API fields.
  *
- * @param index the zero-based index of the pod, or {@link #EXAMPLE}
+ * @param index the zero-based index of the pod, or {@link #SAMPLE_POD_INDEX}
  */
 public record PodIdentity(Workload workload, int index) {
   /** The index of a made-up pod whose name ends in a sample random suffix. */
-  public static final int EXAMPLE = -1;
+  public static final int SAMPLE_POD_INDEX = -1;
 
   /**
    * The sample value for the random suffix of a generated pod name. It contains letters, because
@@ -20,7 +20,7 @@ public record PodIdentity(Workload workload, int index) {
 
   static final String INDEX_LABEL = "apps.kubernetes.io/pod-index";
   static final String NAME_LABEL = "statefulset.kubernetes.io/pod-name";
-  private static final int FIRST_PODS = 16;
+  private static final int LOW_ORDINAL_POD_COUNT = 16;
 
   /**
    * Returns whether a file such as {@code kafka-57.properties} belongs to another pod with a high
@@ -28,7 +28,7 @@ public record PodIdentity(Workload workload, int index) {
    * a script may hard-code one of those file names by mistake.
    */
   public boolean belongsToOtherHighOrdinalPod(String file) {
-    if (workload.replicas() <= FIRST_PODS) {
+    if (workload.replicas() <= LOW_ORDINAL_POD_COUNT) {
       return false;
     }
     int dot = file.indexOf('.', workload.object().name().length());
@@ -36,7 +36,7 @@ public record PodIdentity(Workload workload, int index) {
     String ordinal = file.substring(file.lastIndexOf('-', end) + 1, end);
     int other = Digits.parseOrMinusOne(ordinal, 9) - workload.firstOrdinal();
     return other != index
-        && other >= FIRST_PODS
+        && other >= LOW_ORDINAL_POD_COUNT
         && other < workload.replicas()
         && file.startsWith(workload.podName(other));
   }
@@ -48,10 +48,10 @@ public record PodIdentity(Workload workload, int index) {
 
   /** Returns the pod name, or empty if Kubernetes generates it. */
   Optional<String> name() {
-    String end = (workload.object().is("Deployment") ? "-5d8c7b9f64-" : "-") + SAMPLE_RANDOM_SUFFIX;
-    return workload.object().is("StatefulSet") || workload.object().is("Pod")
+    String end = (workload.object().hasKind("Deployment") ? "-5d8c7b9f64-" : "-") + SAMPLE_RANDOM_SUFFIX;
+    return workload.object().hasKind("StatefulSet") || workload.object().hasKind("Pod")
         ? Optional.of(workload.podName(index))
-        : index == EXAMPLE ? Optional.of(workload.object().name() + end) : Optional.empty();
+        : index == SAMPLE_POD_INDEX ? Optional.of(workload.object().name() + end) : Optional.empty();
   }
 
   /**
@@ -63,7 +63,7 @@ public record PodIdentity(Workload workload, int index) {
       return Optional.empty();
     }
     String written = workload.podSpec().textAt("hostname");
-    return written.isEmpty() || workload.object().is("StatefulSet") ? name() : Optional.of(written);
+    return written.isEmpty() || workload.object().hasKind("StatefulSet") ? name() : Optional.of(written);
   }
 
   /** Returns the value of a downward API field, if it can be derived from the manifests. */
@@ -85,7 +85,7 @@ public record PodIdentity(Workload workload, int index) {
   }
 
   private Optional<String> label(String key) {
-    if (workload.object().is("StatefulSet")) {
+    if (workload.object().hasKind("StatefulSet")) {
       if (key.equals(INDEX_LABEL)) {
         return Optional.of(Integer.toString(workload.firstOrdinal() + index));
       }

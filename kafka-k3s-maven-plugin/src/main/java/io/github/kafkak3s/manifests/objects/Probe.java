@@ -23,7 +23,7 @@ public record Probe(String field, YamlMap node, Place place) {
       "periodSeconds", 10, "timeoutSeconds", 1, "successThreshold", 1, "failureThreshold", 3);
 
   /** Returns a container's startup, readiness and liveness probes, in that order. */
-  public static List<Probe> all(Container container) {
+  public static List<Probe> findAllIn(Container container) {
     List<Probe> probes = new ArrayList<>();
     for (String field : List.of("startupProbe", "readinessProbe", "livenessProbe")) {
       of(container, field).ifPresent(probes::add);
@@ -63,7 +63,7 @@ public record Probe(String field, YamlMap node, Place place) {
    * Returns the number of seconds after container start at which a continuously failing probe
    * reaches its failure threshold.
    */
-  public int budgetSeconds() {
+  public int secondsUntilFailureThreshold() {
     return numericField("initialDelaySeconds")
         + (numericField("failureThreshold") - 1) * numericField("periodSeconds");
   }
@@ -72,12 +72,12 @@ public record Probe(String field, YamlMap node, Place place) {
    * Returns the probe's action and timing with defaults filled in. Equivalent probes yield equal
    * maps.
    */
-  public Map<String, String> behaviour() {
+  public Map<String, String> effectiveSettings() {
     Map<String, String> behaviour = new TreeMap<>();
     for (String action : List.of("tcpSocket", "httpGet", "exec", "grpc")) {
       YamlNode value = node.at(action);
       if (value != null) {
-        behaviour.put(action, String.valueOf(YamlTrees.of(value)));
+        behaviour.put(action, String.valueOf(YamlTrees.toSortedTree(value)));
       }
     }
     for (String name :

@@ -20,35 +20,35 @@ import java.util.function.Function;
  */
 public record SecretSource(K8sObject object, String name, Optional<Set<String>> keys) {
   /** The resource kind for an encrypted Secret that only the cluster can decrypt. */
-  public static final String SEALED = "SealedSecret";
+  public static final String SEALED_SECRET_KIND = "SealedSecret";
 
   /** The resource kind for a Secret that is fetched from an external store. */
-  public static final String EXTERNAL = "ExternalSecret";
+  public static final String EXTERNAL_SECRET_KIND = "ExternalSecret";
 
-  private static final String CERTIFICATE = "Certificate";
+  private static final String CERTIFICATE_KIND = "Certificate";
 
   /** Returns the Secrets that the given objects produce, in order. */
-  public static List<SecretSource> of(List<K8sObject> objects) {
-    return objects.stream().flatMap(object -> of(object).stream()).toList();
+  public static List<SecretSource> findAllIn(List<K8sObject> objects) {
+    return objects.stream().flatMap(object -> findAllIn(object).stream()).toList();
   }
 
   /** Returns the Secrets that an object produces. The list is empty for most kinds. */
-  public static List<SecretSource> of(K8sObject object) {
+  public static List<SecretSource> findAllIn(K8sObject object) {
     YamlNode node = object.node();
     return switch (object.kind()) {
-      case "Secret" -> singleSecret(object, object.name(), ofSecret(node));
-      case SEALED ->
+      case "Secret" -> singleSecret(object, object.name(), keysOfSecret(node));
+      case SEALED_SECRET_KIND ->
         singleSecret(
             object,
             object.name(),
-            keys(node.at("spec", "encryptedData"), node.at("spec", "template", "data")));
-      case EXTERNAL -> List.of(fromExternalSecret(object));
-      case CERTIFICATE ->
+            unionOfKeys(node.at("spec", "encryptedData"), node.at("spec", "template", "data")));
+      case EXTERNAL_SECRET_KIND -> List.of(fromExternalSecret(object));
+      case CERTIFICATE_KIND ->
         object.group().equals("cert-manager.io")
-            ? singleSecret(object, node.textAt("spec", "secretName"), ofCertificate(object))
+            ? singleSecret(object, node.textAt("spec", "secretName"), keysOfCertificate(object))
             : List.of();
       case "SopsSecret" ->
-        secretsFromList(object, "secretTemplates", "name", SecretSource::ofSecret);
+        secretsFromList(object, "secretTemplates", "name", SecretSource::keysOfSecret);
       case "SecretProviderClass" ->
         secretsFromList(object, "secretObjects", "secretName", secret -> {
           Set<String> keys = new LinkedHashSet<>();
@@ -92,7 +92,7 @@ public record SecretSource(K8sObject object, String name, Optional<Set<String>> 
   }
 
   /** Returns the keys that cert-manager writes (see "CertificateSpec" in its API reference). */
-  private static Set<String> ofCertificate(K8sObject object) {
+  private static Set<String> keysOfCertificate(K8sObject object) {
     Set<String> keys = new LinkedHashSet<>(List.of("tls.crt", "tls.key", "ca.crt"));
     for (YamlNode format : object.node().itemsAt("spec", "additionalOutputFormats")) {
       keys.add(format.textAt("type").equals("DER") ? "key.der" : "tls-combined.pem");
@@ -106,11 +106,11 @@ public record SecretSource(K8sObject object, String name, Optional<Set<String>> 
     return keys;
   }
 
-  private static Set<String> ofSecret(YamlNode secret) {
-    return keys(secret.at("data"), secret.at("stringData"));
+  private static Set<String> keysOfSecret(YamlNode secret) {
+    return unionOfKeys(secret.at("data"), secret.at("stringData"));
   }
 
-  private static Set<String> keys(YamlNode map, YamlNode other) {
+  private static Set<String> unionOfKeys(YamlNode map, YamlNode other) {
     Set<String> keys = new LinkedHashSet<>(K8sObject.toStringMap(map).keySet());
     keys.addAll(K8sObject.toStringMap(other).keySet());
     return keys;
@@ -118,6 +118,6 @@ public record SecretSource(K8sObject object, String name, Optional<Set<String>> 
 
   /** Returns whether this source produces the Secret with the given namespace and name. */
   public boolean produces(String namespace, String secret) {
-    return name.equals(secret) && K8sObject.maybeSameNamespace(object.namespace(), namespace);
+    return name.equals(secret) && K8sObject.mayBeSameNamespace(object.namespace(), namespace);
   }
 }

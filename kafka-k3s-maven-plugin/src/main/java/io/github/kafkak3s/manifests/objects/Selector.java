@@ -55,7 +55,7 @@ public final class Selector {
   }
 
   /** Returns whether the selector uses a per-pod label of a StatefulSet: the pod name or index. */
-  public boolean selectsSinglePods() {
+  public boolean usesPerPodLabel() {
     return selectsSinglePods;
   }
 

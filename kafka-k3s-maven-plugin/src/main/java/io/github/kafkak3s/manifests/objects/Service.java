@@ -13,10 +13,10 @@ public record Service(K8sObject object, Selector selector, List<Port> ports) {
    *
    * @param name the port name, or an empty string
    * @param port the port number, or 0 if unset
-   * @param target the number or name of the target port
+   * @param targetPort the number or name of the target port
    * @param node the YAML of the entry
    */
-  public record Port(String name, int port, String target, YamlMap node) {
+  public record Port(String name, int port, String targetPort, YamlMap node) {
     public Place place() {
       return node.place();
     }
@@ -57,7 +57,7 @@ public record Service(K8sObject object, Selector selector, List<Port> ports) {
   }
 
   /** Returns whether DNS also returns pods that are not ready. */
-  public boolean publishesNotReady() {
+  public boolean publishesNotReadyAddresses() {
     return object.node().textAt("spec", "publishNotReadyAddresses").equals("true");
   }
 
@@ -67,7 +67,7 @@ public record Service(K8sObject object, Selector selector, List<Port> ports) {
    */
   public boolean selects(Workload workload) {
     return !selector.isEmpty()
-        && K8sObject.maybeSameNamespace(object.namespace(), workload.object().namespace())
+        && K8sObject.mayBeSameNamespace(object.namespace(), workload.object().namespace())
         && workload.isSelectedBy(selector);
   }
 }

@@ -19,7 +19,7 @@ public record StorageClass(String name, Optional<K8sObject> object) {
       "storageclass.kubernetes.io/is-default-class";
 
   /** The provisioners whose volumes are bound to one host, according to their documentation. */
-  private static final Set<String> NODE_LOCAL = Set.of(
+  private static final Set<String> NODE_LOCAL_PROVISIONERS = Set.of(
       "rancher.io/local-path",
       "cluster.local/local-path-provisioner",
       "openebs.io/local",
@@ -53,7 +53,7 @@ public record StorageClass(String name, Optional<K8sObject> object) {
    */
   public static StorageClass of(List<K8sObject> objects, Optional<String> className) {
     for (K8sObject object : objects) {
-      boolean isMeant = object.is("StorageClass")
+      boolean isMeant = object.hasKind("StorageClass")
           && (className.isPresent()
               ? object.name().equals(className.get())
               : "true".equals(object.annotations().get(DEFAULT_CLASS_ANNOTATION)));
@@ -98,14 +98,14 @@ public record StorageClass(String name, Optional<K8sObject> object) {
 
   /** Returns whether the volumes are known to be local to one Kubernetes node. */
   public boolean isNodeLocal() {
-    return NODE_LOCAL.contains(provisioner());
+    return NODE_LOCAL_PROVISIONERS.contains(provisioner());
   }
 
   /**
    * Returns whether each volume is known to be a new world-writable directory, which has no
    * {@code lost+found} and needs no {@code fsGroup}.
    */
-  public boolean isWorldWritableDirectory() {
+  public boolean createsWorldWritableDirectories() {
     return DIRECTORY_PROVISIONERS.contains(provisioner())
         || object.isEmpty() && name.endsWith("hostpath");
   }
@@ -114,7 +114,7 @@ public record StorageClass(String name, Optional<K8sObject> object) {
    * Returns whether deleting a PVC is known to delete its volume. {@code reclaimPolicy} defaults to
    * {@code Delete}, which K3s also uses. See "Storage Classes" in the Kubernetes documentation.
    */
-  public boolean deletesVolumes() {
+  public boolean hasDeleteReclaimPolicy() {
     return object
         .map(each -> each.node().textAt("reclaimPolicy"))
         .map(policy -> policy.isEmpty() || policy.equals("Delete"))

@@ -99,7 +99,7 @@ public record Workload(
   /** Returns the labels of one pod, including the name and index labels of a StatefulSet pod. */
   public Map<String, String> podLabels(int index) {
     Map<String, String> labels = new LinkedHashMap<>(podLabels);
-    if (object.is("StatefulSet")) {
+    if (object.hasKind("StatefulSet")) {
       labels.put(PodIdentity.NAME_LABEL, podName(index));
       labels.put(PodIdentity.INDEX_LABEL, Integer.toString(firstOrdinal + index));
     }
@@ -108,12 +108,12 @@ public record Workload(
 
   /** Returns whether a selector matches the pod with the given index. */
   public boolean isSelectedBy(Selector selector, int index) {
-    return selector.matches(selector.selectsSinglePods() ? podLabels(index) : podLabels);
+    return selector.matches(selector.usesPerPodLabel() ? podLabels(index) : podLabels);
   }
 
   /** Returns whether a selector matches any pod of this workload. */
   public boolean isSelectedBy(Selector selector) {
-    boolean isAny = object.is("StatefulSet") && selector.selectsSinglePods();
+    boolean isAny = object.hasKind("StatefulSet") && selector.usesPerPodLabel();
     int pods = isAny ? Math.min(replicas, MAX_PODS) : 1;
     for (int index = 0; index < pods; index++) {
       if (isSelectedBy(selector, index)) {
@@ -162,7 +162,7 @@ public record Workload(
   }
 
   /** Returns the location of a pod spec field, or {@link #podSpecPlace} if the field is absent. */
-  public Place podPlaceOf(String field) {
+  public Place placeOfPodSpecField(String field) {
     YamlMap.Entry entry = podSpec().byName().get(field);
     return entry == null ? podSpecPlace() : entry.keyPlace();
   }
@@ -181,7 +181,7 @@ public record Workload(
 
   /** Returns the name of the Service that gives the pods DNS names, or an empty string. */
   public String subdomain() {
-    return object.is("StatefulSet")
+    return object.hasKind("StatefulSet")
         ? object.node().textAt("spec", "serviceName")
         : podSpec().textAt("subdomain");
   }
@@ -220,7 +220,7 @@ public record Workload(
    * Returns the source type of a volume, such as {@code configMap} or {@code emptyDir}. Returns an
    * empty string for a volume claim template or an unknown volume.
    */
-  public String volumeSource(String name) {
+  public String volumeSourceType(String name) {
     Optional<YamlMap> volume = volume(name);
     if (volume.isPresent()) {
       for (String key : volume.get().byName().keySet()) {
@@ -237,7 +237,7 @@ public record Workload(
    * projected or downward API volume. See "Volumes" in the Kubernetes documentation.
    */
   public boolean isReadOnly(Container.Mount mount) {
-    return mount.readOnly() || READ_ONLY_VOLUME_TYPES.contains(volumeSource(mount.volume()));
+    return mount.readOnly() || READ_ONLY_VOLUME_TYPES.contains(volumeSourceType(mount.volume()));
   }
 
   public List<YamlNode> claimTemplates() {

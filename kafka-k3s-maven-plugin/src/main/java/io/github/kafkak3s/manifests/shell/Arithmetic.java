@@ -37,7 +37,7 @@ final class Arithmetic {
     for (int i = 0; i < MAX_DEPTH && expression.indexOf('(') >= 0; i++) {
       expression = PARENTHESES.matcher(expression).replaceAll(inner -> {
         Long value = evaluateTerms(inner.group(1), values);
-        return " " + (value == null ? ShellText.ANY : value) + " ";
+        return " " + (value == null ? ShellText.RAW_UNKNOWN : value) + " ";
       });
     }
     return evaluateTerms(expression, values);

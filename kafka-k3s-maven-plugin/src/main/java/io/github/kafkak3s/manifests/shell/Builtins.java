@@ -7,44 +7,44 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Simulates the shell's builtin commands. */
-record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, Launcher launcher) {
+record Builtins(RunState run, Interpreter interpreter, SimpleCommandRunner commands, Launcher launcher) {
 
   /** Runs a builtin. Returns false if the name is not a builtin. */
-  boolean run(String name, List<ShellField> arguments, List<Assignment> declarations) {
-    List<String> words = SimpleCommands.rawTextsOf(arguments);
+  boolean runIfBuiltin(String name, List<ShellField> arguments, List<Assignment> declarations) {
+    List<String> words = SimpleCommandRunner.rawTextsOf(arguments);
     switch (name) {
       // The break and continue commands can be ignored, because the simulation already assumes that
       // the loop body may or may not run.
       case ":", "true", "trap", "umask", "ulimit", "shopt", "hash", "alias", "break", "continue" ->
         run.state.status = 0;
       case "false" -> run.state.status = 1;
-      case "wait", "kill", "jobs" -> run.state.status = ShellState.UNKNOWN;
-      case "echo" -> new Printing(run).echo(arguments);
-      case "printf" -> new Printing(run).printf(arguments);
+      case "wait", "kill", "jobs" -> run.state.status = ShellState.UNKNOWN_STATUS;
+      case "echo" -> new PrintCommands(run).echo(arguments);
+      case "printf" -> new PrintCommands(run).printf(arguments);
       case "test", "[" -> runTestBuiltin(name, words);
       case "export", "readonly", "local", "declare", "typeset" ->
-        declare(name, words, declarations);
+        runDeclarationBuiltin(name, words, declarations);
       case "unset" -> unset(words);
-      case "set" -> set(words, SimpleCommands.hasUnknownWordCount(arguments));
+      case "set" -> runSetBuiltin(words, SimpleCommandRunner.hasUnknownWordCount(arguments));
       case "shift" -> shift(words);
       case "cd" -> changeDirectory(words);
       case "exit" -> interpreter.exit(parseExitStatus(words), "it exits with a failure");
-      case "return" -> leaveFunction(words);
+      case "return" -> runReturnBuiltin(words);
       case ".", "source" -> sourceFile(words);
       case "exec" -> launcher.exec(arguments);
       case "command" -> runCommandBuiltin(arguments);
       case "read", "getopts", "mapfile", "readarray" -> {
         run.recordUnresolved("the variables that " + name + " sets");
         run.markVariablesUnknown(String.join(" ", words));
-        run.state.in = Content.UNKNOWN_INPUT;
-        run.state.status = ShellState.UNKNOWN;
+        run.state.in = StreamContent.UNKNOWN_INPUT;
+        run.state.status = ShellState.UNKNOWN_STATUS;
       }
       case "let" -> {
         run.recordUnresolved("an arithmetic command");
         run.markVariablesUnknown(Arithmetic.assignedVariableNames(String.join(" ", words)));
-        run.state.status = ShellState.UNKNOWN;
+        run.state.status = ShellState.UNKNOWN_STATUS;
       }
-      case "eval" -> run.skipCode(name);
+      case "eval" -> run.recordUninterpretableCode(name);
       default -> {
         return false;
       }
@@ -54,29 +54,29 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
 
   private void runCommandBuiltin(List<ShellField> arguments) {
     if (arguments.isEmpty() || arguments.get(0).raw().startsWith("-")) {
-      run.write(Content.unknown(run.position()));
-      run.state.status = ShellState.UNKNOWN;
+      run.writeToStdout(StreamContent.unknown(run.currentScriptLine()));
+      run.state.status = ShellState.UNKNOWN_STATUS;
       return;
     }
-    run.budget.enter();
-    if (!run(arguments.get(0).raw(), arguments.subList(1, arguments.size()), List.of())) {
+    run.budget.enterNestedCommand();
+    if (!runIfBuiltin(arguments.get(0).raw(), arguments.subList(1, arguments.size()), List.of())) {
       launcher.run(arguments);
     }
-    run.budget.leave();
+    run.budget.leaveNestedCommand();
   }
 
   private void runTestBuiltin(String name, List<String> words) {
     int end = words.size() - (name.equals("[") ? 1 : 0);
     if (end < 0 || end < words.size() && !words.get(end).equals("]")) {
       run.recordUnresolved("[ without ]");
-      run.state.status = ShellState.UNKNOWN;
+      run.state.status = ShellState.UNKNOWN_STATUS;
       return;
     }
     run.state.status =
-        new Conditions(run, interpreter.expansion).evaluateExitStatus(words.subList(0, end));
+        new ConditionEvaluator(run, interpreter.expansion).evaluateExitStatus(words.subList(0, end));
   }
 
-  private void declare(String command, List<String> words, List<Assignment> assignments) {
+  private void runDeclarationBuiltin(String command, List<String> words, List<Assignment> assignments) {
     String flags = "";
     int first = 0;
     while (first < words.size() && words.get(first).matches("[-+].*")) {
@@ -88,7 +88,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
     List<String> names = new ArrayList<>();
     for (Assignment assignment : assignments) {
       saveOuterValue(assignment.name(), isLocal);
-      commands.assign(assignment);
+      commands.performAssignment(assignment);
       names.add(assignment.name());
     }
     // Unlike a plain assignment, a declaration discards the exit status of a $( ) in its value.
@@ -96,7 +96,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
     for (String word : words.subList(first, words.size())) {
       int equals = word.indexOf('=');
       String name = equals < 0 ? word : word.substring(0, equals);
-      if (!Shell.isName(name)) {
+      if (!ShellSimulator.isVariableName(name)) {
         run.recordUnresolved(command + " of an unknown name");
         run.state.markAllUnknown();
         continue;
@@ -117,7 +117,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
         run.markVariableUnknown(name);
       }
       if (exports) {
-        run.state.variables.put(name, run.variable(name).with(Export.YES));
+        run.state.variables.put(name, run.variable(name).withExport(Export.YES));
       }
     }
   }
@@ -138,7 +138,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
     for (String word : words) {
       if (words.contains("-f")) {
         run.state.functions.remove(word);
-      } else if (Shell.isName(word)) {
+      } else if (ShellSimulator.isVariableName(word)) {
         run.state.variables.put(word, ShellVariable.UNSET);
       } else if (!word.startsWith("-")) {
         run.recordUnresolved("unset of an unknown name");
@@ -156,10 +156,10 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       return run.state.status;
     }
     int status = Digits.parseOrMinusOne(words.get(0), 9);
-    return status < 0 ? ShellState.UNKNOWN : status & 0xff;
+    return status < 0 ? ShellState.UNKNOWN_STATUS : status & 0xff;
   }
 
-  private void leaveFunction(List<String> words) {
+  private void runReturnBuiltin(List<String> words) {
     int status = parseExitStatus(words);
     if (interpreter.exits.returned == null) {
       interpreter.exit(status, "return");
@@ -169,7 +169,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
     }
   }
 
-  private void set(List<String> words, boolean hasUnknownWords) {
+  private void runSetBuiltin(List<String> words, boolean hasUnknownWords) {
     run.state.status = 0;
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
@@ -183,9 +183,9 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
         if (letter == 'o' && ++i < words.size()) {
           ShellFlags.letterForOption(words.get(i))
               .chars()
-              .forEach(each -> run.state.set((char) each, on));
+              .forEach(each -> run.state.setFlag((char) each, on));
         } else {
-          run.state.set(letter, on);
+          run.state.setFlag(letter, on);
         }
       }
     }
@@ -193,25 +193,25 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
 
   private void shift(List<String> words) {
     boolean isOne = words.isEmpty() && !run.state.words.isEmpty();
-    run.state.status = isOne ? 0 : ShellState.UNKNOWN;
+    run.state.status = isOne ? 0 : ShellState.UNKNOWN_STATUS;
     run.state.words = isOne ? run.state.words.subList(1, run.state.words.size()) : List.of();
     run.state.wordsUnknown |= !isOne;
   }
 
   private void changeDirectory(List<String> words) {
-    String target = words.isEmpty() || words.get(0).equals("-") ? ShellText.ANY : words.get(0);
+    String target = words.isEmpty() || words.get(0).equals("-") ? ShellText.RAW_UNKNOWN : words.get(0);
     run.state.directory = run.resolvePath(target);
     run.assign("PWD", run.state.directory);
     run.expectsSuccess = true;
-    run.state.status = ShellState.UNKNOWN;
+    run.state.status = ShellState.UNKNOWN_STATUS;
   }
 
   private void sourceFile(List<String> words) {
-    String path = run.resolvePath(words.isEmpty() ? ShellText.ANY : words.get(0));
-    Content content = run.fileContent(path);
+    String path = run.resolvePath(words.isEmpty() ? ShellText.RAW_UNKNOWN : words.get(0));
+    StreamContent content = run.fileContent(path);
     String functions = content == null ? ImageLibraries.functionDefinitionsFor(path) : "";
     if (!functions.isEmpty()) {
-      content = Content.of(LocatedText.at(run.position().place(), functions));
+      content = StreamContent.of(LocatedText.at(run.currentScriptLine().place(), functions));
     }
     if (content == null || !content.isKnown()) {
       // Confluent's bash-config file only sets shell options, so sourcing it leaves the known
@@ -219,10 +219,10 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       if (!path.equals("/etc/confluent/docker/bash-config")) {
         run.recordUnresolved(
             "the unknown content of a file that is read as a script: " + ShellText.ofRaw(path));
-        run.write(Content.unknown(run.position()));
+        run.writeToStdout(StreamContent.unknown(run.currentScriptLine()));
         run.state.markAllUnknown();
       }
-      run.state.status = ShellState.UNKNOWN;
+      run.state.status = ShellState.UNKNOWN_STATUS;
       return;
     }
     interpreter.sourceFile(

@@ -15,8 +15,8 @@ import java.util.Set;
  *     written when the program runs
  * @param alwaysRuns whether the program always runs, unless the script fails earlier
  * @param launchMode how the program is started
- * @param failure how the script reacts if the program fails
- * @param isLast whether this is the last command of the script
+ * @param failureHandling how the script reacts if the program fails
+ * @param isLastInScript whether this is the last command of the script
  */
 public record Command(
     List<Word> words,
@@ -25,8 +25,8 @@ public record Command(
     Set<String> unknownPaths,
     boolean alwaysRuns,
     LaunchMode launchMode,
-    Failure failure,
-    boolean isLast) {
+    FailureHandling failureHandling,
+    boolean isLastInScript) {
   public Command {
     words = List.copyOf(words);
     unknownPaths = Set.copyOf(unknownPaths);
@@ -36,9 +36,9 @@ public record Command(
    * A shell word after all expansions except globbing.
    *
    * @param text the expanded text
-   * @param isPattern whether the word is an unquoted glob, such as {@code /etc/secrets/*}
+   * @param isGlob whether the word is an unquoted glob, such as {@code /etc/secrets/*}
    */
-  public record Word(ShellText text, boolean isPattern) {}
+  public record Word(ShellText text, boolean isGlob) {}
 
   /** How a program is started. */
   public enum LaunchMode {
@@ -56,7 +56,7 @@ public record Command(
   }
 
   /** How a script reacts when a program fails. */
-  public enum Failure {
+  public enum FailureHandling {
     /** The script continues. */
     IGNORED,
     /** The script tests the exit status with a condition, {@code ||}, {@code &&} or {@code $?}. */
@@ -72,7 +72,7 @@ public record Command(
   public static Command ofContainer(List<ShellText> words, Place place) {
     int program = words.isEmpty()
         ? 0
-        : Invocation.of(words.stream().map(ShellText::raw).toList()).program();
+        : Invocation.parse(words.stream().map(ShellText::raw).toList()).programIndex();
     return new Command(
         words.stream().skip(program).map(word -> new Word(word, false)).toList(),
         ShellText.unknown(),
@@ -80,13 +80,13 @@ public record Command(
         Set.of(),
         true,
         LaunchMode.EXEC,
-        Failure.STOPS,
+        FailureHandling.STOPS,
         true);
   }
 
   /** Returns the base name of the program, which may be unknown. */
   public ShellText program() {
-    return ShellText.ofRaw(Programs.baseName(words.get(0).text().raw()));
+    return ShellText.ofRaw(ProgramClassifier.baseName(words.get(0).text().raw()));
   }
 
   boolean isSameCall(Command other) {

@@ -6,7 +6,7 @@ import java.util.Deque;
 
 /** The parser's position in a script, and the here-documents that it has yet to read. */
 final class Cursor {
-  static final char END = '\0';
+  static final char END_OF_INPUT = '\0';
 
   private static final int MAX_DEPTH = 200;
 
@@ -34,19 +34,19 @@ final class Cursor {
     return new Cursor(part, firstLine, depth);
   }
 
-  /** Enters a nested construct and enforces the depth limit. Must be paired with {@link #leave}. */
-  void enter() throws SyntaxException {
+  /** Enters a nested construct and enforces the depth limit. Must be paired with {@link #leaveNestedConstruct}. */
+  void enterNestedConstruct() throws SyntaxException {
     if (++depth > MAX_DEPTH) {
       throw syntaxError("nested too deep");
     }
   }
 
-  void leave() {
+  void leaveNestedConstruct() {
     depth--;
   }
 
   /**
-   * Returns the next character after skipping line continuations, or {@link #END} at the end of
+   * Returns the next character after skipping line continuations, or {@link #END_OF_INPUT} at the end of
    * input.
    */
   char peek() {
@@ -59,19 +59,19 @@ final class Cursor {
 
   /** Returns the next character without skipping line continuations. */
   char peekRaw() {
-    return at < text.length() ? text.charAt(at) : END;
+    return at < text.length() ? text.charAt(at) : END_OF_INPUT;
   }
 
   /**
-   * Returns the character at an offset from the current position, or {@link #END} past the end of
+   * Returns the character at an offset from the current position, or {@link #END_OF_INPUT} past the end of
    * input.
    */
   char peekRaw(int ahead) {
-    return at + ahead < text.length() ? text.charAt(at + ahead) : END;
+    return at + ahead < text.length() ? text.charAt(at + ahead) : END_OF_INPUT;
   }
 
   /** Consumes the next character without skipping line continuations. */
-  char take() {
+  char consumeRaw() {
     char c = peekRaw();
     at++;
     if (c == '\n') {
@@ -81,7 +81,7 @@ final class Cursor {
   }
 
   boolean atEnd() {
-    return peek() == END;
+    return peek() == END_OF_INPUT;
   }
 
   /** Returns whether the input continues with the given text. */
@@ -112,7 +112,7 @@ final class Cursor {
       at++;
     }
     if (peek() == '#') {
-      while (peekRaw() != '\n' && peekRaw() != END) {
+      while (peekRaw() != '\n' && peekRaw() != END_OF_INPUT) {
         at++;
       }
     }
@@ -133,7 +133,7 @@ final class Cursor {
   /** Returns whether an unquoted character ends a word. */
   static boolean isMetacharacter(char c) {
     return switch (c) {
-      case ' ', '\t', '\r', '\n', ';', '&', '|', '<', '>', '(', ')', END -> true;
+      case ' ', '\t', '\r', '\n', ';', '&', '|', '<', '>', '(', ')', END_OF_INPUT -> true;
       default -> false;
     };
   }

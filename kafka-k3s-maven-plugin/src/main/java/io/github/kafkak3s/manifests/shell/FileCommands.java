@@ -8,7 +8,7 @@ import java.util.TreeSet;
 record FileCommands(RunState run) {
 
   /** Copies or moves files, given the command's arguments. */
-  void copy(List<ShellField> words, boolean moves) {
+  void copyOrMove(List<ShellField> words, boolean moves) {
     List<ShellField> sources = new ArrayList<>(words);
     sources.removeIf(word -> word.raw().startsWith("-"));
     if (sources.size() < 2) {
@@ -19,30 +19,30 @@ record FileCommands(RunState run) {
     for (ShellField source : sources) {
       String from = run.resolvePath(source.raw());
       List<String> copied = new ArrayList<>();
-      if (!source.isPattern() && run.fileContent(from) != null) {
-        boolean into = sources.size() > 1 || target.raw().endsWith("/") || isDirectory(from, to);
-        copyContent(from, into ? to + "/" + Programs.baseName(from) : to);
+      if (!source.isGlob() && run.fileContent(from) != null) {
+        boolean into = sources.size() > 1 || target.raw().endsWith("/") || isTargetLikelyDirectory(from, to);
+        copyContent(from, into ? to + "/" + ProgramClassifier.baseName(from) : to);
         copied.add(from);
       } else {
-        String directory = source.isPattern() ? from.substring(0, from.lastIndexOf('/') + 1) : from;
+        String directory = source.isGlob() ? from.substring(0, from.lastIndexOf('/') + 1) : from;
         for (String path : findMatchingFiles(source, from, directory)) {
           copyContent(path, run.resolvePath(to + "/" + path.substring(directory.length())));
           copied.add(path);
         }
         boolean isFile = run.fileContent(to) != null || isNamedLikeFile(to);
-        if (copied.isEmpty() && isFile && RunState.isFile(to)) {
-          run.state.files.put(to, Content.unknown(run.position()));
+        if (copied.isEmpty() && isFile && RunState.hasKnownFileName(to)) {
+          run.state.files.put(to, StreamContent.unknown(run.currentScriptLine()));
         }
       }
       if (moves) {
-        copied.forEach(path -> run.state.files.put(path, Content.unknown(run.position())));
+        copied.forEach(path -> run.state.files.put(path, StreamContent.unknown(run.currentScriptLine())));
       }
     }
   }
 
   private void copyContent(String from, String to) {
-    if (RunState.isFile(to)) {
-      Content content = run.fileOrUnknown(from);
+    if (RunState.hasKnownFileName(to)) {
+      StreamContent content = run.fileOrUnknown(from);
       run.budget.chargeForCharacters(content.length());
       run.state.files.put(to, content);
     } else {
@@ -54,10 +54,10 @@ record FileCommands(RunState run) {
    * Guesses whether the target is a directory, because it contains a known file or is named like a
    * directory.
    */
-  private boolean isDirectory(String from, String to) {
+  private boolean isTargetLikelyDirectory(String from, String to) {
     return run.fileContent(to) == null
         && (knownFilePaths().stream().anyMatch(path -> path.startsWith(to + "/"))
-            || isNamedLikeFile(from) && Programs.baseName(to).indexOf('.') < 0);
+            || isNamedLikeFile(from) && ProgramClassifier.baseName(to).indexOf('.') < 0);
   }
 
   /**
@@ -65,7 +65,7 @@ record FileCommands(RunState run) {
    * unlike {@code logs}.
    */
   static boolean isNamedLikeFile(String path) {
-    return RunState.isFile(path) && Programs.baseName(path).indexOf('.') > 0;
+    return RunState.hasKnownFileName(path) && ProgramClassifier.baseName(path).indexOf('.') > 0;
   }
 
   private TreeSet<String> knownFilePaths() {
@@ -78,11 +78,11 @@ record FileCommands(RunState run) {
   /** Returns the known files that match a glob or are inside a directory. */
   private List<String> findMatchingFiles(ShellField source, String from, String directory) {
     ShellField pattern = new ShellField();
-    pattern.add(from, false);
-    Regex names = source.isPattern() ? Regex.ofPattern(pattern, "*", "", "") : null;
+    pattern.appendText(from, false);
+    PosixRegex names = source.isGlob() ? PosixRegex.fromGlob(pattern, "*", "", "") : null;
     List<String> below = new ArrayList<>();
     for (String path : knownFilePaths()) {
-      boolean isMeant = source.isPattern()
+      boolean isMeant = source.isGlob()
           ? names != null
               && path.indexOf('/', directory.length()) < 0
               && names.matcher(path, run.budget).matches()

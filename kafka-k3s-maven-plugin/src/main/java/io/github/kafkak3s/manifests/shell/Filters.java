@@ -12,19 +12,19 @@ record Filters(RunState run) {
       """.split(" "));
 
   /** The output and exit status of a filter. */
-  record Result(Content out, int status) {
-    static Result of(Content out) {
+  record Result(StreamContent output, int status) {
+    static Result of(StreamContent out) {
       return new Result(out, 0);
     }
   }
 
   /** Runs a filter. Returns false if the program is not a filter. */
-  boolean run(String name, List<String> arguments) {
+  boolean runIfFilter(String name, List<String> arguments) {
     Result result = switch (name) {
       case "cat" -> simulateCat(arguments);
-      case "cut" -> FieldOfLine.simulateCut(arguments, this);
+      case "cut" -> CutAndAwkSimulator.simulateCut(arguments, this);
       case "sed" -> new Sed(run, this).run(arguments);
-      case "awk", "gawk", "mawk" -> FieldOfLine.simulateAwk(arguments, this);
+      case "awk", "gawk", "mawk" -> CutAndAwkSimulator.simulateAwk(arguments, this);
       case "grep", "egrep" -> new Grep(run, this).run(name, arguments);
       case "rev" -> simulateRev(arguments);
       case "hostname" -> simulateHostname(arguments);
@@ -39,7 +39,7 @@ record Filters(RunState run) {
     if (result == null) {
       return false;
     }
-    run.write(result.out());
+    run.writeToStdout(result.output());
     run.state.status = result.status();
     return true;
   }
@@ -47,14 +47,14 @@ record Filters(RunState run) {
   /** Records an unsupported invocation and returns unknown output. */
   Result unsupportedResult(String description) {
     run.recordUnresolved("the output of " + description);
-    return new Result(Content.unknown(run.position()), ShellState.UNKNOWN);
+    return new Result(StreamContent.unknown(run.currentScriptLine()), ShellState.UNKNOWN_STATUS);
   }
 
   private Result unknownOutput(String name, List<String> arguments) {
     boolean writes = name.equals("env") && !arguments.isEmpty()
         || name.equals("find") && (arguments.contains("-delete") || arguments.contains("-exec"))
         || name.equals("yq") && arguments.contains("-i");
-    return writes ? null : new Result(Content.unknown(run.position()), ShellState.UNKNOWN);
+    return writes ? null : new Result(StreamContent.unknown(run.currentScriptLine()), ShellState.UNKNOWN_STATUS);
   }
 
   private Result simulateMktemp(List<String> arguments) {
@@ -62,30 +62,30 @@ record Filters(RunState run) {
       return unsupportedResult("mktemp " + String.join(" ", arguments));
     }
     String path = "/tmp/tmp." + run.state.files.size();
-    run.state.files.put(path, Content.EMPTY);
+    run.state.files.put(path, StreamContent.EMPTY);
     return singleLineResult(path);
   }
 
   private Result singleLineResult(String raw) {
-    return Result.of(Content.of(run.budget.chargeForText(raw) + "\n", run.position()));
+    return Result.of(StreamContent.of(run.budget.chargeForText(raw) + "\n", run.currentScriptLine()));
   }
 
   /** Consumes the rest of standard input. */
-  private Content consumeStandardInput() {
-    Content input = run.state.in;
-    run.state.in = Content.EMPTY;
+  private StreamContent consumeStandardInput() {
+    StreamContent input = run.state.in;
+    run.state.in = StreamContent.EMPTY;
     run.budget.chargeForCharacters(input.length());
     return input;
   }
 
   /** Returns the concatenated content of the files, or standard input if no file is given. */
-  Content read(List<String> files) {
+  StreamContent readFilesOrStdin(List<String> files) {
     if (files.isEmpty()) {
       return consumeStandardInput();
     }
-    Content all = Content.EMPTY;
+    StreamContent all = StreamContent.EMPTY;
     for (String file : files) {
-      Content next = file.equals("-") || file.equals("/dev/stdin")
+      StreamContent next = file.equals("-") || file.equals("/dev/stdin")
           ? consumeStandardInput()
           : run.fileOrUnknown(run.resolvePath(file));
       run.budget.chargeForCharacters(all.length() + next.length());
@@ -95,7 +95,7 @@ record Filters(RunState run) {
   }
 
   private Result simulateRev(List<String> files) {
-    Content input = read(files);
+    StreamContent input = readFilesOrStdin(files);
     return Result.of(input
         .mapLines(line -> new StringBuilder(line).reverse().toString())
         .withSameFinalNewlineAs(input));
@@ -111,20 +111,20 @@ record Filters(RunState run) {
     for (String file : arguments) {
       known &= file.equals("-") || run.fileContent(run.resolvePath(file)) != null;
     }
-    return new Result(read(arguments), known ? 0 : ShellState.UNKNOWN);
+    return new Result(readFilesOrStdin(arguments), known ? 0 : ShellState.UNKNOWN_STATUS);
   }
 
   private Result simulateHostname(List<String> arguments) {
     return switch (arguments.isEmpty() ? "" : arguments.get(0)) {
       case "", "-s", "--short" -> singleLineResult(run.input.podName().raw());
       case "-f", "--fqdn" -> singleLineResult(run.input.fullHostName().raw());
-      default -> singleLineResult(ShellText.ANY);
+      default -> singleLineResult(ShellText.RAW_UNKNOWN);
     };
   }
 
   private Result simulateTee(List<String> arguments) {
     boolean appends = false;
-    Content input = consumeStandardInput();
+    StreamContent input = consumeStandardInput();
     for (String argument : arguments) {
       if (argument.equals("-a")) {
         appends = true;
@@ -134,11 +134,11 @@ record Filters(RunState run) {
       if (argument.startsWith("/dev/") || argument.startsWith("/proc/")) {
         continue;
       }
-      if (!RunState.isFile(path)) {
+      if (!RunState.hasKnownFileName(path)) {
         run.recordUnresolved("which file is written here");
         continue;
       }
-      Content before = appends ? run.fileOrUnknown(path) : Content.EMPTY;
+      StreamContent before = appends ? run.fileOrUnknown(path) : StreamContent.EMPTY;
       run.budget.chargeForCharacters(before.length() + input.length());
       run.state.files.put(path, before.plus(input));
     }

@@ -14,7 +14,7 @@ record Grep(RunState run, Filters filters) {
     }
     int files = arguments.size() - first - 1;
     String pattern = files < 0 ? "" : arguments.get(first);
-    Regex regex = Regex.of(pattern, flags.contains("E"));
+    PosixRegex regex = PosixRegex.parse(pattern, flags.contains("E"));
     boolean isPart = flags.contains("o") || flags.contains("x");
     if (files < 0
         || files > 1
@@ -24,11 +24,11 @@ record Grep(RunState run, Filters filters) {
       return filters.unsupportedResult("grep " + ShellText.ofRaw(String.join(" ", arguments)));
     }
     return selectMatchingLines(
-        filters.read(arguments.subList(first + 1, arguments.size())), regex, flags);
+        filters.readFilesOrStdin(arguments.subList(first + 1, arguments.size())), regex, flags);
   }
 
-  private Filters.Result selectMatchingLines(Content input, Regex regex, String flags) {
-    Content.Lines out = new Content.Lines();
+  private Filters.Result selectMatchingLines(StreamContent input, PosixRegex regex, String flags) {
+    StreamContent.LineBuilder out = new StreamContent.LineBuilder();
     List<String> lines = input.lines();
     boolean isFound = false;
     boolean uncertain = false;
@@ -36,7 +36,7 @@ record Grep(RunState run, Filters filters) {
       String line = lines.get(i);
       if (!ShellText.isKnown(line)) {
         uncertain = true;
-        out.add(ShellText.ANY, input.position(i));
+        out.add(ShellText.RAW_UNKNOWN, input.originOfLine(i));
         continue;
       }
       Matcher matcher = regex.matcher(line, run.budget);
@@ -44,18 +44,18 @@ record Grep(RunState run, Filters filters) {
       if (matches != flags.contains("v")) {
         isFound = true;
         if (flags.contains("o")) {
-          addMatchedParts(matcher, input.position(i), out);
+          addMatchedParts(matcher, input.originOfLine(i), out);
         } else {
-          out.add(line, input.position(i));
+          out.add(line, input.originOfLine(i));
         }
       }
     }
     return new Filters.Result(
-        flags.contains("q") ? Content.EMPTY : out.content(),
-        isFound ? 0 : uncertain ? ShellState.UNKNOWN : 1);
+        flags.contains("q") ? StreamContent.EMPTY : out.build(),
+        isFound ? 0 : uncertain ? ShellState.UNKNOWN_STATUS : 1);
   }
 
-  private static void addMatchedParts(Matcher matcher, ScriptLine position, Content.Lines out) {
+  private static void addMatchedParts(Matcher matcher, ScriptLine position, StreamContent.LineBuilder out) {
     matcher.reset();
     while (matcher.find()) {
       if (matcher.end() > matcher.start()) {

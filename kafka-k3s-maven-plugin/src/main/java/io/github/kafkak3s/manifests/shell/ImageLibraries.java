@@ -6,7 +6,7 @@ package io.github.kafkak3s.manifests.shell;
  * Bitnami's Helm chart uses.
  */
 final class ImageLibraries {
-  private static final String BITNAMI = "/opt/bitnami/scripts/lib";
+  private static final String BITNAMI_LIBRARY_PREFIX = "/opt/bitnami/scripts/lib";
 
   private static final String BITNAMI_FUNCTIONS = """
       debug() { :; }
@@ -38,6 +38,6 @@ final class ImageLibraries {
    * Returns the function definitions for a sourced file, or an empty string if the file is unknown.
    */
   static String functionDefinitionsFor(String path) {
-    return path.startsWith(BITNAMI) ? BITNAMI_FUNCTIONS : "";
+    return path.startsWith(BITNAMI_LIBRARY_PREFIX) ? BITNAMI_FUNCTIONS : "";
   }
 }

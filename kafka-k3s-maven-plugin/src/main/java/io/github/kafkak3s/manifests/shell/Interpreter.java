@@ -1,17 +1,17 @@
 package io.github.kafkak3s.manifests.shell;
 
 import io.github.kafkak3s.manifests.shell.Syntax.Block;
-import io.github.kafkak3s.manifests.shell.Syntax.Choice;
+import io.github.kafkak3s.manifests.shell.Syntax.Conditional;
 import io.github.kafkak3s.manifests.shell.Syntax.FunctionDefinition;
 import io.github.kafkak3s.manifests.shell.Syntax.Item;
 import io.github.kafkak3s.manifests.shell.Syntax.Loop;
 import io.github.kafkak3s.manifests.shell.Syntax.Node;
 import io.github.kafkak3s.manifests.shell.Syntax.Pipeline;
-import io.github.kafkak3s.manifests.shell.Syntax.Redirected;
+import io.github.kafkak3s.manifests.shell.Syntax.RedirectedCommand;
 import io.github.kafkak3s.manifests.shell.Syntax.Script;
-import io.github.kafkak3s.manifests.shell.Syntax.Simple;
+import io.github.kafkak3s.manifests.shell.Syntax.SimpleCommand;
 import io.github.kafkak3s.manifests.shell.Syntax.Subshell;
-import io.github.kafkak3s.manifests.shell.Syntax.Test;
+import io.github.kafkak3s.manifests.shell.Syntax.BashTest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,10 +27,10 @@ final class Interpreter {
    * The number of simulated iterations if a loop's iteration count is unknown. Variables that
    * change in any iteration, and files that change in the last iteration, become unknown.
    */
-  private static final int ROUNDS = 3;
+  private static final int SIMULATED_LOOP_ITERATIONS = 3;
 
   /** The final states of the branches that have exited a shell or subshell. */
-  static final class Exits {
+  static final class FinishedBranches {
     final List<ShellState> ended = new ArrayList<>();
 
     /** The branches that replaced the shell with another program through {@code exec}. */
@@ -43,19 +43,19 @@ final class Interpreter {
   }
 
   final RunState run;
-  final Expansion expansion;
+  final WordExpander expansion;
 
   /** The branches of the current shell that have already exited. */
-  Exits exits = new Exits();
+  FinishedBranches exits = new FinishedBranches();
 
-  private final SimpleCommands simple;
+  private final SimpleCommandRunner simple;
   private final Redirections redirections;
 
   Interpreter(RunState run) {
     this.run = run;
-    expansion = new Expansion(run, this);
+    expansion = new WordExpander(run, this);
     redirections = new Redirections(run, expansion);
-    simple = new SimpleCommands(run, this, redirections);
+    simple = new SimpleCommandRunner(run, this, redirections);
   }
 
   /** Runs a whole script, either standalone or sourced by another script. */
@@ -64,19 +64,19 @@ final class Interpreter {
     String raw = text.text().raw();
     if (raw.length() > RunBudget.MAX_TEXT_LENGTH || !ShellText.isKnown(raw)) {
       run.line = 1;
-      run.skipCode("a script that is too long or unknown");
+      run.recordUninterpretableCode("a script that is too long or unknown");
       return;
     }
     run.budget.chargeForCharacters(10L * raw.length());
-    Script script = run.parses.computeIfAbsent(raw, CommandReader::parseScript);
+    Script script = run.parses.computeIfAbsent(raw, ShellCommandParser::parseScript);
     executeBlock(script.body());
-    if (script.problem() != null && run.state != null) {
+    if (script.syntaxError() != null && run.state != null) {
       run.source = text;
-      run.line = script.problemLine();
-      run.recordUnresolved("a script with a syntax error: " + script.problem());
+      run.line = script.syntaxErrorLine();
+      run.recordUnresolved("a script with a syntax error: " + script.syntaxError());
       run.unreadable = true;
       run.state.markAllUnknown();
-      exit(ShellState.UNKNOWN, script.problem());
+      exit(ShellState.UNKNOWN_STATUS, script.syntaxError());
     }
   }
 
@@ -113,45 +113,45 @@ final class Interpreter {
 
   private void executeNode(Node node) {
     run.budget.countStep();
-    run.budget.enter();
+    run.budget.enterNestedCommand();
     run.onNewDisk = TriState.UNKNOWN;
     run.expectsSuccess = false;
     try {
-      dispatch(node);
-    } catch (ShellExit exit) {
+      executeByNodeType(node);
+    } catch (ShellExitException exit) {
       exit(1, exit.getMessage());
     }
-    run.budget.leave();
+    run.budget.leaveNestedCommand();
   }
 
-  private void dispatch(Node node) {
-    if (node instanceof Simple command) {
+  private void executeByNodeType(Node node) {
+    if (node instanceof SimpleCommand command) {
       simple.run(command);
-      stopOnError();
+      applyErrexit();
     } else if (node instanceof Block block) {
       executeBlock(block);
-    } else if (node instanceof Choice choice) {
+    } else if (node instanceof Conditional choice) {
       executeConditional(choice);
     } else if (node instanceof Pipeline pipeline) {
       executePipeline(pipeline);
-    } else if (node instanceof Redirected redirected) {
+    } else if (node instanceof RedirectedCommand redirected) {
       run.line = redirected.line();
-      Redirections.Saved saved = redirections.apply(redirected.redirects());
-      dispatch(redirected.node());
+      Redirections.SavedStreams saved = redirections.apply(redirected.redirects());
+      executeByNodeType(redirected.node());
       redirections.restore(saved);
     } else if (node instanceof Subshell subshell) {
       executeInSubshell(() -> executeBlock(subshell.body()));
-      stopOnError();
+      applyErrexit();
     } else if (node instanceof Loop loop) {
       executeLoop(loop);
     } else if (node instanceof FunctionDefinition definition) {
       run.state.functions.put(
-          definition.name(), new ShellState.Body(definition.body(), run.source));
+          definition.name(), new ShellState.FunctionBody(definition.body(), run.source));
       run.state.status = 0;
-    } else if (node instanceof Test test) {
+    } else if (node instanceof BashTest test) {
       run.line = test.line();
-      run.state.status = new Conditions(run, expansion).evaluateExitStatus(test);
-      stopOnError();
+      run.state.status = new ConditionEvaluator(run, expansion).evaluateExitStatus(test);
+      applyErrexit();
     }
   }
 
@@ -159,7 +159,7 @@ final class Interpreter {
    * Applies {@code set -e}. If the last command is known to have failed, the script exits. If its
    * exit status is unknown, it is assumed to have succeeded.
    */
-  private void stopOnError() {
+  private void applyErrexit() {
     if (run.state == null || !run.state.errexit || run.handledFailures > 0) {
       return;
     }
@@ -190,14 +190,14 @@ final class Interpreter {
     run.state = null;
   }
 
-  private void executeConditional(Choice choice) {
-    boolean isList = choice.isList();
+  private void executeConditional(Conditional choice) {
+    boolean isList = choice.isAndOrList();
     executeCondition(choice.condition(), !isList);
     if (run.state == null) {
       return;
     }
     boolean counts = isList && run.expectsSuccess && run.conditionDepth == 0;
-    if (counts && run.state.status == ShellState.UNKNOWN) {
+    if (counts && run.state.status == ShellState.UNKNOWN_STATUS) {
       // Assume success, because in a list such as "mkdir a && cp b a" the author expects the first
       // command to succeed.
       run.state.status = 0;
@@ -248,7 +248,7 @@ final class Interpreter {
       whenTrue.run();
       ShellState first = run.state;
       run.state = other;
-      other.status = ShellState.FAILED;
+      other.status = ShellState.NONZERO_STATUS;
       whenFalse.run();
       ShellState formats =
           onNewDisk == TriState.YES ? first : onNewDisk == TriState.NO ? run.state : null;
@@ -273,7 +273,7 @@ final class Interpreter {
     List<ShellField> items =
         loop.words() == null ? List.of() : expansion.expandToFields(loop.words());
     run.state.status = 0;
-    if (loop.words() != null && !SimpleCommands.hasUnknownWordCount(items)) {
+    if (loop.words() != null && !SimpleCommandRunner.hasUnknownWordCount(items)) {
       for (int i = 0; run.state != null && i < items.size(); i++) {
         run.assign(loop.name(), items.get(i).raw());
         executeNode(loop.body());
@@ -282,18 +282,18 @@ final class Interpreter {
     }
     ShellState before = run.state.copy();
     if (loop.name() != null) {
-      run.assign(loop.name(), ShellText.ANY);
+      run.assign(loop.name(), ShellText.RAW_UNKNOWN);
     }
     executeCondition(loop.condition(), true);
     int listed = run.commands.size();
-    for (int round = 0; run.state != null && round < ROUNDS; round++) {
+    for (int round = 0; run.state != null && round < SIMULATED_LOOP_ITERATIONS; round++) {
       run.commands.subList(listed, run.commands.size()).clear();
-      run.state.status = ShellState.UNKNOWN;
-      Map<String, Content> files = new HashMap<>(run.state.files);
+      run.state.status = ShellState.UNKNOWN_STATUS;
+      Map<String, StreamContent> files = new HashMap<>(run.state.files);
       executeBranches(() -> executeNode(loop.body()), () -> {});
-      boolean isLast = round == ROUNDS - 1;
-      run.state.markChangesUnknown(before, isLast ? files : run.state.files, run.position());
-      run.state.status = ShellState.UNKNOWN;
+      boolean isLast = round == SIMULATED_LOOP_ITERATIONS - 1;
+      run.state.markChangesUnknown(before, isLast ? files : run.state.files, run.currentScriptLine());
+      run.state.status = ShellState.UNKNOWN_STATUS;
     }
   }
 
@@ -315,19 +315,19 @@ final class Interpreter {
       run.state.status = ShellState.negateStatus(run.state.status);
       run.onNewDisk = run.onNewDisk.not();
     } else {
-      stopOnError();
+      applyErrexit();
     }
   }
 
   private void executePipelineStages(List<Node> stages) {
-    Content input = run.state.in;
+    StreamContent input = run.state.in;
     boolean allFail = run.state.pipefail;
     int all = 0;
     for (int i = 0; i < stages.size(); i++) {
       boolean isLast = i == stages.size() - 1;
       Node stage = stages.get(i);
       String pipe = isLast ? null : run.createPipe();
-      Content from = input;
+      StreamContent from = input;
       boolean unheard = !isLast && !allFail;
       run.handledFailures += unheard ? 1 : 0;
       executeInSubshell(() -> {
@@ -356,7 +356,7 @@ final class Interpreter {
     run.subshellDepth++;
     ShellState outer = run.state;
     int jumps = run.jumps;
-    Exits inner = executeInNewShell(body);
+    FinishedBranches inner = executeInNewShell(body);
     run.jumps = jumps;
     run.subshellDepth--;
     ShellState last = null;
@@ -364,7 +364,7 @@ final class Interpreter {
       last = run.mergeBranches(last, each);
     }
     for (ShellState each : inner.replaced) {
-      each.status = ShellState.UNKNOWN;
+      each.status = ShellState.UNKNOWN_STATUS;
       last = run.mergeBranches(last, each);
     }
     // If no branch exits, the subshell never terminates and the following commands never run.
@@ -378,18 +378,18 @@ final class Interpreter {
 
   /** Runs code in a new shell that replaces the current shell, as with {@code exec}. */
   void executeInReplacingShell(Runnable body) {
-    Exits inner = executeInNewShell(body);
+    FinishedBranches inner = executeInNewShell(body);
     exits.ended.addAll(inner.ended);
     exits.replaced.addAll(inner.replaced);
   }
 
-  private Exits executeInNewShell(Runnable body) {
-    run.budget.enter();
+  private FinishedBranches executeInNewShell(Runnable body) {
+    run.budget.enterNestedCommand();
     run.budget.chargeForCharacters(16L * (run.state.variables.size() + run.state.files.size()));
     run.state = run.state.copy();
     LocatedText source = run.source;
-    Exits outer = exits;
-    Exits inner = new Exits();
+    FinishedBranches outer = exits;
+    FinishedBranches inner = new FinishedBranches();
     exits = inner;
     body.run();
     if (run.state != null) {
@@ -398,13 +398,13 @@ final class Interpreter {
     run.state = null;
     exits = outer;
     run.source = source;
-    run.budget.leave();
+    run.budget.leaveNestedCommand();
     return inner;
   }
 
   /** Returns the output of a command substitution, without trailing newlines. */
   String substituteCommand(Block body) {
-    Content content = captureOutput(body);
+    StreamContent content = captureOutput(body);
     String raw = content.asText();
     int end = raw.length();
     boolean endsUnknown = false;
@@ -415,10 +415,10 @@ final class Interpreter {
       end--;
       endsUnknown |= raw.charAt(end) == ShellText.UNKNOWN_MARKER;
     }
-    return run.budget.chargeForText(raw.substring(0, end) + (endsUnknown ? ShellText.ANY : ""));
+    return run.budget.chargeForText(raw.substring(0, end) + (endsUnknown ? ShellText.RAW_UNKNOWN : ""));
   }
 
-  private Content captureOutput(Block body) {
+  private StreamContent captureOutput(Block body) {
     String pipe = run.createPipe();
     ShellState outer = run.state;
     int line = run.line;
@@ -434,17 +434,17 @@ final class Interpreter {
     run.isLast = isLast;
     if (run.state == null) {
       run.state = outer;
-      run.state.status = ShellState.UNKNOWN;
-      return Content.unknown(run.position());
+      run.state.status = ShellState.UNKNOWN_STATUS;
+      return StreamContent.unknown(run.currentScriptLine());
     }
     run.substitutionStatus = run.state.status;
     return run.state.files.remove(pipe);
   }
 
   /** Calls a function and then restores the variables that it declared local. */
-  void call(ShellState.Body body, List<String> arguments, boolean argumentsUnknown) {
+  void callFunction(ShellState.FunctionBody body, List<String> arguments, boolean argumentsUnknown) {
     if (body.node() == null) {
-      run.skipCode("an unknown function");
+      run.recordUninterpretableCode("an unknown function");
       return;
     }
     Map<String, ShellVariable> outer = run.locals;
@@ -468,7 +468,7 @@ final class Interpreter {
    */
   private void executeWithArguments(
       LocatedText text, List<String> arguments, boolean argumentsUnknown, Runnable body) {
-    run.budget.enter();
+    run.budget.enterNestedCommand();
     List<String> words = run.state.words;
     boolean wordsUnknown = run.state.wordsUnknown;
     boolean certain = run.state.certain;
@@ -492,6 +492,6 @@ final class Interpreter {
       run.state.wordsUnknown = wordsUnknown;
       run.state.certain = certain && run.jumps <= jumps;
     }
-    run.budget.leave();
+    run.budget.leaveNestedCommand();
   }
 }

@@ -11,28 +11,28 @@ import java.util.Set;
  * A parsed command line. It identifies the program or shell that runs after wrappers such as
  * {@code tini --}, {@code env A=b} and {@code gosu kafka}.
  *
- * @param program the index of the first word that is not part of a wrapper
- * @param assignments the indexes of the variable assignments passed to {@code env}
- * @param unset the variables that {@code env -u} removes
+ * @param programIndex the index of the first word that is not part of a wrapper
+ * @param assignmentIndexes the indexes of the variable assignments passed to {@code env}
+ * @param unsetVariables the variables that {@code env -u} removes
  * @param clearsEnvironment whether {@code env -i} clears the inherited environment
- * @param signalsGroup whether an init wrapper forwards signals to the whole process group
- * @param shell the shell's flags, if the program is a shell; with {@code -c} the script is inline,
+ * @param signalsProcessGroup whether an init wrapper forwards signals to the whole process group
+ * @param shellFlags the shell's flags, if the program is a shell; with {@code -c} the script is inline,
  *     and otherwise it is a file
  */
 public record Invocation(
-    int program,
-    List<Integer> assignments,
-    Set<String> unset,
+    int programIndex,
+    List<Integer> assignmentIndexes,
+    Set<String> unsetVariables,
     boolean clearsEnvironment,
-    boolean signalsGroup,
-    Optional<ShellFlags> shell) {
+    boolean signalsProcessGroup,
+    Optional<ShellFlags> shellFlags) {
   private static final Set<String> SHELLS = Set.of("sh", "bash", "ash", "dash");
 
   /**
    * The syntax of a wrapper command: the flags that take a value, and the number of operands before
    * the program.
    */
-  private record Wrapper(List<String> withValue, int operands) {}
+  private record Wrapper(List<String> flagsWithValue, int operandCount) {}
 
   private static final Map<String, Wrapper> WRAPPERS = Map.ofEntries(
       wrapperEntry("__cacert_entrypoint.sh", 0),
@@ -62,23 +62,23 @@ public record Invocation(
   /**
    * Parses a non-empty command line. A wrapper with nothing to run counts as the program itself.
    */
-  public static Invocation of(List<String> words) {
+  public static Invocation parse(List<String> words) {
     List<Integer> assignments = new ArrayList<>();
     Set<String> unset = new HashSet<>();
     boolean clears = false;
     boolean signalsGroup = false;
     int program = 0;
-    String name = Programs.baseName(words.get(0));
+    String name = ProgramClassifier.baseName(words.get(0));
     while (WRAPPERS.containsKey(name)) {
       Wrapper wrapper = WRAPPERS.get(name);
       int at = program + 1;
       while (at < words.size()
           && words.get(at).startsWith("-")
           && !words.get(at - 1).equals("--")) {
-        at += wrapper.withValue().contains(words.get(at)) ? 2 : 1;
+        at += wrapper.flagsWithValue().contains(words.get(at)) ? 2 : 1;
       }
       List<String> flags = words.subList(program, Math.min(at, words.size()));
-      int inner = at + wrapper.operands();
+      int inner = at + wrapper.operandCount();
       while (name.equals("env") && inner < words.size() && isAssignment(words.get(inner))) {
         inner++;
       }
@@ -98,17 +98,17 @@ public record Invocation(
       }
       signalsGroup |= name.equals("dumb-init") || name.equals("tini") && flags.contains("-g");
       program = inner;
-      name = Programs.baseName(words.get(program));
+      name = ProgramClassifier.baseName(words.get(program));
     }
     Optional<ShellFlags> shell = SHELLS.contains(name)
-        ? Optional.of(ShellFlags.of(words.subList(program + 1, words.size())))
+        ? Optional.of(ShellFlags.parse(words.subList(program + 1, words.size())))
         : Optional.empty();
     return new Invocation(program, assignments, unset, clears, signalsGroup, shell);
   }
 
   private static boolean isAssignment(String word) {
     int equals = word.indexOf('=');
-    return equals > 0 && Shell.isName(word.substring(0, equals));
+    return equals > 0 && ShellSimulator.isVariableName(word.substring(0, equals));
   }
 
   /**
@@ -116,16 +116,16 @@ public record Invocation(
    * out of range if the shell has no script.
    */
   public int scriptIndex() {
-    return shell.isPresent() ? program + 1 + shell.get().count() : program;
+    return shellFlags.isPresent() ? programIndex + 1 + shellFlags.get().wordCount() : programIndex;
   }
 
   /** Returns whether the program is a shell with {@code -c}. */
-  public boolean isInline() {
-    return shell.isPresent() && shell.get().isCommand();
+  public boolean hasInlineScript() {
+    return shellFlags.isPresent() && shellFlags.get().hasInlineScriptFlag();
   }
 
   /** Returns whether a wrapper removes the variable from the environment. */
-  public boolean removes(String variable) {
-    return clearsEnvironment || unset.contains(variable);
+  public boolean removesVariable(String variable) {
+    return clearsEnvironment || unsetVariables.contains(variable);
   }
 }

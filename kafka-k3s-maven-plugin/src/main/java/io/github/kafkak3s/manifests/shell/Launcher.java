@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
-import io.github.kafkak3s.manifests.shell.Command.Failure;
+import io.github.kafkak3s.manifests.shell.Command.FailureHandling;
 import io.github.kafkak3s.manifests.shell.Command.LaunchMode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,7 +30,7 @@ final class Launcher {
 
   /** Starts a program from its command line. */
   void run(List<ShellField> words) {
-    call(words, run.isBackground ? LaunchMode.BACKGROUND : LaunchMode.FOREGROUND);
+    launchProgram(words, run.isBackground ? LaunchMode.BACKGROUND : LaunchMode.FOREGROUND);
   }
 
   /** Runs {@code exec}, which ends the current script. */
@@ -43,35 +43,35 @@ final class Launcher {
       run.state.status = 0;
       return;
     }
-    call(words.subList(first, words.size()), LaunchMode.EXEC);
+    launchProgram(words.subList(first, words.size()), LaunchMode.EXEC);
     if (run.state != null) {
       interpreter.endBranch(interpreter.exits.replaced);
     }
   }
 
-  private void call(List<ShellField> line, LaunchMode launchMode) {
-    run.budget.enter();
-    Invocation invocation = Invocation.of(SimpleCommands.rawTextsOf(line));
+  private void launchProgram(List<ShellField> line, LaunchMode launchMode) {
+    run.budget.enterNestedCommand();
+    Invocation invocation = Invocation.parse(SimpleCommandRunner.rawTextsOf(line));
     Map<String, ShellVariable> before = applyEnvChanges(invocation, line);
-    List<ShellField> words = line.subList(invocation.program(), line.size());
+    List<ShellField> words = line.subList(invocation.programIndex(), line.size());
     String path = words.get(0).raw();
-    String name = Programs.baseName(path);
-    if (invocation.shell().isPresent()) {
+    String name = ProgramClassifier.baseName(path);
+    if (invocation.shellFlags().isPresent()) {
       launchShell(invocation, line, launchMode);
     } else if (run.fileContent(run.resolvePath(path)) != null && path.contains("/")) {
-      Content script = run.fileContent(run.resolvePath(path));
+      StreamContent script = run.fileContent(run.resolvePath(path));
       launchNestedScript(
-          script.toLocatedText(), ShellFlags.ofFirstLine(script.raw()), words, launchMode);
+          script.toLocatedText(), ShellFlags.parseShebang(script.raw()), words, launchMode);
     } else if (!ShellText.isKnown(name)
-        || !filters.run(name, SimpleCommands.rawTextsOf(words.subList(1, words.size())))) {
+        || !filters.runIfFilter(name, SimpleCommandRunner.rawTextsOf(words.subList(1, words.size())))) {
       recordExternalProgram(name, words, launchMode);
-    } else if (name.equals("sed") && run.state.status == ShellState.UNKNOWN) {
+    } else if (name.equals("sed") && run.state.status == ShellState.UNKNOWN_STATUS) {
       run.expectsSuccess = true;
     }
     if (run.state != null && launchMode != LaunchMode.EXEC) {
-      run.state.restore(before);
+      run.state.restoreVariables(before);
     }
-    run.budget.leave();
+    run.budget.leaveNestedCommand();
   }
 
   /** Applies the variable changes of {@code env} and returns the previous values. */
@@ -79,38 +79,38 @@ final class Launcher {
     Map<String, ShellVariable> variables = run.state.variables;
     Map<String, ShellVariable> before = new LinkedHashMap<>();
     for (String name :
-        invocation.clearsEnvironment() ? List.copyOf(variables.keySet()) : invocation.unset()) {
+        invocation.clearsEnvironment() ? List.copyOf(variables.keySet()) : invocation.unsetVariables()) {
       before.put(name, variables.put(name, ShellVariable.UNSET));
     }
-    for (int at : invocation.assignments()) {
+    for (int at : invocation.assignmentIndexes()) {
       String[] pair = line.get(at).raw().split("=", 2);
       if (!before.containsKey(pair[0])) {
         before.put(pair[0], variables.get(pair[0]));
       }
       variables.put(
           pair[0],
-          ShellVariable.of(run.budget.chargeForText(pair[1])).with(ShellVariable.Export.YES));
+          ShellVariable.of(run.budget.chargeForText(pair[1])).withExport(ShellVariable.Export.YES));
     }
     return before;
   }
 
   /** Interprets {@code sh -c text} and {@code sh file}. */
   private void launchShell(Invocation invocation, List<ShellField> line, LaunchMode launchMode) {
-    ShellFlags flags = invocation.shell().orElseThrow();
-    List<ShellField> words = line.subList(invocation.program(), line.size());
+    ShellFlags flags = invocation.shellFlags().orElseThrow();
+    List<ShellField> words = line.subList(invocation.programIndex(), line.size());
     int at = invocation.scriptIndex();
     if (at >= line.size()) {
       run.recordUnresolved("a script that comes by the input");
-      recordExternalProgram(Programs.baseName(words.get(0).raw()), words, launchMode);
-    } else if (flags.isCommand()) {
-      ScriptLine position = run.position();
+      recordExternalProgram(ProgramClassifier.baseName(words.get(0).raw()), words, launchMode);
+    } else if (flags.hasInlineScriptFlag()) {
+      ScriptLine position = run.currentScriptLine();
       LocatedText script =
           LocatedText.of(ShellText.ofRaw(line.get(at).raw()), n -> position.place());
       launchNestedScript(script, flags, line.subList(at + 1, line.size()), launchMode);
     } else if (run.fileContent(run.resolvePath(line.get(at).raw())) == null) {
-      recordExternalProgram(Programs.baseName(words.get(0).raw()), words, launchMode);
+      recordExternalProgram(ProgramClassifier.baseName(words.get(0).raw()), words, launchMode);
     } else {
-      Content script = run.fileContent(run.resolvePath(line.get(at).raw()));
+      StreamContent script = run.fileContent(run.resolvePath(line.get(at).raw()));
       launchNestedScript(script.toLocatedText(), flags, line.subList(at, line.size()), launchMode);
     }
   }
@@ -132,9 +132,9 @@ final class Launcher {
               variable.export() == ShellVariable.Export.NO && variable != ShellVariable.UNSET);
       state.functions.clear();
       List<ShellField> rest = words.subList(hasName ? 1 : 0, words.size());
-      state.words = SimpleCommands.rawTextsOf(rest);
-      state.wordsUnknown = SimpleCommands.hasUnknownWordCount(rest);
-      flags.apply(state);
+      state.words = SimpleCommandRunner.rawTextsOf(rest);
+      state.wordsUnknown = SimpleCommandRunner.hasUnknownWordCount(rest);
+      flags.applyTo(state);
       state.allexport = false;
       interpreter.executeScript(script);
     };
@@ -146,15 +146,15 @@ final class Launcher {
   }
 
   private void recordExternalProgram(String name, List<ShellField> words, LaunchMode launchMode) {
-    boolean lasts = Programs.runsForever(name, words);
+    boolean lasts = ProgramClassifier.isLongRunningServer(name, words);
     List<Command.Word> listed = new ArrayList<>();
     for (ShellField word : words) {
-      listed.add(new Command.Word(ShellText.ofRaw(word.raw()), word.isPattern()));
+      listed.add(new Command.Word(ShellText.ofRaw(word.raw()), word.isGlob()));
     }
     Command command = new Command(
         listed,
         ShellText.ofRaw(run.state.directory),
-        run.position().place(),
+        run.currentScriptLine().place(),
         findUnknownPathArguments(words),
         run.state.certain,
         run.pipelineDepth > 0 && launchMode != LaunchMode.BACKGROUND && !run.isBackground
@@ -163,25 +163,25 @@ final class Launcher {
         failureHandling(launchMode),
         run.isLast && run.handledFailures == 0);
     run.recordCommand(command);
-    run.expectsSuccess = Programs.isAction(name);
+    run.expectsSuccess = ProgramClassifier.isRunForSideEffect(name);
     if (lasts || launchMode == LaunchMode.EXEC && run.subshellDepth == 0) {
       run.recordMainProcess(command);
     }
-    run.state.status = ShellState.UNKNOWN;
+    run.state.status = ShellState.UNKNOWN_STATUS;
     if (COPY_PROGRAMS.contains(name)) {
       // The install command has flags that take values, so use only its last two arguments, which
       // are the source and the target.
       int first = name.equals("install") ? Math.max(1, words.size() - 2) : 1;
-      files.copy(words.subList(first, words.size()), name.equals("mv"));
+      files.copyOrMove(words.subList(first, words.size()), name.equals("mv"));
       return;
     }
     if (!ShellText.isKnown(name)) {
       run.recordUnresolved("a program with an unknown name");
     } else if (!lasts && launchMode != LaunchMode.EXEC) {
-      invalidateArgumentFiles(name, words);
+      markArgumentFilesUnknown(name, words);
     }
-    if (!Programs.isSilent(name)) {
-      run.write(Content.unknown(run.position()));
+    if (!ProgramClassifier.isSilent(name)) {
+      run.writeToStdout(StreamContent.unknown(run.currentScriptLine()));
     }
   }
 
@@ -199,34 +199,34 @@ final class Launcher {
   }
 
   /** Assumes that an unknown program may modify the files passed to it. */
-  private void invalidateArgumentFiles(String name, List<ShellField> words) {
-    if (Programs.onlyReads(name)) {
+  private void markArgumentFilesUnknown(String name, List<ShellField> words) {
+    if (ProgramClassifier.neverModifiesFiles(name)) {
       return;
     }
     for (ShellField word : words.subList(1, words.size())) {
       String path = run.resolvePath(word.raw());
       boolean isWritten = run.state.files.containsKey(path) && run.fileContent(path) != null;
       if (name.equals("rm")) {
-        if (isWritten || FileCommands.isNamedLikeFile(path) && !word.isPattern()) {
-          run.state.files.put(path, Content.REMOVED);
+        if (isWritten || FileCommands.isNamedLikeFile(path) && !word.isGlob()) {
+          run.state.files.put(path, StreamContent.REMOVED);
         }
       } else if (isWritten) {
         run.recordUnresolved(name + ", which may change " + ShellText.ofRaw(word.raw()));
-        run.state.files.put(path, Content.unknown(run.position()));
+        run.state.files.put(path, StreamContent.unknown(run.currentScriptLine()));
       }
     }
   }
 
-  private Failure failureHandling(LaunchMode launchMode) {
+  private FailureHandling failureHandling(LaunchMode launchMode) {
     if (launchMode == LaunchMode.EXEC) {
-      return Failure.STOPS;
+      return FailureHandling.STOPS;
     }
     if (launchMode == LaunchMode.BACKGROUND) {
-      return Failure.IGNORED;
+      return FailureHandling.IGNORED;
     }
     if (run.handledFailures > 0 || run.statusReads > 0) {
-      return Failure.TESTED;
+      return FailureHandling.TESTED;
     }
-    return run.state.errexit || run.isLast ? Failure.STOPS : Failure.IGNORED;
+    return run.state.errexit || run.isLast ? FailureHandling.STOPS : FailureHandling.IGNORED;
   }
 }

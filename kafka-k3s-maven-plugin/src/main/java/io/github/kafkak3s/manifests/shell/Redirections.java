@@ -4,20 +4,20 @@ import io.github.kafkak3s.manifests.shell.Syntax.Redirect;
 import java.util.List;
 
 /** Applies and undoes I/O redirections. Standard error is not tracked. */
-record Redirections(RunState run, Expansion expansion) {
+record Redirections(RunState run, WordExpander expansion) {
 
   /** The standard input and output before a redirection. */
-  record Saved(String out, Content in, boolean readsElsewhere) {}
+  record SavedStreams(String out, StreamContent in, boolean readsElsewhere) {}
 
-  Saved apply(List<Redirect> redirects) {
+  SavedStreams apply(List<Redirect> redirects) {
     boolean reads = redirects.stream().anyMatch(each -> each.operator().startsWith("<"));
-    Saved saved = new Saved(run.state.out, run.state.in, reads);
+    SavedStreams saved = new SavedStreams(run.state.out, run.state.in, reads);
     redirects.forEach(this::apply);
     return saved;
   }
 
   /** Undoes the redirections on the current branch. Input that was consumed stays consumed. */
-  void restore(Saved saved) {
+  void restore(SavedStreams saved) {
     if (run.state != null) {
       run.state.out = saved.out;
       if (saved.readsElsewhere) {
@@ -37,11 +37,11 @@ record Redirections(RunState run, Expansion expansion) {
     String operator = redirect.operator();
     boolean isOutput = redirect.descriptor() == -1 || redirect.descriptor() == 1;
     switch (operator) {
-      case "<<<" -> state.in = Content.of(target + "\n", run.position());
+      case "<<<" -> state.in = StreamContent.of(target + "\n", run.currentScriptLine());
       case "<" ->
         state.in =
-            target.equals("/dev/null") ? Content.EMPTY : run.fileOrUnknown(run.resolvePath(target));
-      case "<&", "<>" -> state.in = Content.UNKNOWN_INPUT;
+            target.equals("/dev/null") ? StreamContent.EMPTY : run.fileOrUnknown(run.resolvePath(target));
+      case "<&", "<>" -> state.in = StreamContent.UNKNOWN_INPUT;
       default -> {
         boolean isDescriptor = operator.equals(">&") && target.matches("[0-9-]");
         if (isDescriptor && isOutput && !target.equals("1")) {
@@ -51,7 +51,7 @@ record Redirections(RunState run, Expansion expansion) {
           if (isOutput) {
             state.out = opened;
           } else if (opened != null) {
-            state.files.put(opened, Content.unknown(run.position()));
+            state.files.put(opened, StreamContent.unknown(run.currentScriptLine()));
           }
         }
       }
@@ -68,12 +68,12 @@ record Redirections(RunState run, Expansion expansion) {
       return null;
     }
     String path = run.resolvePath(target);
-    if (!RunState.isFile(path)) {
+    if (!RunState.hasKnownFileName(path)) {
       run.recordUnresolved("which file is written here");
       return null;
     }
     if (!appends) {
-      run.state.files.put(path, Content.EMPTY);
+      run.state.files.put(path, StreamContent.EMPTY);
     } else if (!run.state.files.containsKey(path)) {
       run.state.files.put(path, run.fileOrUnknown(path));
     }

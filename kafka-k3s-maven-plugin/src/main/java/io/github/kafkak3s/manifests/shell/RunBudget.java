@@ -13,50 +13,50 @@ final class RunBudget {
    * The maximum number of characters that may be copied or compared. This limits the cost of short
    * scripts that process long texts.
    */
-  private static final long MAX_WORK = 20_000_000;
+  private static final long MAX_PROCESSED_CHARACTERS = 20_000_000;
 
   private int steps;
   private int depth;
   private long work;
 
   /** Thrown when a limit is exceeded. */
-  static final class Exhausted extends RuntimeException {
+  static final class LimitExceededException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    Exhausted(String bound) {
+    LimitExceededException(String bound) {
       super(bound, null, false, false);
     }
   }
 
   void countStep() {
     if (++steps > MAX_STEPS) {
-      throw new Exhausted("more than " + MAX_STEPS + " steps");
+      throw new LimitExceededException("more than " + MAX_STEPS + " steps");
     }
   }
 
   void chargeForCharacters(long characters) {
     work += characters;
-    if (work > MAX_WORK) {
-      throw new Exhausted("too much text");
+    if (work > MAX_PROCESSED_CHARACTERS) {
+      throw new LimitExceededException("too much text");
     }
   }
 
   /** Subtracts the length of a newly built string from the work budget and returns the string. */
   String chargeForText(String text) {
     if (text.length() > MAX_TEXT_LENGTH) {
-      throw new Exhausted("a text of more than " + MAX_TEXT_LENGTH + " characters");
+      throw new LimitExceededException("a text of more than " + MAX_TEXT_LENGTH + " characters");
     }
     chargeForCharacters(text.length());
     return text;
   }
 
-  void enter() {
+  void enterNestedCommand() {
     if (++depth > MAX_DEPTH) {
-      throw new Exhausted("commands nested too deep");
+      throw new LimitExceededException("commands nested too deep");
     }
   }
 
-  void leave() {
+  void leaveNestedCommand() {
     depth--;
   }
 }

@@ -34,7 +34,7 @@ final class RunState {
   int line;
 
   /** The programs that may become the container's main process, in order. */
-  final List<ScriptRun.Start> starts = new ArrayList<>();
+  final List<ScriptRun.MainProcess> starts = new ArrayList<>();
 
   /** The subshell nesting depth. Exiting a subshell does not end the container. */
   int subshellDepth;
@@ -99,7 +99,7 @@ final class RunState {
     this.parses = parses;
   }
 
-  ScriptLine position() {
+  ScriptLine currentScriptLine() {
     return new ScriptLine(source, line);
   }
 
@@ -108,7 +108,7 @@ final class RunState {
     if (unresolved.size() < 100) {
       unresolved.computeIfAbsent(
           System.identityHashCode(source) + ":" + line,
-          key -> new Issue(position().place(), description));
+          key -> new Issue(currentScriptLine().place(), description));
     }
   }
 
@@ -116,11 +116,11 @@ final class RunState {
    * Records shell code that cannot be interpreted. All variables and the exit status become
    * unknown.
    */
-  void skipCode(String description) {
+  void recordUninterpretableCode(String description) {
     recordUnresolved(description);
-    write(Content.unknown(position()));
+    writeToStdout(StreamContent.unknown(currentScriptLine()));
     state.markAllUnknown();
-    state.status = ShellState.UNKNOWN;
+    state.status = ShellState.UNKNOWN_STATUS;
   }
 
   List<Issue> unresolved() {
@@ -130,7 +130,7 @@ final class RunState {
   /** Records why a branch fails. Only the first reason is kept. */
   void recordFailure(String reason) {
     if (failure == null) {
-      failure = new Issue(position().place(), reason);
+      failure = new Issue(currentScriptLine().place(), reason);
     }
   }
 
@@ -150,8 +150,8 @@ final class RunState {
    * earlier record.
    */
   void recordMainProcess(Command command) {
-    ScriptRun.Start start = new ScriptRun.Start(
-        command, environment(state), unsetVariableNames(state), writtenFiles(state));
+    ScriptRun.MainProcess start = new ScriptRun.MainProcess(
+        command, exportedVariables(state), unsetVariableNames(state), writtenFiles(state));
     for (int i = 0; i < starts.size(); i++) {
       if (starts.get(i).command().isSameCall(command)) {
         starts.set(i, start);
@@ -171,16 +171,16 @@ final class RunState {
   /** Returns the assumed state of a variable that the script has not set. */
   ShellVariable assumedVariable(String name) {
     if (name.equals("IFS") || SHELL_VARIABLES.contains(name)) {
-      return ShellVariable.of(name.equals("IFS") ? DEFAULT_IFS : ShellText.ANY);
+      return ShellVariable.of(name.equals("IFS") ? DEFAULT_IFS : ShellText.RAW_UNKNOWN);
     }
     return state.anyMayBeSet || input.mayBeSet().test(name)
-        ? ShellVariable.MAYBE
+        ? ShellVariable.POSSIBLY_SET
         : ShellVariable.UNSET;
   }
 
   void assign(String name, String raw) {
-    ShellVariable changed = variable(name).with(budget.chargeForText(raw));
-    state.variables.put(name, state.allexport ? changed.with(ShellVariable.Export.YES) : changed);
+    ShellVariable changed = variable(name).withValue(budget.chargeForText(raw));
+    state.variables.put(name, state.allexport ? changed.withExport(ShellVariable.Export.YES) : changed);
   }
 
   void markVariableUnknown(String name) {
@@ -190,38 +190,38 @@ final class RunState {
   /** Marks all variables named in an expression as unknown. */
   void markVariablesUnknown(String expression) {
     for (String word : expression.split("\\W+")) {
-      if (Shell.isName(word)) {
+      if (ShellSimulator.isVariableName(word)) {
         markVariableUnknown(word);
       }
     }
   }
 
   /** Returns the content of a file, or null if it is unknown. */
-  Content fileContent(String path) {
-    Content written = state.files.get(path);
+  StreamContent fileContent(String path) {
+    StreamContent written = state.files.get(path);
     if (written != null) {
       return written;
     }
     LocatedText mounted = input.files().get(path);
-    return mounted == null ? null : Content.of(mounted);
+    return mounted == null ? null : StreamContent.of(mounted);
   }
 
   /** Returns the content of a file, or a placeholder for unknown lines. */
-  Content fileOrUnknown(String path) {
-    Content content = fileContent(path);
-    return content == null ? Content.unknown(position()) : content;
+  StreamContent fileOrUnknown(String path) {
+    StreamContent content = fileContent(path);
+    return content == null ? StreamContent.unknown(currentScriptLine()) : content;
   }
 
   /** Creates an internal pipe and returns its name. */
   String createPipe() {
     String name = "|" + ++pipes;
-    state.files.put(name, Content.EMPTY);
+    state.files.put(name, StreamContent.EMPTY);
     return name;
   }
 
-  void write(Content content) {
+  void writeToStdout(StreamContent content) {
     if (state.out != null && content.length() > 0) {
-      Content before = state.files.getOrDefault(state.out, Content.EMPTY);
+      StreamContent before = state.files.getOrDefault(state.out, StreamContent.EMPTY);
       budget.chargeForText(before.raw());
       state.files.put(state.out, before.plus(content));
     }
@@ -230,14 +230,14 @@ final class RunState {
   /** Returns the absolute path, with {@code .} and {@code ..} resolved. */
   String resolvePath(String raw) {
     String joined =
-        raw.startsWith("/") || raw.startsWith(ShellText.ANY) ? raw : state.directory + "/" + raw;
+        raw.startsWith("/") || raw.startsWith(ShellText.RAW_UNKNOWN) ? raw : state.directory + "/" + raw;
     if (!joined.contains("//") && !joined.contains("/.") && !joined.endsWith("/")) {
       return joined;
     }
     List<String> segments = new ArrayList<>();
     for (String segment : joined.split("/")) {
       boolean isBack = segment.equals("..") && !segments.isEmpty();
-      if (isBack && !segments.get(segments.size() - 1).contains(ShellText.ANY)) {
+      if (isBack && !segments.get(segments.size() - 1).contains(ShellText.RAW_UNKNOWN)) {
         segments.remove(segments.size() - 1);
       } else if (!segment.isEmpty() && !segment.equals(".")) {
         segments.add(segment);
@@ -247,8 +247,8 @@ final class RunState {
   }
 
   /** Returns whether a path identifies a single file, meaning that its last segment is known. */
-  static boolean isFile(String path) {
-    return !path.isEmpty() && ShellText.isKnown(Programs.baseName(path));
+  static boolean hasKnownFileName(String path) {
+    return !path.isEmpty() && ShellText.isKnown(ProgramClassifier.baseName(path));
   }
 
   /** Merges the states of two branches. A branch that has exited is passed as null. */
@@ -264,12 +264,12 @@ final class RunState {
     return one;
   }
 
-  private Content originalFileContent(String path) {
+  private StreamContent originalFileContent(String path) {
     LocatedText mounted = input.files().get(path);
-    return mounted == null ? Content.unknown(position()) : Content.of(mounted);
+    return mounted == null ? StreamContent.unknown(currentScriptLine()) : StreamContent.of(mounted);
   }
 
-  SortedMap<String, ShellText> environment(ShellState state) {
+  SortedMap<String, ShellText> exportedVariables(ShellState state) {
     SortedMap<String, ShellText> environment = new TreeMap<>();
     for (Map.Entry<String, ShellVariable> each : state.variables.entrySet()) {
       ShellVariable variable = each.getValue();
@@ -295,7 +295,7 @@ final class RunState {
   /** Returns the files that the script has written. */
   SortedMap<String, LocatedText> writtenFiles(ShellState state) {
     SortedMap<String, LocatedText> files = new TreeMap<>();
-    for (Map.Entry<String, Content> each : state.files.entrySet()) {
+    for (Map.Entry<String, StreamContent> each : state.files.entrySet()) {
       String path = each.getKey();
       if (!path.startsWith("|") && !path.startsWith("/dev/")) {
         files.put(ShellText.ofRaw(path).toString(), each.getValue().toLocatedText());

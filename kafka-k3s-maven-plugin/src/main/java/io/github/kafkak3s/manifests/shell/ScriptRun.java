@@ -10,13 +10,13 @@ import java.util.SortedMap;
 /**
  * The result of simulating a script in one pod.
  *
- * @param end how the script ends
- * @param starts the programs that become the main process: those started with {@code exec}, and
+ * @param outcome how the script ends
+ * @param mainProcesses the programs that become the main process: those started with {@code exec}, and
  *     long-running servers such as Kafka's start script; more than one if an unknown condition
  *     selects between them
  * @param environment the exported variables at the end of the script; each main process has its own
  *     copy
- * @param files the files written by the script, by path; an unknown directory is rendered by {@link
+ * @param writtenFiles the files written by the script, by path; an unknown directory is rendered by {@link
  *     ShellText#toString}
  * @param commands the programs invoked, in order
  * @param unresolved the unsupported constructs, in order
@@ -25,24 +25,24 @@ import java.util.SortedMap;
  * @param failure the location and reason of the failure, if the script fails on every known path
  */
 public record ScriptRun(
-    End end,
-    List<Start> starts,
+    ScriptOutcome outcome,
+    List<MainProcess> mainProcesses,
     SortedMap<String, ShellText> environment,
-    SortedMap<String, LocatedText> files,
+    SortedMap<String, LocatedText> writtenFiles,
     List<Command> commands,
     List<Issue> unresolved,
     boolean mayHaveUnknownVariables,
     Optional<Issue> failure) {
   public ScriptRun {
-    starts = List.copyOf(starts);
+    mainProcesses = List.copyOf(mainProcesses);
     environment = Collections.unmodifiableSortedMap(environment);
-    files = Collections.unmodifiableSortedMap(files);
+    writtenFiles = Collections.unmodifiableSortedMap(writtenFiles);
     commands = List.copyOf(commands);
     unresolved = List.copyOf(unresolved);
   }
 
   /** How a script ends. */
-  public enum End {
+  public enum ScriptOutcome {
     /** The script finishes, exits with status 0, or starts a main process. */
     DONE,
     /** The script fails on every known path. */
@@ -56,13 +56,13 @@ public record ScriptRun(
    *
    * @param command the invocation
    * @param environment the program's environment variables
-   * @param unset the variables that the script has definitely unset
+   * @param unsetVariables the variables that the script has definitely unset
    * @param files the files written before the program starts
    */
-  public record Start(
+  public record MainProcess(
       Command command,
       SortedMap<String, ShellText> environment,
-      Set<String> unset,
+      Set<String> unsetVariables,
       SortedMap<String, LocatedText> files) {}
 
   /**
@@ -77,7 +77,7 @@ public record ScriptRun(
   }
 
   /** Returns the main process, if there is exactly one candidate. */
-  public Optional<Start> start() {
-    return starts.size() == 1 ? Optional.of(starts.get(0)) : Optional.empty();
+  public Optional<MainProcess> mainProcess() {
+    return mainProcesses.size() == 1 ? Optional.of(mainProcesses.get(0)) : Optional.empty();
   }
 }

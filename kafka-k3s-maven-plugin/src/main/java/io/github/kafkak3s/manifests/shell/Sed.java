@@ -12,12 +12,12 @@ record Sed(RunState run, Filters filters) {
   /**
    * A single sed command.
    *
-   * @param text the replacement, or null if the command deletes the line
+   * @param replacement the replacement, or null if the command deletes the line
    * @param global whether every match in a line is replaced
-   * @param isCertain whether the pattern is fully known; if not, a line that appears to match may
+   * @param isPatternKnown whether the pattern is fully known; if not, a line that appears to match may
    *     actually stay unchanged
    */
-  record Edit(Regex regex, String text, boolean global, boolean isCertain) {}
+  record Edit(PosixRegex regex, String replacement, boolean global, boolean isPatternKnown) {}
 
   Filters.Result run(List<String> arguments) {
     List<String> files = new ArrayList<>();
@@ -39,7 +39,7 @@ record Sed(RunState run, Filters filters) {
         files.add(argument);
       }
     }
-    List<Edit> all = new SedReader(script.toString(), extended).parseEdits();
+    List<Edit> all = new SedScriptParser(script.toString(), extended).parseEdits();
     if (!isFollowed || all == null) {
       return handleUnsupportedScript(
           inPlace ? files : List.of(), script.toString().strip().replace("\n", "; "));
@@ -48,59 +48,59 @@ record Sed(RunState run, Filters filters) {
     for (String file : files) {
       known &= run.fileContent(run.resolvePath(file)) != null;
     }
-    int status = known ? 0 : ShellState.UNKNOWN;
+    int status = known ? 0 : ShellState.UNKNOWN_STATUS;
     if (!inPlace) {
-      return new Filters.Result(applyEdits(filters.read(files), all), status);
+      return new Filters.Result(applyEdits(filters.readFilesOrStdin(files), all), status);
     }
     for (String file : files) {
       String path = run.resolvePath(file);
-      if (RunState.isFile(path)) {
+      if (RunState.hasKnownFileName(path)) {
         run.state.files.put(path, applyEdits(run.fileOrUnknown(path), all));
       } else {
         run.recordUnresolved("which file is changed here");
       }
     }
-    return new Filters.Result(Content.EMPTY, status);
+    return new Filters.Result(StreamContent.EMPTY, status);
   }
 
   private Filters.Result handleUnsupportedScript(List<String> editedFiles, String description) {
     for (String file : editedFiles) {
       String path = run.resolvePath(file);
       if (run.fileContent(path) != null) {
-        run.state.files.put(path, Content.unknown(run.position()));
+        run.state.files.put(path, StreamContent.unknown(run.currentScriptLine()));
       }
     }
     return filters.unsupportedResult("sed " + ShellText.ofRaw(description));
   }
 
-  private Content applyEdits(Content input, List<Edit> edits) {
+  private StreamContent applyEdits(StreamContent input, List<Edit> edits) {
     List<String> lines = input.lines();
-    Content.Lines out = new Content.Lines();
+    StreamContent.LineBuilder out = new StreamContent.LineBuilder();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
-      ScriptLine position = input.position(i);
+      ScriptLine position = input.originOfLine(i);
       for (int e = 0; line != null && e < edits.size(); e++) {
         run.budget.chargeForCharacters(line.length() + 8L);
-        String changed = line.equals(ShellText.ANY) ? null : editLine(edits.get(e), line);
-        if (changed != null && edits.get(e).text() == null) {
-          line = ShellText.isKnown(line) ? null : ShellText.ANY;
+        String changed = line.equals(ShellText.RAW_UNKNOWN) ? null : editLine(edits.get(e), line);
+        if (changed != null && edits.get(e).replacement() == null) {
+          line = ShellText.isKnown(line) ? null : ShellText.RAW_UNKNOWN;
         } else if (changed != null) {
           line = changed;
-          position = run.position();
+          position = run.currentScriptLine();
         }
       }
       if (line != null) {
         out.add(line, position);
       }
     }
-    return out.content().withSameFinalNewlineAs(input);
+    return out.build().withSameFinalNewlineAs(input);
   }
 
   /** Returns the edited line, or null if the pattern does not match. */
   private String editLine(Edit edit, String line) {
     return ShellText.isKnown(line)
         ? substituteMatches(edit, line)
-        : SampleLines.editPartlyKnownText(line, "", sample -> substituteMatches(edit, sample));
+        : PartlyKnownTextEditor.editPartlyKnownText(line, "", sample -> substituteMatches(edit, sample));
   }
 
   private String substituteMatches(Edit edit, String line) {
@@ -108,7 +108,7 @@ record Sed(RunState run, Filters filters) {
     if (!matcher.find()) {
       return null;
     }
-    if (edit.text() == null) {
+    if (edit.replacement() == null) {
       return "";
     }
     StringBuilder out = new StringBuilder();
@@ -116,8 +116,8 @@ record Sed(RunState run, Filters filters) {
     do {
       out.append(line, from, matcher.start());
       int start = out.length();
-      appendReplacement(edit.text(), matcher, out);
-      if (!edit.isCertain()) {
+      appendReplacement(edit.replacement(), matcher, out);
+      if (!edit.isPatternKnown()) {
         out.replace(
             start,
             out.length(),

@@ -15,7 +15,7 @@ final class ShellField {
    */
   boolean many;
 
-  void add(String text, boolean quoted) {
+  void appendText(String text, boolean quoted) {
     raw.append(text);
     isPattern |= !quoted && hasWildcard(text);
     many |= !quoted && !ShellText.isKnown(text);
@@ -37,7 +37,7 @@ final class ShellField {
   }
 
   /** Returns whether the field contains an unquoted glob pattern. */
-  boolean isPattern() {
+  boolean isGlob() {
     return isPattern;
   }
 }

@@ -6,9 +6,9 @@ import java.util.List;
  * The flags that a shell is started with.
  *
  * @param letters the single-letter flags, with {@code P} for {@code -o pipefail}
- * @param count the number of command-line words that the flags occupy
+ * @param wordCount the number of command-line words that the flags occupy
  */
-public record ShellFlags(String letters, int count) {
+public record ShellFlags(String letters, int wordCount) {
   public static final ShellFlags NONE = new ShellFlags("", 0);
 
   /**
@@ -17,7 +17,7 @@ public record ShellFlags(String letters, int count) {
    * @param words the words after the shell's name, such as {@code -euo}, {@code pipefail} and
    *     {@code -c}
    */
-  public static ShellFlags of(List<String> words) {
+  public static ShellFlags parse(List<String> words) {
     StringBuilder letters = new StringBuilder();
     int at = 0;
     while (at < words.size() && isFlag(words.get(at))) {
@@ -37,7 +37,7 @@ public record ShellFlags(String letters, int count) {
   }
 
   /** Parses the flags in a shebang line, such as {@code #!/bin/sh -e}. */
-  public static ShellFlags ofFirstLine(String script) {
+  public static ShellFlags parseShebang(String script) {
     int end = script.indexOf('\n');
     String first = end < 0 ? script : script.substring(0, end);
     int flags = first.startsWith("#!") ? first.indexOf(" -") : -1;
@@ -63,17 +63,17 @@ public record ShellFlags(String letters, int count) {
   }
 
   /** Returns whether {@code -c} is set, so that the next word is the script text. */
-  public boolean isCommand() {
-    return has('c');
+  public boolean hasInlineScriptFlag() {
+    return hasFlag('c');
   }
 
-  void apply(ShellState state) {
+  void applyTo(ShellState state) {
     for (char letter : "euaP".toCharArray()) {
-      state.set(letter, has(letter));
+      state.setFlag(letter, hasFlag(letter));
     }
   }
 
-  private boolean has(char letter) {
+  private boolean hasFlag(char letter) {
     return letters.indexOf(letter) >= 0;
   }
 }

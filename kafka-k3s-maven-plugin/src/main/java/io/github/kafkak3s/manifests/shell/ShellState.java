@@ -13,19 +13,19 @@ import java.util.function.Function;
  * that both branches can be simulated.
  */
 final class ShellState {
-  static final int UNKNOWN = -1;
+  static final int UNKNOWN_STATUS = -1;
 
   /** An exit status that is known to be nonzero. */
-  static final int FAILED = -2;
+  static final int NONZERO_STATUS = -2;
 
   /** A function body and the script that defines it. The node is null if the body is unknown. */
-  record Body(Node node, LocatedText source) {
-    static final Body UNKNOWN = new Body(null, null);
+  record FunctionBody(Node node, LocatedText source) {
+    static final FunctionBody UNKNOWN = new FunctionBody(null, null);
   }
 
   final Map<String, ShellVariable> variables;
-  final Map<String, Body> functions;
-  final Map<String, Content> files;
+  final Map<String, FunctionBody> functions;
+  final Map<String, StreamContent> files;
 
   List<String> words;
   boolean wordsUnknown;
@@ -33,8 +33,8 @@ final class ShellState {
   /** The target of standard output: a file path, a pipe name, or null if output is discarded. */
   String out;
 
-  Content in = Content.EMPTY;
-  String directory = ShellText.ANY;
+  StreamContent in = StreamContent.EMPTY;
+  String directory = ShellText.RAW_UNKNOWN;
   int status;
   boolean errexit;
   boolean nounset;
@@ -73,7 +73,7 @@ final class ShellState {
   }
 
   /** Sets a shell flag by its letter. {@code P} means {@code pipefail}. */
-  void set(char letter, boolean on) {
+  void setFlag(char letter, boolean on) {
     switch (letter) {
       case 'e' -> errexit = on;
       case 'u' -> nounset = on;
@@ -92,7 +92,7 @@ final class ShellState {
   /** Marks all variables and functions as unknown, after code that may have changed any of them. */
   void markAllUnknown() {
     variables.replaceAll((name, variable) -> variable.withUnknownValue());
-    functions.replaceAll((name, body) -> Body.UNKNOWN);
+    functions.replaceAll((name, body) -> FunctionBody.UNKNOWN);
     anyMayBeSet = true;
     wordsUnknown = true;
   }
@@ -102,16 +102,16 @@ final class ShellState {
    * {@code earlierFiles}.
    */
   void markChangesUnknown(
-      ShellState before, Map<String, Content> earlierFiles, ScriptLine position) {
+      ShellState before, Map<String, StreamContent> earlierFiles, ScriptLine position) {
     variables.replaceAll((name, variable) ->
         variable.equals(before.variables.get(name)) ? variable : variable.withUnknownValue());
     files.replaceAll((path, content) ->
-        content.equals(earlierFiles.get(path)) ? content : Content.unknown(position));
+        content.equals(earlierFiles.get(path)) ? content : StreamContent.unknown(position));
     wordsUnknown |= !words.equals(before.words);
   }
 
   /** Restores saved variables. A null entry removes the variable. */
-  void restore(Map<String, ShellVariable> before) {
+  void restoreVariables(Map<String, ShellVariable> before) {
     before.forEach((name, old) -> {
       if (old == null) {
         variables.remove(name);
@@ -140,19 +140,19 @@ final class ShellState {
 
   /** Returns the exit status that results from applying the {@code !} operator. */
   static int negateStatus(int status) {
-    return status == UNKNOWN ? UNKNOWN : status == 0 ? 1 : 0;
+    return status == UNKNOWN_STATUS ? UNKNOWN_STATUS : status == 0 ? 1 : 0;
   }
 
   /** Returns whether the exit status is known to be nonzero. */
   boolean hasFailed() {
-    return status != 0 && status != UNKNOWN;
+    return status != 0 && status != UNKNOWN_STATUS;
   }
 
   /** Merges another branch into this state. Values that differ become unknown. */
   void mergeWith(
       ShellState other,
       Function<String, ShellVariable> variableFallback,
-      Function<String, Content> fileFallback) {
+      Function<String, StreamContent> fileFallback) {
     for (String name : union(variables.keySet(), other.variables.keySet())) {
       ShellVariable mine = variables.get(name);
       mine = mine == null ? variableFallback.apply(name) : mine;
@@ -161,28 +161,28 @@ final class ShellState {
       variables.put(name, ShellVariable.mergeBranches(mine, its));
     }
     for (String name : union(functions.keySet(), other.functions.keySet())) {
-      Body mine = functions.get(name);
+      FunctionBody mine = functions.get(name);
       if (mine == null || !mine.equals(other.functions.get(name))) {
-        functions.put(name, Body.UNKNOWN);
+        functions.put(name, FunctionBody.UNKNOWN);
       }
     }
     for (String path : union(files.keySet(), other.files.keySet())) {
-      Content mine = files.get(path);
-      Content its = other.files.get(path);
+      StreamContent mine = files.get(path);
+      StreamContent its = other.files.get(path);
       if (mine != its) {
         files.put(
             path,
-            Content.mergeBranches(
+            StreamContent.mergeBranches(
                 mine == null ? fileFallback.apply(path) : mine,
                 its == null ? fileFallback.apply(path) : its));
       }
     }
     wordsUnknown |= other.wordsUnknown || !words.equals(other.words);
     if (in != other.in) {
-      in = Content.UNKNOWN_INPUT;
+      in = StreamContent.UNKNOWN_INPUT;
     }
     directory = ShellText.mergeAlternatives(directory, other.directory);
-    status = status == other.status ? status : hasFailed() && other.hasFailed() ? FAILED : UNKNOWN;
+    status = status == other.status ? status : hasFailed() && other.hasFailed() ? NONZERO_STATUS : UNKNOWN_STATUS;
     errexit &= other.errexit;
     nounset &= other.nounset;
     pipefail &= other.pipefail;

@@ -17,9 +17,9 @@ public final class ShellText {
   static final char UNKNOWN_MARKER = '\0';
 
   /** The raw form of an entirely unknown text. */
-  static final String ANY = "\0";
+  static final String RAW_UNKNOWN = "\0";
 
-  private static final ShellText UNKNOWN = new ShellText(ANY);
+  private static final ShellText UNKNOWN = new ShellText(RAW_UNKNOWN);
   private static final ShellText EMPTY = new ShellText("");
 
   private final String raw;
@@ -32,7 +32,7 @@ public final class ShellText {
   public static ShellText of(String text) {
     return text.isEmpty()
         ? EMPTY
-        : new ShellText(text.indexOf(UNKNOWN_MARKER) < 0 ? text : text.replace(ANY, ""));
+        : new ShellText(text.indexOf(UNKNOWN_MARKER) < 0 ? text : text.replace(RAW_UNKNOWN, ""));
   }
 
   /** Creates a fully known text, or an unknown text if the value is absent. */
@@ -48,7 +48,7 @@ public final class ShellText {
   public static ShellText ofRaw(String raw) {
     return raw.isEmpty()
         ? EMPTY
-        : raw.equals(ANY) ? UNKNOWN : new ShellText(collapseUnknownParts(raw));
+        : raw.equals(RAW_UNKNOWN) ? UNKNOWN : new ShellText(collapseUnknownParts(raw));
   }
 
   public ShellText plus(ShellText other) {
@@ -66,7 +66,7 @@ public final class ShellText {
 
   /** Returns the text with each unknown part replaced by the given placeholder. */
   public String renderWithPlaceholder(String unknownPart) {
-    return raw.replace(ANY, unknownPart);
+    return raw.replace(RAW_UNKNOWN, unknownPart);
   }
 
   /** Returns the lines without terminators. A trailing newline does not start another line. */

@@ -15,22 +15,22 @@ record ShellVariable(String value, Export export, boolean maybeUnset) {
   }
 
   static final ShellVariable UNSET = new ShellVariable(null, Export.NO, false);
-  static final ShellVariable MAYBE = new ShellVariable(ShellText.ANY, Export.MAYBE, true);
+  static final ShellVariable POSSIBLY_SET = new ShellVariable(ShellText.RAW_UNKNOWN, Export.MAYBE, true);
 
   static ShellVariable of(String value) {
     return new ShellVariable(value, Export.NO, false);
   }
 
-  ShellVariable with(String newValue) {
+  ShellVariable withValue(String newValue) {
     return new ShellVariable(newValue, export, false);
   }
 
-  ShellVariable with(Export newExport) {
+  ShellVariable withExport(Export newExport) {
     return new ShellVariable(value, newExport, maybeUnset);
   }
 
   ShellVariable withUnknownValue() {
-    return new ShellVariable(ShellText.ANY, export, true);
+    return new ShellVariable(ShellText.RAW_UNKNOWN, export, true);
   }
 
   static ShellVariable mergeBranches(ShellVariable one, ShellVariable other) {
@@ -43,7 +43,7 @@ record ShellVariable(String value, Export export, boolean maybeUnset) {
       return new ShellVariable(null, export, false);
     }
     return new ShellVariable(
-        isUnset ? ShellText.ANY : ShellText.mergeAlternatives(one.value, other.value),
+        isUnset ? ShellText.RAW_UNKNOWN : ShellText.mergeAlternatives(one.value, other.value),
         export,
         isUnset || one.maybeUnset || other.maybeUnset);
   }

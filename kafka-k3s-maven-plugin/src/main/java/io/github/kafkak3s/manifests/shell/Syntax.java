@@ -9,10 +9,10 @@ final class Syntax {
   /**
    * A whole script.
    *
-   * @param problem the syntax error, or null if there is none; the commands before the error still
+   * @param syntaxError the syntax error, or null if there is none; the commands before the error still
    *     run
    */
-  record Script(Block body, String problem, int problemLine) {}
+  record Script(Block body, String syntaxError, int syntaxErrorLine) {}
 
   sealed interface Node {}
 
@@ -35,10 +35,10 @@ final class Syntax {
    *
    * @param then the command to run on success, or null
    * @param otherwise the command to run on failure, or null
-   * @param isList whether this is {@code &&} or {@code ||}; if the second command does not run,
+   * @param isAndOrList whether this is {@code &&} or {@code ||}; if the second command does not run,
    *     these operators keep the exit status of the condition
    */
-  record Choice(Node condition, Node then, Node otherwise, boolean isList) implements Node {}
+  record Conditional(Node condition, Node then, Node otherwise, boolean isAndOrList) implements Node {}
 
   /** A pipeline, or a command negated with {@code !}. */
   record Pipeline(List<Node> stages, boolean negated) implements Node {}
@@ -46,12 +46,12 @@ final class Syntax {
   /**
    * A simple command.
    *
-   * @param declared the assignments that follow a builtin such as {@code export}
+   * @param declarations the assignments that follow a builtin such as {@code export}
    */
-  record Simple(
+  record SimpleCommand(
       List<Assignment> assignments,
       List<Word> words,
-      List<Assignment> declared,
+      List<Assignment> declarations,
       List<Redirect> redirects,
       int line)
       implements Node {}
@@ -60,7 +60,7 @@ final class Syntax {
   record Assignment(String name, boolean appends, Word value) {}
 
   /** A compound command with its own redirections. */
-  record Redirected(Node node, List<Redirect> redirects, int line) implements Node {}
+  record RedirectedCommand(Node node, List<Redirect> redirects, int line) implements Node {}
 
   /** A subshell: {@code ( … )}. */
   record Subshell(Block body) implements Node {}
@@ -81,7 +81,7 @@ final class Syntax {
    *
    * @param words the operands, or null if the test uses operators that {@code [ ]} does not have
    */
-  record Test(List<Word> words, int line) implements Node {}
+  record BashTest(List<Word> words, int line) implements Node {}
 
   /**
    * A redirection.

@@ -22,7 +22,7 @@ enum TriState {
     return switch (this) {
       case YES -> 0;
       case NO -> 1;
-      case UNKNOWN -> ShellState.UNKNOWN;
+      case UNKNOWN -> ShellState.UNKNOWN_STATUS;
     };
   }
 
@@ -32,6 +32,6 @@ enum TriState {
   }
 
   static TriState isEmptyText(String raw) {
-    return raw.isEmpty() ? YES : raw.equals(ShellText.ANY) ? UNKNOWN : NO;
+    return raw.isEmpty() ? YES : raw.equals(ShellText.RAW_UNKNOWN) ? UNKNOWN : NO;
   }
 }

@@ -6,7 +6,7 @@ import io.github.kafkak3s.manifests.objects.ImageRef;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.shell.Command;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
-import io.github.kafkak3s.manifests.start.Variable.Source;
+import io.github.kafkak3s.manifests.start.EnvVariable.Source;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,11 +31,11 @@ public record BrokerDetector(
       NODE_ID OFFSETS_TOPIC_REPLICATION_FACTOR PROCESS_ROLES \
       """.split(" "));
 
-  private static final Set<String> BROKER_NAME_WORDS =
+  private static final Set<String> BROKER_NAME_KEYWORDS =
       Set.of("kafka", "kraft", "broker", "brokers");
 
   /** Words in the names of ecosystem tools, proxies and other messaging systems. */
-  private static final Set<String> NON_BROKER_WORDS = Set.of("""
+  private static final Set<String> NON_BROKER_NAME_KEYWORDS = Set.of("""
       admin akhq bridge cli client cmak connect connector console consumer cruise debezium exporter \
       gateway jmx kafdrop kminion ksql ksqldb lag manager metrics mirror mirrormaker monitor mqtt \
       operator producer proxy pulsar rabbitmq redpanda registry rest schema sink streams tools topic \
@@ -49,26 +49,26 @@ public record BrokerDetector(
 
   private static final String BITNAMI_PREFIX = "KAFKA_CFG_";
 
-  private static final Pattern BITNAMI = Pattern.compile("/bitnami|(/opt)?/bitnami/kafka(/.*)?");
+  private static final Pattern BITNAMI_MOUNT_PATH = Pattern.compile("/bitnami|(/opt)?/bitnami/kafka(/.*)?");
 
   /** The volume types that are deleted with the pod or do not hold data. */
-  private static final Set<String> NON_PERSISTENT_SOURCES =
+  private static final Set<String> NON_PERSISTENT_VOLUME_TYPES =
       Set.of("", "emptyDir", "configMap", "secret", "projected", "downwardAPI");
 
   /**
    * If a container runs one of these programs, it is not treated as a Kafka node, regardless of
    * other evidence.
    */
-  private static final Set<String> OTHER_PROGRAMS =
+  private static final Set<String> NON_KAFKA_PROGRAMS =
       Set.of("java", "nc", "nginx", "node", "sleep", "socat", "tail");
 
   /** Returns whether a container may run a broker, judging only by its names and image. */
-  static boolean isCandidate(Workload workload, Container container) {
-    return !container.image().kafkaImageFamily().isKnown()
+  static boolean isBrokerCandidate(Workload workload, Container container) {
+    return !container.image().kafkaImageFamily().hasKnownEntrypoint()
         && !container.image().text().isEmpty()
-        && !namesOtherProgram(container.name())
-        && !namesOtherProgram(container.image())
-        && !namesOtherProgram(workload.object().name());
+        && !isNonBrokerName(container.name())
+        && !isNonBrokerImage(container.image())
+        && !isNonBrokerName(workload.object().name());
   }
 
   /**
@@ -79,13 +79,13 @@ public record BrokerDetector(
    */
   static KafkaImage imageFamily(Container container, Environment environment) {
     KafkaImage named = container.image().kafkaImageFamily();
-    if (named.isKnown()) {
+    if (named.hasKnownEntrypoint()) {
       return named;
     }
-    List<String> names = environment.all().stream().map(Variable::name).toList();
-    List<String> own = names.stream().filter(KafkaImage.BITNAMI::isOwnVariable).toList();
+    List<String> names = environment.all().stream().map(EnvVariable::name).toList();
+    List<String> own = names.stream().filter(KafkaImage.BITNAMI::isImageSpecificVariable).toList();
     boolean hasMount = container.mounts().stream()
-        .anyMatch(mount -> BITNAMI.matcher(mount.path()).matches());
+        .anyMatch(mount -> BITNAMI_MOUNT_PATH.matcher(mount.path()).matches());
     // The KAFKA_CFG_ prefix is not enough, because custom images use it too. Require at least one
     // other variable that is specific to Bitnami's scripts.
     boolean hasOwnLogDirs = own.contains(BITNAMI_PREFIX + "LOG_DIRS")
@@ -104,7 +104,7 @@ public record BrokerDetector(
   static boolean needsStartupAnalysis(Workload workload, Container container) {
     return !container.commandLine().isEmpty()
         || hasKafkaLikeName(workload, container)
-        || hasPort(container)
+        || hasCommonBrokerPort(container)
         || !persistentMounts(workload, container).isEmpty();
   }
 
@@ -116,20 +116,20 @@ public record BrokerDetector(
 
   /** Returns whether the container appears to run a Kafka node, based on all available evidence. */
   boolean isBroker(ProcessLaunch launch) {
-    if (runsOtherProgram(launch)) {
+    if (runsNonKafkaProgram(launch)) {
       return false;
     }
     boolean isImageNamed = hasKafkaLikeName(lastSegment(container.image()));
     boolean isNamed = hasKafkaLikeName(workload, container);
-    boolean hasPort = hasPort(container);
+    boolean hasPort = hasCommonBrokerPort(container);
     boolean hasVolume = !persistentMounts(workload, container).isEmpty();
-    if (hasNodeVariables() || !files.kafkaFiles().isEmpty()) {
+    if (hasNodeVariables() || !files.kafkaPropertiesFiles().isEmpty()) {
       return isNamed || hasPort || hasVolume;
     }
-    boolean isStateful = workload.object().is("StatefulSet");
-    boolean isOnlyKafka = isImageNamed || BROKER_NAME_WORDS.contains(container.name());
+    boolean isStateful = workload.object().hasKind("StatefulSet");
+    boolean isOnlyKafka = isImageNamed || BROKER_NAME_KEYWORDS.contains(container.name());
     return isNamed
-        && !isClient()
+        && !hasClientVariables()
         && (hasPort ? isStateful || hasVolume || isOnlyKafka : isImageNamed && hasVolume);
   }
 
@@ -142,7 +142,7 @@ public record BrokerDetector(
       boolean isClaim = workload.findClaimTemplate(mount.volume()).isPresent()
           || workload.volume(mount.volume()).isEmpty();
       if (!mount.readOnly()
-          && (isClaim || !NON_PERSISTENT_SOURCES.contains(workload.volumeSource(mount.volume())))) {
+          && (isClaim || !NON_PERSISTENT_VOLUME_TYPES.contains(workload.volumeSourceType(mount.volume())))) {
         lasting.add(mount);
       }
     }
@@ -152,32 +152,32 @@ public record BrokerDetector(
   private boolean hasNodeVariables() {
     return environment.all().stream()
         .filter(variable -> variable.source() != Source.POD)
-        .map(Variable::name)
+        .map(EnvVariable::name)
         .filter(name -> name.startsWith("KAFKA_"))
         .anyMatch(name -> NODE_VARIABLES.contains(name.replaceFirst("KAFKA_(CFG_)?", "")));
   }
 
-  private boolean isClient() {
+  private boolean hasClientVariables() {
     return environment.all().stream()
-        .map(Variable::name)
+        .map(EnvVariable::name)
         .anyMatch(name -> name.endsWith("BOOTSTRAP_SERVERS") || name.endsWith("BROKERS"));
   }
 
-  private static boolean hasPort(Container container) {
+  private static boolean hasCommonBrokerPort(Container container) {
     return container.node().itemsAt("ports").stream()
         .anyMatch(port -> COMMON_BROKER_PORTS.contains(port.textAt("containerPort")));
   }
 
-  private static boolean runsOtherProgram(ProcessLaunch launch) {
-    return invokedProgramNames(launch).stream().anyMatch(OTHER_PROGRAMS::contains)
-        || usesTools(launch);
+  private static boolean runsNonKafkaProgram(ProcessLaunch launch) {
+    return invokedProgramNames(launch).stream().anyMatch(NON_KAFKA_PROGRAMS::contains)
+        || runsCliToolOrOtherServer(launch);
   }
 
   /**
    * Returns whether the container runs a Kafka CLI tool, or another server such as Connect or
    * ZooKeeper.
    */
-  static boolean usesTools(ProcessLaunch launch) {
+  static boolean runsCliToolOrOtherServer(ProcessLaunch launch) {
     for (String program : invokedProgramNames(launch)) {
       boolean isTool = program.startsWith("kafka-")
           && !program.startsWith("kafka-storage")
@@ -204,19 +204,19 @@ public record BrokerDetector(
   }
 
   private static boolean hasKafkaLikeName(String name) {
-    return hasWord(name, BROKER_NAME_WORDS);
+    return containsKeyword(name, BROKER_NAME_KEYWORDS);
   }
 
   /** Returns whether an image name indicates another program, such as ZooKeeper or Connect. */
-  static boolean namesOtherProgram(ImageRef image) {
-    return namesOtherProgram(lastSegment(image));
+  static boolean isNonBrokerImage(ImageRef image) {
+    return isNonBrokerName(lastSegment(image));
   }
 
-  private static boolean namesOtherProgram(String name) {
-    return hasWord(name, NON_BROKER_WORDS);
+  private static boolean isNonBrokerName(String name) {
+    return containsKeyword(name, NON_BROKER_NAME_KEYWORDS);
   }
 
-  private static boolean hasWord(String name, Set<String> words) {
+  private static boolean containsKeyword(String name, Set<String> words) {
     return NOT_LETTERS.splitAsStream(name.toLowerCase(Locale.ROOT)).anyMatch(words::contains);
   }
 

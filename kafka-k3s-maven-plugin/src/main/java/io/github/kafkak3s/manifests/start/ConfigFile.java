@@ -49,7 +49,7 @@ public record ConfigFile(
     }
 
     /** Returns whether the file may contain properties that cannot be determined. */
-    public boolean isPartial() {
+    public boolean mayHaveUnknownProperties() {
       for (Entry entry : entries) {
         if (entry.name().contains(UNKNOWN_PART)) {
           return true;
@@ -81,7 +81,7 @@ public record ConfigFile(
    * Returns an ID for the ConfigMap or Secret key that this file comes from. The ID is the same in
    * every pod that mounts the key.
    */
-  public String identity() {
+  public String sourceKeyId() {
     return source.kind() + "/" + source.namespace() + "/" + source.name() + "/" + key;
   }
 

@@ -20,29 +20,29 @@ import java.util.Optional;
  *
  * @param configs the files from ConfigMaps and Secrets, mounted or copied by earlier containers, by
  *     path
- * @param texts the content of all known files by path, including files written by earlier
+ * @param contentsByPath the content of all known files by path, including files written by earlier
  *     containers
  * @param unknownMounts the mounts whose content is not in the bundle
  */
 public record ContainerFiles(
-    Map<String, ConfigFile> configs, Map<String, LocatedText> texts, List<Mount> unknownMounts) {
+    Map<String, ConfigFile> configs, Map<String, LocatedText> contentsByPath, List<Mount> unknownMounts) {
 
   /** Collects the files that a container's volume mounts provide. */
   static ContainerFiles of(
       PodIdentity pod,
       Container container,
       Environment environment,
-      ConfigObjects objects,
-      StartReader.Volumes earlierWrites) {
+      ConfigObjectCache objects,
+      PodStartupTracer.VolumeWrites earlierWrites) {
     ContainerFiles files =
         new ContainerFiles(new LinkedHashMap<>(), new LinkedHashMap<>(), new ArrayList<>());
     for (Mount mount : container.mounts()) {
       Optional<String> subPath =
-          Placeholders.expand(mount.subPath(), environment::get).valueIfKnown();
+          Placeholders.expandLikeKubelet(mount.subPath(), environment::get).valueIfKnown();
       Optional<YamlMap> volume = pod.workload().volume(mount.volume());
       boolean isMisspelt =
           volume.isEmpty() && pod.workload().findClaimTemplate(mount.volume()).isEmpty();
-      if (isMisspelt || earlierWrites.opaque().contains(mount.volume())) {
+      if (isMisspelt || earlierWrites.volumesWithUnknownWrites().contains(mount.volume())) {
         files.unknownMounts.add(mount);
       }
       if (subPath.isEmpty()) {
@@ -50,23 +50,23 @@ public record ContainerFiles(
         continue;
       }
       if (volume.isPresent()) {
-        int known = files.texts.size();
-        new Reader(pod, mount, subPath.get(), objects, files).readVolume(volume.get());
+        int known = files.contentsByPath.size();
+        new MountReader(pod, mount, subPath.get(), objects, files).readVolume(volume.get());
         boolean isOfKeys =
             volume.get().at("configMap") != null || volume.get().at("secret") != null;
-        if (isOfKeys && !subPath.get().isEmpty() && files.texts.size() == known) {
+        if (isOfKeys && !subPath.get().isEmpty() && files.contentsByPath.size() == known) {
           // The content of the mount is unknown, because the key named by subPath is missing or its
           // value is not text.
           files.unknownMounts.add(mount);
         }
       }
       Map<String, LocatedText> earlier =
-          earlierWrites.written().getOrDefault(mount.volume(), Map.of());
+          earlierWrites.writtenFiles().getOrDefault(mount.volume(), Map.of());
       for (Map.Entry<String, LocatedText> file : earlier.entrySet()) {
         Optional<String> place = files.toContainerPath(mount, subPath.get(), file.getKey());
         if (place.isPresent()) {
           ConfigFile original = earlierWrites.copies().get(file.getValue());
-          files.texts.put(place.get(), original == null ? file.getValue() : original.text());
+          files.contentsByPath.put(place.get(), original == null ? file.getValue() : original.text());
           if (original != null) {
             files.configs.put(place.get(), original.withPathAndMount(place.get(), mount));
           }
@@ -103,12 +103,12 @@ public record ContainerFiles(
   }
 
   /** Returns the entries of {@link #configs} that are Kafka properties files. */
-  public List<ConfigFile> kafkaFiles() {
+  public List<ConfigFile> kafkaPropertiesFiles() {
     return configs.values().stream().filter(ConfigFile::isKafkaProperties).toList();
   }
 
   /** Returns whether a path is under a mount whose content is unknown. */
-  public boolean mayHold(String path) {
+  public boolean isUnderUnknownMount(String path) {
     for (Mount mount : unknownMounts) {
       if (path.equals(mount.path()) || path.startsWith(mount.path() + "/")) {
         return true;
@@ -126,8 +126,8 @@ public record ContainerFiles(
     return directory.endsWith("/") ? directory + file : directory + "/" + file;
   }
 
-  private record Reader(
-      PodIdentity pod, Mount mount, String subPath, ConfigObjects objects, ContainerFiles files) {
+  private record MountReader(
+      PodIdentity pod, Mount mount, String subPath, ConfigObjectCache objects, ContainerFiles files) {
     void readVolume(YamlMap volume) {
       readVolumeSource("ConfigMap", volume.at("configMap"), "name");
       readVolumeSource("Secret", volume.at("secret"), "secretName");
@@ -173,15 +173,15 @@ public record ContainerFiles(
       Optional<LocatedText> text = objects.text(configKey);
       boolean isPartial =
           text.filter(each -> each.text().valueIfKnown().isEmpty()).isPresent();
-      if (isPartial && WrittenText.isUnknown(configKey.text().orElseThrow())) {
+      if (isPartial && SecretPlaceholders.isEntirelyPlaceholder(configKey.text().orElseThrow())) {
         files.unknownMounts.add(mount);
         return;
       }
       if (path.isPresent() && text.isEmpty()) {
-        files.texts.put(path.get(), LocatedText.of(ShellText.unknown(), configKey::placeOfLine));
+        files.contentsByPath.put(path.get(), LocatedText.of(ShellText.unknown(), configKey::placeOfLine));
       }
       if (path.isPresent() && text.isPresent()) {
-        files.texts.put(path.get(), text.get());
+        files.contentsByPath.put(path.get(), text.get());
         files.configs.put(
             path.get(),
             new ConfigFile(

@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.shell.Invocation;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.shell.ScriptInput;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
-import io.github.kafkak3s.manifests.shell.Shell;
+import io.github.kafkak3s.manifests.shell.ShellSimulator;
 import io.github.kafkak3s.manifests.shell.ShellFlags;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.ArrayList;
@@ -37,15 +37,15 @@ public record ContainerScript(String text, ScriptRun run) {
   /** Returns the {@code sh -c} script in a command line, which may belong to a probe or hook. */
   public static Optional<ContainerScript> of(Container container, List<YamlScalar> words) {
     return parseInvocation(words)
-        .filter(call -> call.isInline() && call.scriptIndex() < words.size())
-        .map(call -> run(container, words.get(call.scriptIndex()), call.shell().orElseThrow()));
+        .filter(call -> call.hasInlineScript() && call.scriptIndex() < words.size())
+        .map(call -> simulate(container, words.get(call.scriptIndex()), call.shellFlags().orElseThrow()));
   }
 
   /** Parses a command line from a manifest. Returns empty if it has no words. */
   public static Optional<Invocation> parseInvocation(List<YamlScalar> words) {
     return words.isEmpty()
         ? Optional.empty()
-        : Optional.of(Invocation.of(words.stream().map(YamlScalar::text).toList()));
+        : Optional.of(Invocation.parse(words.stream().map(YamlScalar::text).toList()));
   }
 
   /**
@@ -54,7 +54,7 @@ public record ContainerScript(String text, ScriptRun run) {
    */
   public static Optional<YamlScalar> findProgram(List<YamlScalar> words) {
     return parseInvocation(words)
-        .filter(call -> !call.isInline() && call.scriptIndex() < words.size())
+        .filter(call -> !call.hasInlineScript() && call.scriptIndex() < words.size())
         .map(call -> words.get(call.scriptIndex()));
   }
 
@@ -75,7 +75,7 @@ public record ContainerScript(String text, ScriptRun run) {
             line.isEmpty() ? container.place() : line.get(0).place());
         if (containsAll(whole.text(), substrings)) {
           of(container, line)
-              .ifPresentOrElse(script -> add(script, substrings, calls), () -> calls.add(whole));
+              .ifPresentOrElse(script -> addMatchingCommands(script, substrings, calls), () -> calls.add(whole));
         }
       }
       for (Container.Mount mount : container.mounts()) {
@@ -87,13 +87,13 @@ public record ContainerScript(String text, ScriptRun run) {
             .map(object -> object.node().scalarsAt("data"))
             .ifPresent(texts -> texts.stream()
                 .filter(text -> containsAll(text.text(), substrings))
-                .forEach(text -> add(ofFile(container, text), substrings, calls)));
+                .forEach(text -> addMatchingCommands(ofFile(container, text), substrings, calls)));
       }
     }
     return calls;
   }
 
-  private static void add(ContainerScript script, String[] substrings, List<Command> calls) {
+  private static void addMatchingCommands(ContainerScript script, String[] substrings, List<Command> calls) {
     script.run().commands().stream()
         .filter(command -> containsAll(command.text(), substrings))
         .forEach(calls::add);
@@ -106,10 +106,10 @@ public record ContainerScript(String text, ScriptRun run) {
 
   /** Simulates a script file that a container mounts. */
   static ContainerScript ofFile(Container container, YamlScalar file) {
-    return run(container, file, ShellFlags.ofFirstLine(file.text()));
+    return simulate(container, file, ShellFlags.parseShebang(file.text()));
   }
 
-  private static ContainerScript run(Container container, YamlScalar script, ShellFlags flags) {
+  private static ContainerScript simulate(Container container, YamlScalar script, ShellFlags flags) {
     Map<String, ShellText> environment = new HashMap<>();
     for (Container.EnvEntry entry : container.env()) {
       entry
@@ -121,6 +121,6 @@ public record ContainerScript(String text, ScriptRun run) {
     ScriptInput input =
         new ScriptInput(unknown, unknown, environment, name -> true, Map.of(), path -> false);
     LocatedText text = LocatedText.of(ShellText.of(script.text()), script::placeOfLine);
-    return new ContainerScript(script.text(), new Shell().run(text, flags, List.of(), input));
+    return new ContainerScript(script.text(), new ShellSimulator().run(text, flags, List.of(), input));
   }
 }

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** The environment variables of one container in one pod. Immutable. */
 public final class Environment {
-  private final Map<String, Variable> variables;
+  private final Map<String, EnvVariable> variables;
   private final boolean complete;
   private final Set<String> unset;
 
@@ -19,24 +19,24 @@ public final class Environment {
    * @param complete whether every source of variables could be read
    * @param unset the variables that a script has definitely unset
    */
-  Environment(Map<String, Variable> variables, boolean complete, Set<String> unset) {
+  Environment(Map<String, EnvVariable> variables, boolean complete, Set<String> unset) {
     this.variables = Collections.unmodifiableMap(new LinkedHashMap<>(variables));
     this.complete = complete;
     this.unset = unset;
   }
 
   /** Returns a variable, if it is definitely set. */
-  public Optional<Variable> get(String name) {
+  public Optional<EnvVariable> get(String name) {
     return Optional.ofNullable(variables.get(name));
   }
 
   /** Returns the value of a variable, or empty if it is unset or unknown. */
-  public Optional<String> text(String name) {
-    Variable variable = variables.get(name);
+  public Optional<String> knownValue(String name) {
+    EnvVariable variable = variables.get(name);
     return variable == null ? Optional.empty() : variable.value();
   }
 
-  public boolean lacks(String name) {
+  public boolean isDefinitelyUnset(String name) {
     return complete && !variables.containsKey(name);
   }
 
@@ -48,16 +48,16 @@ public final class Environment {
   }
 
   /** Returns whether every source of variables could be read. */
-  public boolean complete() {
+  public boolean isComplete() {
     return complete;
   }
 
   /** Returns a copy with additional variables, which override variables of the same name. */
-  Environment with(Map<String, Variable> additions) {
+  Environment withVariables(Map<String, EnvVariable> additions) {
     if (additions.isEmpty()) {
       return this;
     }
-    Map<String, Variable> all = new LinkedHashMap<>(variables);
+    Map<String, EnvVariable> all = new LinkedHashMap<>(variables);
     all.putAll(additions);
     return new Environment(all, complete, unset);
   }
@@ -72,7 +72,7 @@ public final class Environment {
     if (names.containsAll(variables.keySet()) && unsetNames.isEmpty()) {
       return this;
     }
-    Map<String, Variable> kept = new LinkedHashMap<>(variables);
+    Map<String, EnvVariable> kept = new LinkedHashMap<>(variables);
     kept.keySet().retainAll(names);
     return new Environment(kept, complete, unsetNames);
   }
@@ -82,7 +82,7 @@ public final class Environment {
     return new Environment(variables, false, unset);
   }
 
-  public Collection<Variable> all() {
+  public Collection<EnvVariable> all() {
     return variables.values();
   }
 }

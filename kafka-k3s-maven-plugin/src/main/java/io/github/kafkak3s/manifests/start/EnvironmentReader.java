@@ -9,9 +9,9 @@ import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.Container.EnvEntry;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.PodIdentity;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.shell.ShellText;
-import io.github.kafkak3s.manifests.start.Variable.Source;
+import io.github.kafkak3s.manifests.start.EnvVariable.Source;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +25,13 @@ import java.util.Set;
 final class EnvironmentReader {
   private final PodIdentity pod;
   private final Optional<String> podIp;
-  private final ConfigObjects configs;
-  private final List<Unresolved> unknowns;
-  private final Map<String, Variable> variables = new LinkedHashMap<>();
+  private final ConfigObjectCache configs;
+  private final List<UnresolvedConstruct> unknowns;
+  private final Map<String, EnvVariable> variables = new LinkedHashMap<>();
   private boolean complete = true;
 
   private EnvironmentReader(
-      PodIdentity pod, Optional<String> podIp, ConfigObjects configs, List<Unresolved> unknowns) {
+      PodIdentity pod, Optional<String> podIp, ConfigObjectCache configs, List<UnresolvedConstruct> unknowns) {
     this.pod = pod;
     this.podIp = podIp;
     this.configs = configs;
@@ -42,8 +42,8 @@ final class EnvironmentReader {
       PodIdentity pod,
       Optional<String> podIp,
       Container container,
-      ConfigObjects configs,
-      List<Unresolved> unknowns) {
+      ConfigObjectCache configs,
+      List<UnresolvedConstruct> unknowns) {
     return new EnvironmentReader(pod, podIp, configs, unknowns).read(container);
   }
 
@@ -60,11 +60,11 @@ final class EnvironmentReader {
     Optional<String> host = pod.hostName();
     variables.putIfAbsent(
         "HOSTNAME",
-        new Variable("HOSTNAME", ShellText.of(host), host.orElse(""), place, place, Source.POD));
+        new EnvVariable("HOSTNAME", ShellText.of(host), host.orElse(""), place, place, Source.POD));
     return new Environment(variables, complete, Set.of());
   }
 
-  private void put(Variable variable) {
+  private void put(EnvVariable variable) {
     variables.remove(variable.name());
     variables.put(variable.name(), variable);
   }
@@ -80,16 +80,16 @@ final class EnvironmentReader {
       Optional<K8sObject> object = configs.find(kind, pod.namespace(), name);
       if (object.isPresent()) {
         ConfigKey.of(object.get())
-            .forEach((key, held) -> put(new Variable(
+            .forEach((key, held) -> put(new EnvVariable(
                 prefix + key,
-                WrittenText.of(held.text()),
+                SecretPlaceholders.markAsUnknown(held.text()),
                 held.text().orElse(""),
                 held.keyPlace(),
                 held.scalar().place(),
                 kind.equals("Secret") ? Source.SECRET : Source.CONFIG_MAP)));
       } else {
         complete = false;
-        unknowns.add(new Unresolved(
+        unknowns.add(new UnresolvedConstruct(
             entry.place(),
             "the variables of the " + kind + " " + name + ", which is not in the bundle"));
       }
@@ -99,10 +99,10 @@ final class EnvironmentReader {
   private void readEnvEntry(EnvEntry entry) {
     YamlNode from = entry.node().at("valueFrom");
     if (from == null || entry.node().at("value") instanceof YamlScalar) {
-      String raw = pod.workload().object().withVaultPaths(entry.literal().orElse(""));
-      put(new Variable(
+      String raw = pod.workload().object().expandVaultPlaceholders(entry.literal().orElse(""));
+      put(new EnvVariable(
           entry.name(),
-          Placeholders.expand(raw, name -> Optional.ofNullable(variables.get(name))),
+          Placeholders.expandLikeKubelet(raw, name -> Optional.ofNullable(variables.get(name))),
           raw,
           entry.place(),
           entry.valuePlace(),
@@ -136,9 +136,9 @@ final class EnvironmentReader {
     }
   }
 
-  private static Variable toVariable(
+  private static EnvVariable toVariable(
       EnvEntry entry, Optional<String> value, Place valuePlace, Source source) {
-    return new Variable(
-        entry.name(), WrittenText.of(value), value.orElse(""), entry.place(), valuePlace, source);
+    return new EnvVariable(
+        entry.name(), SecretPlaceholders.markAsUnknown(value), value.orElse(""), entry.place(), valuePlace, source);
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.start;
 
-import io.github.kafkak3s.manifests.shell.Shell;
+import io.github.kafkak3s.manifests.shell.ShellSimulator;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * {{NAME}}</code>. The name may have a config provider prefix.
  */
 public final class Placeholders {
-  private static final Pattern WITHOUT_BRACES = Pattern.compile("[$]([A-Za-z_]\\w*+)");
+  private static final Pattern UNBRACED_REFERENCE = Pattern.compile("[$]([A-Za-z_]\\w*+)");
 
   private Placeholders() {}
 
@@ -29,8 +29,8 @@ public final class Placeholders {
    */
   public record Reference(String text, String provider, String name, int start) {
     /** Returns whether the name is a plain variable name without operators. */
-    public boolean isPlain() {
-      return Shell.isName(name);
+    public boolean isPlainVariableName() {
+      return ShellSimulator.isVariableName(name);
     }
   }
 
@@ -64,7 +64,7 @@ public final class Placeholders {
    * names.
    */
   public static Optional<Reference> findUnbracedReferenceInAddress(String option, String text) {
-    Matcher name = WITHOUT_BRACES.matcher(text);
+    Matcher name = UNBRACED_REFERENCE.matcher(text);
     return name.find() && option.matches("(advertised[.])?listeners|controller[.]quorum[.].*")
         ? Optional.of(new Reference(name.group(), "", name.group(1), name.start()))
         : Optional.empty();
@@ -72,7 +72,7 @@ public final class Placeholders {
 
   /** Adds braces around the name of each {@code $NAME}. */
   public static ShellText addBraces(ShellText text) {
-    return ShellText.ofRaw(WITHOUT_BRACES.matcher(text.raw()).replaceAll("\\${$1}"));
+    return ShellText.ofRaw(UNBRACED_REFERENCE.matcher(text.raw()).replaceAll("\\${$1}"));
   }
 
   private static String closingDelimiterAt(String text, int at) {
@@ -89,7 +89,7 @@ public final class Placeholders {
 
   /** Distinguishes a config provider reference from a shell expansion such as {@code ${VAR:-x}}. */
   private static boolean isProviderName(String inner, int colon) {
-    return Shell.isName(inner.substring(0, colon).replace('-', '_'))
+    return ShellSimulator.isVariableName(inner.substring(0, colon).replace('-', '_'))
         && colon + 1 < inner.length()
         && "-=?+".indexOf(inner.charAt(colon + 1)) < 0;
   }
@@ -109,7 +109,7 @@ public final class Placeholders {
     for (Reference reference : references) {
       boolean isVariables =
           reference.provider().isEmpty() || reference.provider().equals("env");
-      Optional<Variable> variable = environment.get(reference.name());
+      Optional<EnvVariable> variable = environment.get(reference.name());
       meant
           .append(raw, at, reference.start())
           .append(
@@ -122,7 +122,7 @@ public final class Placeholders {
   }
 
   /** Returns the referenced variable if the text consists of exactly one reference. */
-  public static Optional<Variable> findReferencedVariable(String text, Environment environment) {
+  public static Optional<EnvVariable> findReferencedVariable(String text, Environment environment) {
     List<Reference> references = findReferences(text);
     return references.size() == 1 && references.get(0).text().equals(text.strip())
         ? environment.get(references.get(0).name())
@@ -134,8 +134,8 @@ public final class Placeholders {
    * {@code $}, and undefined names are left unchanged. Unknown values become unknown parts. See
    * "Define Dependent Environment Variables" in the Kubernetes documentation.
    */
-  static ShellText expand(String written, Function<String, Optional<Variable>> variables) {
-    String text = WrittenText.of(written).raw();
+  static ShellText expandLikeKubelet(String written, Function<String, Optional<EnvVariable>> variables) {
+    String text = SecretPlaceholders.markAsUnknown(written).raw();
     if (text.indexOf('$') < 0) {
       return ShellText.ofRaw(text);
     }
@@ -150,7 +150,7 @@ public final class Placeholders {
         i++;
       } else {
         int end = text.indexOf(')', i + 2);
-        Optional<Variable> variable =
+        Optional<EnvVariable> variable =
             end < 0 ? Optional.empty() : variables.apply(text.substring(i + 2, end));
         if (variable.isEmpty()) {
           out.append(c);

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.manifests.start;
 
 import io.github.kafkak3s.manifests.objects.Container;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
 import java.util.List;
@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param environment the environment of the main process
  * @param files the mounted and written files that exist when the process starts, by path
  * @param configs the files mounted from ConfigMaps and Secrets
- * @param written the files written by the scripts, by path
- * @param formats the {@code kafka-storage format} commands that run before the process
+ * @param writtenFiles the files written by the scripts, by path
+ * @param formatCalls the {@code kafka-storage format} commands that run before the process
  * @param generatesRandomId whether a script generates a random ID, for example with
  *     {@code kafka-storage random-uuid}
  * @param scripts the scripts that were analyzed
@@ -31,12 +31,12 @@ public record ProcessLaunch(
     Environment environment,
     Map<String, LocatedText> files,
     List<ConfigFile> configs,
-    Map<String, LocatedText> written,
-    List<FormatCall> formats,
+    Map<String, LocatedText> writtenFiles,
+    List<FormatCall> formatCalls,
     boolean generatesRandomId,
     List<LocatedText> scripts,
     List<ScriptRun> runs,
-    List<Unresolved> unresolved) {
+    List<UnresolvedConstruct> unresolved) {
   /** The type of a container's main process. */
   public enum Kind {
     /** The image's own entrypoint. */
@@ -67,12 +67,12 @@ public record ProcessLaunch(
       Container container,
       Optional<String> missingConfigFile) {
     /** Returns the path given with {@code --config}, if known. */
-    public Optional<String> config() {
-      return value("--config", "-c").flatMap(LocatedWord::valueIfKnown);
+    public Optional<String> configPath() {
+      return optionValue("--config", "-c").flatMap(LocatedWord::valueIfKnown);
     }
 
     /** Returns the value of a command-line option, by its long or short name. */
-    public Optional<LocatedWord> value(String longName, String shortName) {
+    public Optional<LocatedWord> optionValue(String longName, String shortName) {
       for (int i = 0; i < arguments.size(); i++) {
         String word = arguments.get(i).displayName();
         if ((word.equals(longName) || word.equals(shortName)) && i + 1 < arguments.size()) {

@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.start;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.PodIdentity;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.shell.Command;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param image the image family whose startup conventions the container follows
  * @param files the files visible in the container
  * @param launches the traced commands of the init containers, then of the Kafka container
- * @param main the traced command of the Kafka container
+ * @param mainLaunch the traced command of the Kafka container
  * @param unresolved the constructs that could not be analyzed
  */
 public record ResolvedPod(
@@ -28,8 +28,8 @@ public record ResolvedPod(
     KafkaImage image,
     ContainerFiles files,
     List<ProcessLaunch> launches,
-    ProcessLaunch main,
-    List<Unresolved> unresolved) {
+    ProcessLaunch mainLaunch,
+    List<UnresolvedConstruct> unresolved) {
 
   private static final String NON_TRANSFORMING_PROGRAMS =
       "kafka-.*|ch(grp|mod|own)|cp|id|ls|mkdir|mv|rm|sleep";
@@ -38,13 +38,13 @@ public record ResolvedPod(
     return pod.workload().podName(pod.index());
   }
 
-  public KafkaStart start() {
-    KafkaStart.By by = switch (main.kind()) {
-      case ENTRYPOINT -> !image.isKnown() ? KafkaStart.By.UNKNOWN : KafkaStart.By.IMAGE;
-      case SERVER -> KafkaStart.By.COMMAND;
-      default -> KafkaStart.By.UNKNOWN;
+  public KafkaStartMethod startMethod() {
+    KafkaStartMethod.Mechanism by = switch (mainLaunch.kind()) {
+      case ENTRYPOINT -> !image.hasKnownEntrypoint() ? KafkaStartMethod.Mechanism.UNKNOWN : KafkaStartMethod.Mechanism.IMAGE;
+      case SERVER -> KafkaStartMethod.Mechanism.COMMAND;
+      default -> KafkaStartMethod.Mechanism.UNKNOWN;
     };
-    return new KafkaStart(by, configPath(), main.program().place());
+    return new KafkaStartMethod(by, configPath(), mainLaunch.program().place());
   }
 
   /**
@@ -52,28 +52,28 @@ public record ResolvedPod(
    * unknown. For example, with older Confluent images that could not format disks, users often
    * appended a format step to {@code /etc/confluent/docker/ensure}.
    */
-  public boolean changesEntrypoint() {
-    return main.kind() == ProcessLaunch.Kind.ENTRYPOINT
-        && image.isKnown()
-        && main.written().keySet().stream()
+  public boolean modifiesEntrypointScripts() {
+    return mainLaunch.kind() == ProcessLaunch.Kind.ENTRYPOINT
+        && image.hasKnownEntrypoint()
+        && mainLaunch.writtenFiles().keySet().stream()
             .anyMatch(path -> path.startsWith(image.entrypointDirectory()));
   }
 
   /** Returns the path of the properties file that Kafka or the image reads, if there is one. */
   public Optional<String> propertiesFilePath() {
-    return main.kind() == ProcessLaunch.Kind.ENTRYPOINT
+    return mainLaunch.kind() == ProcessLaunch.Kind.ENTRYPOINT
         ? image.mountedPropertiesFiles().stream()
-            .filter(main.files()::containsKey)
+            .filter(mainLaunch.files()::containsKey)
             .findFirst()
         : configPath();
   }
 
   /** Returns the properties file argument of {@code kafka-server-start}. */
   private Optional<String> configPath() {
-    if (main.kind() != ProcessLaunch.Kind.SERVER) {
+    if (mainLaunch.kind() != ProcessLaunch.Kind.SERVER) {
       return Optional.empty();
     }
-    List<LocatedWord> words = main.arguments();
+    List<LocatedWord> words = mainLaunch.arguments();
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i).displayName();
       if (word.equals("--override") || word.equals("-name")) {
@@ -91,7 +91,7 @@ public record ResolvedPod(
    */
   public Optional<LocatedText> propertiesFileText() {
     Optional<String> path = propertiesFilePath();
-    return path.isPresent() ? Optional.ofNullable(main.files().get(path.get())) : Optional.empty();
+    return path.isPresent() ? Optional.ofNullable(mainLaunch.files().get(path.get())) : Optional.empty();
   }
 
   /** Returns the ConfigMap or Secret file that Kafka reads, even if a container copied it first. */
@@ -114,15 +114,15 @@ public record ResolvedPod(
    * Returns whether Kafka may read a copy of a mounted file. This is the case if a script mentions
    * the file, or if code that could not be analyzed may generate Kafka's properties file from it.
    */
-  public boolean mayBeCopied(ConfigFile file) {
+  public boolean mayReadCopyOf(ConfigFile file) {
     boolean isUnseen =
-        main.kind() == ProcessLaunch.Kind.SERVER && propertiesFileInUse().isEmpty();
+        mainLaunch.kind() == ProcessLaunch.Kind.SERVER && propertiesFileInUse().isEmpty();
     for (ProcessLaunch launch : launches) {
       boolean mayWrite = launch.runs().stream().anyMatch(ScriptRun::mayHaveUnknownVariables)
           || commands(launch).stream()
               .anyMatch(each -> !each.name().matches(NON_TRANSFORMING_PROGRAMS));
       for (ConfigFile other : launch.configs()) {
-        if (other.identity().equals(file.identity())
+        if (other.sourceKeyId().equals(file.sourceKeyId())
             && (isUnseen && mayWrite || isMentionedInScripts(other.path(), launch.scripts()))) {
           return true;
         }

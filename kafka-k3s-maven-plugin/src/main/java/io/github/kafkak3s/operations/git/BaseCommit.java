@@ -46,7 +46,7 @@ public record BaseCommit(Map<String, String> environment) {
       "TF_BUILD", "Set fetchDepth: 0 in the step checkout");
 
   private static final String HEAD = "HEAD";
-  private static final String HEADS = "refs/heads/";
+  private static final String BRANCH_REF_PREFIX = "refs/heads/";
   private static final Pattern COMMIT = Pattern.compile("(?!0+$)[0-9a-f]{40,64}");
 
   public boolean isCiBuild() {
@@ -130,7 +130,7 @@ public record BaseCommit(Map<String, String> environment) {
   }
 
   private static String remoteBranchName(String branch) {
-    return "origin/" + (branch.startsWith(HEADS) ? branch.substring(HEADS.length()) : branch);
+    return "origin/" + (branch.startsWith(BRANCH_REF_PREFIX) ? branch.substring(BRANCH_REF_PREFIX.length()) : branch);
   }
 
   private Optional<String> firstEnvironmentValue(List<String> names) {

@@ -13,21 +13,21 @@ import java.util.regex.Pattern;
 /**
  * The YAML files in a directory that changed since the merge base with another commit.
  *
- * @param before the file contents at the merge base, keyed by path relative to the directory; empty
+ * @param oldContents the file contents at the merge base, keyed by path relative to the directory; empty
  *     for a new file
  * @param problem why the comparison failed and how to fix it; empty on success
  */
-public record ChangedFiles(Map<String, Optional<String>> before, String problem) {
+public record ChangedFiles(Map<String, Optional<String>> oldContents, String problem) {
   /**
    * The {@code git diff} option that requests enough context lines to include each changed file in
    * full.
    */
-  private static final String ALL_LINES = "--unified=100000000";
+  private static final String FULL_CONTEXT_OPTION = "--unified=100000000";
 
-  private static final Pattern OLD_LINES =
+  private static final Pattern HUNK_HEADER =
       Pattern.compile("@@ -\\d+(?:,(\\d+))? \\+\\d+(?:,(\\d+))? @@.*");
-  private static final String OLD_NAME = "--- ";
-  private static final String NEW_NAME = "+++ ";
+  private static final String OLD_FILE_PREFIX = "--- ";
+  private static final String NEW_FILE_PREFIX = "+++ ";
   private static final String DEV_NULL = "/dev/null";
 
   /** Matches the fix that Git suggests when the repository belongs to another user. */
@@ -68,7 +68,7 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
       Git.Result difference = runDiff(git, ancestor.get());
       return difference
           .text()
-          .map(text -> new ChangedFiles(parse(text), ""))
+          .map(text -> new ChangedFiles(parseOldContents(text), ""))
           .orElseGet(() -> failedComparison(firstLine(difference.errors())));
     } catch (IOException e) {
       return failedComparison(
@@ -117,7 +117,7 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
         "--no-textconv",
         "--no-renames",
         "--text",
-        ALL_LINES,
+        FULL_CONTEXT_OPTION,
         "--src-prefix=a/",
         "--dst-prefix=b/",
         commit,
@@ -126,18 +126,18 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
   }
 
   /** Extracts the old content of each file from a full-context diff. */
-  static Map<String, Optional<String>> parse(String diff) {
+  static Map<String, Optional<String>> parseOldContents(String diff) {
     Map<String, Optional<String>> before = new TreeMap<>();
     Iterator<String> lines = List.of(diff.split("\n", -1)).iterator();
     String old = "";
     String file = "";
     while (lines.hasNext()) {
       String line = lines.next();
-      Matcher hunk = OLD_LINES.matcher(line);
-      if (line.startsWith(OLD_NAME)) {
-        old = line.substring(OLD_NAME.length());
-      } else if (line.startsWith(NEW_NAME)) {
-        file = (old.equals(DEV_NULL) ? line.substring(NEW_NAME.length()) : old).substring(2);
+      Matcher hunk = HUNK_HEADER.matcher(line);
+      if (line.startsWith(OLD_FILE_PREFIX)) {
+        old = line.substring(OLD_FILE_PREFIX.length());
+      } else if (line.startsWith(NEW_FILE_PREFIX)) {
+        file = (old.equals(DEV_NULL) ? line.substring(NEW_FILE_PREFIX.length()) : old).substring(2);
         before.put(file, old.equals(DEV_NULL) ? Optional.empty() : Optional.of(""));
       } else if (hunk.matches()) {
         String text = readOldText(

@@ -39,8 +39,8 @@ record Git(List<String> program, Path directory) {
     Process process = git.start();
     process.getOutputStream().close();
     CompletableFuture<String> errors =
-        CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
-    String text = text(process.getInputStream());
+        CompletableFuture.supplyAsync(() -> readStream(process.getErrorStream()));
+    String text = readStream(process.getInputStream());
     try {
       return new Result(
           process.waitFor() == 0 ? Optional.of(text) : Optional.empty(), errors.join());
@@ -62,7 +62,7 @@ record Git(List<String> program, Path directory) {
     }
   }
 
-  private static String text(InputStream stream) {
+  private static String readStream(InputStream stream) {
     try (stream) {
       return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -18,7 +18,7 @@ public record GitCheckout(String prefix, String url, String branch) {
    * Matches scp-style addresses such as {@code git@host:shop/platform.git}, which Flux does not
    * accept. Excludes Windows drive letters.
    */
-  private static final Pattern SCP = Pattern.compile("(?:([^@:/]+)@)?([^@:/]{2,}):(?!//)/?(.+)");
+  private static final Pattern SCP_STYLE_ADDRESS = Pattern.compile("(?:([^@:/]+)@)?([^@:/]{2,}):(?!//)/?(.+)");
 
   private static final Pattern URL =
       Pattern.compile("(https?|ssh)://(?:([^/]*)@)?([^/@]+)(/[^?#]*)?.*");
@@ -72,7 +72,7 @@ public record GitCheckout(String prefix, String url, String branch) {
    * Removes passwords and tokens, but keeps the user name for SSH.
    */
   static Optional<String> withoutCredentials(String address) {
-    Matcher scp = SCP.matcher(address);
+    Matcher scp = SCP_STYLE_ADDRESS.matcher(address);
     if (!address.contains("://") && scp.matches()) {
       String user = scp.group(1) == null ? "" : scp.group(1) + "@";
       return Optional.of("ssh://" + user + scp.group(2) + "/" + scp.group(3));

@@ -8,7 +8,7 @@ import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.JsonPointer;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Service;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ public final class ClusterImport {
       + "|/spec/(clusterId|metadataVersion|image|(config|topics|users)/[^/]+)"
       + "|/spec/topics/[^/]+/(partitions|replicationFactor|config/[^/]+)"
       + "|/spec/nodePools/[^/]+/(config/[^/]+|resources|heap|zone|storage/class|"
-      + String.join("|", PodFields.NAMES) + ")");
+      + String.join("|", PodFields.COPIED_FIELD_NAMES) + ")");
 
   /** Matches the Kafka settings that are related to {@code tls} and {@code authentication}. */
   private static final String SECURITY_SETTINGS = "(authorizer|listener\\.name|sasl|ssl)\\..*";
@@ -80,7 +80,7 @@ public final class ClusterImport {
    *
    * @param header the comment lines to put at the top of the file
    */
-  public String renderKafkaYaml(ForeignCluster cluster, List<String> header) {
+  public String renderKafkaYaml(ImportedCluster cluster, List<String> header) {
     KafkaYamlDraft draft = KafkaYamlComposer.compose(cluster);
     Map<List<String>, Integer> replicas = new HashMap<>();
     for (List<String> path : draft.leafPaths()) {
@@ -92,11 +92,11 @@ public final class ClusterImport {
     }
     Set<String> replacedOptions = new TreeSet<>();
     cluster.nodes().forEach(node -> replacedOptions.addAll(node.replacedOptions()));
-    removeRejected(draft, replacedOptions);
+    removeRejectedValues(draft, replacedOptions);
     if (!replacedOptions.isEmpty()) {
       draft.addComment(
           "Settings replaced with generated values: " + String.join(", ", replacedOptions) + ".",
-          SourceInventory.END);
+          SourceInventory.END_OF_FILE_PATH);
     }
     Optional<ManifestModel> compiled = compiler.apply(draft.toYaml());
     addCommentForRemovedAddresses(
@@ -113,7 +113,7 @@ public final class ClusterImport {
    * generated.
    */
   private static void addCommentForRemovedAddresses(
-      ForeignCluster cluster, List<Service> generated, KafkaYamlDraft draft) {
+      ImportedCluster cluster, List<Service> generated, KafkaYamlDraft draft) {
     Set<String> ending = new LinkedHashSet<>(cluster.addresses());
     List<String> bootstrap = new ArrayList<>();
     for (Service service : generated) {
@@ -141,7 +141,7 @@ public final class ClusterImport {
    * @param replacedOptions collects the names of the removed settings that the compiler generates
    *     itself
    */
-  private void removeRejected(KafkaYamlDraft draft, Set<String> replacedOptions) {
+  private void removeRejectedValues(KafkaYamlDraft draft, Set<String> replacedOptions) {
     for (int round = 0; round < MAX_ROUNDS; round++) {
       Map<List<String>, Finding> refused = new LinkedHashMap<>();
       for (Finding finding : check.apply(draft.toYaml())) {
@@ -173,7 +173,7 @@ public final class ClusterImport {
     draft.remove(path);
     boolean isInOAuth = name.contains("oauthbearer")
         && draft.valueAt(List.of(KafkaYamlComposer.SPEC, "oauth")) != null;
-    boolean isReplaced = finding.rule().equals(InputRules.OWNED_OPTION)
+    boolean isReplaced = finding.rule().equals(InputRules.COMPILER_MANAGED_PROPERTY)
         && (!name.matches(SECURITY_SETTINGS) || isInOAuth);
     if (isReplaced || name.matches(TRANSLATED_SETTINGS)) {
       replacedOptions.add(name);
@@ -205,7 +205,7 @@ public final class ClusterImport {
       if (path.get(0).equals(KafkaYamlComposer.SPEC) && !BULK_FIELDS.contains(path.get(1))) {
         KafkaYamlDraft shorter = shortest.without(path);
         Optional<ManifestModel> other = compiler.apply(shorter.toYaml());
-        if (other.isPresent() && isSame(fullModel, other.get(), path)) {
+        if (other.isPresent() && areBundlesEquivalent(fullModel, other.get(), path)) {
           shortest = shorter;
         }
       }
@@ -217,15 +217,15 @@ public final class ClusterImport {
    * Returns whether two bundles are equivalent, ignoring whether the value at {@code path} is
    * explicit or a default.
    */
-  private static boolean isSame(ManifestModel first, ManifestModel second, List<String> path) {
+  private static boolean areBundlesEquivalent(ManifestModel first, ManifestModel second, List<String> path) {
     if (!path.contains(KafkaYamlComposer.CONFIG)) {
       return first.set().texts().equals(second.set().texts());
     }
     // Compare cluster-wide settings on brokers only, because controllers ignore most of them.
     boolean isForAll = path.get(1).equals(KafkaYamlComposer.CONFIG);
     Predicate<KafkaNode> counts = node -> !isForAll || node.isBroker();
-    List<KafkaNode> nodes = first.firstNodes().stream().filter(counts).toList();
-    List<KafkaNode> others = second.firstNodes().stream().filter(counts).toList();
+    List<KafkaNode> nodes = first.firstNodePerWorkload().stream().filter(counts).toList();
+    List<KafkaNode> others = second.firstNodePerWorkload().stream().filter(counts).toList();
     boolean isSame = nodes.size() == others.size();
     for (int i = 0; i < nodes.size() && isSame; i++) {
       isSame = effectiveSettings(nodes.get(i), others.get(i))
@@ -238,14 +238,14 @@ public final class ClusterImport {
   private static Map<String, String> effectiveSettings(KafkaNode node, KafkaNode other) {
     Set<String> names = new LinkedHashSet<>();
     for (KafkaNode each : List.of(node, other)) {
-      each.effective().all().stream().map(NodeOption::name).forEach(names::add);
+      each.effectiveConfig().allProperties().stream().map(NodeProperty::name).forEach(names::add);
     }
     Map<String, String> options = new HashMap<>();
     for (String name : names) {
-      String value = node.effective().value(name).orElse("");
+      String value = node.effectiveConfig().value(name).orElse("");
       options.put(
           name,
-          node.effective()
+          node.effectiveConfig()
               .catalogue()
               .findBrokerProperty(name)
               .filter(

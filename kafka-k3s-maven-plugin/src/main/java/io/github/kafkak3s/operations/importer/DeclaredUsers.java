@@ -1,11 +1,11 @@
 package io.github.kafkak3s.operations.importer;
 
-import io.github.kafkak3s.core.kafka.JaasText;
-import io.github.kafkak3s.core.kafka.JaasText.Module;
-import io.github.kafkak3s.core.kafka.JaasText.Section;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig.LoginModuleEntry;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig.Section;
 import io.github.kafkak3s.manifests.nodes.JaasSource;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.shell.Command;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
@@ -24,18 +24,18 @@ import java.util.regex.Pattern;
  */
 final class DeclaredUsers {
   /** The prefix of the {@code PlainLoginModule} options that define users. */
-  private static final String USER = "user_";
+  private static final String JAAS_USER_PREFIX = "user_";
 
   static final String CLIENT_USERS = "KAFKA_CLIENT_USERS";
-  private static final Pattern LISTENER = Pattern.compile("listener\\.name\\.([^.]+)\\.");
-  private static final Pattern SCRAM =
+  private static final Pattern LISTENER_PREFIX = Pattern.compile("listener\\.name\\.([^.]+)\\.");
+  private static final Pattern SCRAM_ARGUMENT =
       Pattern.compile("--add-scram[= ]+[\"']?SCRAM-SHA-[0-9]{3}=\\[name=\"?([^\",\\]]{1,200})");
 
   /**
    * A placeholder for the parts of a user name that are only known at runtime. The placeholder is a
    * letter, so that the text that contains it can still be parsed.
    */
-  static final char UNKNOWN = '\u00ff';
+  static final char UNKNOWN_TEXT_PLACEHOLDER = '\u00ff';
 
   private final Set<String> names = new LinkedHashSet<>();
 
@@ -47,15 +47,15 @@ final class DeclaredUsers {
    * @param listeners the client listener names; users of other listeners are internal and are
    *     ignored
    */
-  static Set<String> of(KafkaNode node, Set<String> listeners) {
+  static Set<String> findUserNames(KafkaNode node, Set<String> listeners) {
     DeclaredUsers users = new DeclaredUsers();
-    for (NodeOption option : node.declared().all()) {
-      Matcher listener = LISTENER.matcher(option.name());
+    for (NodeProperty option : node.declaredConfig().allProperties()) {
+      Matcher listener = LISTENER_PREFIX.matcher(option.name());
       boolean isForClients =
           !listener.lookingAt() || listeners.stream().anyMatch(listener.group(1)::equalsIgnoreCase);
-      if (option.name().endsWith(JaasSource.OPTION) && isForClients) {
+      if (option.name().endsWith(JaasSource.JAAS_CONFIG_PROPERTY) && isForClients) {
         users.addUsersFromJaas(
-            JaasText.parsePropertyValue(option.text().raw().replace('\0', UNKNOWN)));
+            ParsedJaasConfig.parsePropertyValue(option.text().raw().replace('\0', UNKNOWN_TEXT_PLACEHOLDER)));
       }
     }
     for (ConfigFile file : node.files()) {
@@ -63,19 +63,19 @@ final class DeclaredUsers {
     }
     for (ContainerRun run : node.runs()) {
       for (ScriptRun script : run.runs()) {
-        script.files().values().forEach(users::addUsersFromJaasFile);
+        script.writtenFiles().values().forEach(users::addUsersFromJaasFile);
         script
-            .starts()
+            .mainProcesses()
             .forEach(start -> start.files().values().forEach(users::addUsersFromJaasFile));
       }
       for (Command command : run.commands()) {
-        Matcher scram = SCRAM.matcher(command.text());
+        Matcher scram = SCRAM_ARGUMENT.matcher(command.text());
         while (scram.find()) {
           users.names.add(scram.group(1));
         }
       }
     }
-    String clients = node.environment().text(CLIENT_USERS).orElse("");
+    String clients = node.environment().knownValue(CLIENT_USERS).orElse("");
     users.names.addAll(List.of(clients.split("[,;\\s]+")));
     users.names.remove("");
     return users.names;
@@ -83,21 +83,21 @@ final class DeclaredUsers {
 
   private void addUsersFromJaasFile(LocatedText text) {
     String raw = text.text().raw();
-    if (raw.contains(JaasSource.SECTION)) {
-      addUsersFromJaas(JaasText.parseFile(raw.replace('\0', UNKNOWN)));
+    if (raw.contains(JaasSource.DEFAULT_SECTION)) {
+      addUsersFromJaas(ParsedJaasConfig.parseFile(raw.replace('\0', UNKNOWN_TEXT_PLACEHOLDER)));
     }
   }
 
-  private void addUsersFromJaas(Optional<JaasText> jaas) {
-    if (jaas.flatMap(JaasText::syntaxError).isPresent()) {
-      names.add(String.valueOf(UNKNOWN));
+  private void addUsersFromJaas(Optional<ParsedJaasConfig> jaas) {
+    if (jaas.flatMap(ParsedJaasConfig::syntaxError).isPresent()) {
+      names.add(String.valueOf(UNKNOWN_TEXT_PLACEHOLDER));
     }
-    for (Section section : jaas.map(JaasText::sections).orElse(List.of())) {
-      boolean isOfKafka = section.name().isEmpty() || section.name().endsWith(JaasSource.SECTION);
-      for (Module module : isOfKafka ? section.modules() : List.<Module>of()) {
+    for (Section section : jaas.map(ParsedJaasConfig::sections).orElse(List.of())) {
+      boolean isOfKafka = section.name().isEmpty() || section.name().endsWith(JaasSource.DEFAULT_SECTION);
+      for (LoginModuleEntry module : isOfKafka ? section.modules() : List.<LoginModuleEntry>of()) {
         module.options().keySet().stream()
-            .filter(name -> name.startsWith(USER))
-            .forEach(name -> names.add(name.substring(USER.length())));
+            .filter(name -> name.startsWith(JAAS_USER_PREFIX))
+            .forEach(name -> names.add(name.substring(JAAS_USER_PREFIX.length())));
       }
     }
   }

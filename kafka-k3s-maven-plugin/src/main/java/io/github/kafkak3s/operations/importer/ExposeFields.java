@@ -2,7 +2,7 @@ package io.github.kafkak3s.operations.importer;
 
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.manifests.ExternalAccess;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ final class ExposeFields {
    * Returns {@code expose} fields that preserve each broker's external port, or an empty map if
    * kafka.yaml cannot express the ports.
    */
-  static Map<String, Object> read(ExternalAccess access, List<KafkaNode> brokers) {
+  static Map<String, Object> fromBrokerAddresses(ExternalAccess access, List<KafkaNode> brokers) {
     String type = switch (access.type()) {
       case NODE_PORT -> "NodePort";
       case ADDRESS -> "LoadBalancer";
@@ -34,7 +34,7 @@ final class ExposeFields {
     for (KafkaNode broker : brokers) {
       Optional<ListenerAddress> advertised = broker.listeners().stream()
           .filter(listener -> listener.name().equals(access.listener().name()))
-          .flatMap(listener -> listener.advertised().stream())
+          .flatMap(listener -> listener.advertisedAddress().stream())
           .filter(each -> isExternalHost(each.host()))
           .findFirst();
       if (type.isEmpty() || advertised.isEmpty() || broker.nodeId().isEmpty()) {
@@ -43,7 +43,7 @@ final class ExposeFields {
       ListenerAddress address = advertised.get();
       addresses.put(broker.nodeId().get(), new Address(address.host(), address.port()));
     }
-    return read(type, addresses);
+    return fromBrokerAddresses(type, addresses);
   }
 
   /**
@@ -52,7 +52,7 @@ final class ExposeFields {
    *
    * @param brokers the external addresses, keyed by node id
    */
-  static Map<String, Object> read(String type, Map<Integer, Address> brokers) {
+  static Map<String, Object> fromBrokerAddresses(String type, Map<Integer, Address> brokers) {
     List<Integer> starts = brokers.entrySet().stream()
         .map(broker -> broker.getValue().port() - broker.getKey() - 1)
         .distinct()
@@ -87,7 +87,7 @@ final class ExposeFields {
    *
    * @param isEncrypted whether the listener uses TLS, which external access requires (KK8001)
    */
-  static String unexposedListenerRemark(String access, boolean isEncrypted) {
+  static String unexposedListenerComment(String access, boolean isEncrypted) {
     return "Only pods can connect to the external listener " + access + ". Add "
         + (isEncrypted ? "" : "tls, authentication and ")
         + "expose, with the host that its clients connect to.";
@@ -95,7 +95,7 @@ final class ExposeFields {
 
   /** Returns whether a host can be resolved outside of Kubernetes. */
   private static boolean isExternalHost(String host) {
-    return switch (HostForm.of(host)) {
+    return switch (HostSyntax.classify(host)) {
       case IPV4, IPV6 -> true;
       case NAME -> host.contains(".") && !host.contains(".svc");
       default -> false;

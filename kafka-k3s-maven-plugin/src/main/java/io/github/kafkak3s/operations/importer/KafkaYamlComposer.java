@@ -5,9 +5,9 @@ import io.github.kafkak3s.compiler.spec.KafkaFileReader;
 import io.github.kafkak3s.core.diagnostics.SecretMask;
 import io.github.kafkak3s.core.kafka.PluggableClasses;
 import io.github.kafkak3s.core.kafka.Role;
-import io.github.kafkak3s.operations.importer.ForeignCluster.ForeignListener;
-import io.github.kafkak3s.operations.importer.ForeignNode.Disk;
-import io.github.kafkak3s.operations.importer.ForeignNode.Shape;
+import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
+import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
+import io.github.kafkak3s.operations.importer.ImportedNode.PoolProperties;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -24,10 +24,10 @@ final class KafkaYamlComposer {
   static final String SPEC = "spec";
   static final String CONFIG = "config";
   private static final List<String> METADATA = List.of("metadata");
-  private static final Set<String> SECURITY = Set.of("tls", "authentication");
+  private static final Set<String> SECURITY_FIELDS = Set.of("tls", "authentication");
   private static final String POOLS = "nodePools";
   private static final String LISTENERS = "listeners";
-  private static final String CLASS_OPTION =
+  private static final String CLASS_NAME_SETTINGS =
       ".*\\.class(\\.name)?|(kafka\\.metrics|metric)\\.reporters";
   private static final String AUTO_CREATE = "auto.create.topics.enable";
 
@@ -41,15 +41,15 @@ final class KafkaYamlComposer {
   private static final int CONTROLLER_PORT = 9093;
   private static final int TLS_OFFSET = 3;
 
-  private final ForeignCluster cluster;
+  private final ImportedCluster cluster;
   private final KafkaYamlDraft draft = new KafkaYamlDraft();
 
-  private KafkaYamlComposer(ForeignCluster cluster) {
+  private KafkaYamlComposer(ImportedCluster cluster) {
     this.cluster = cluster;
   }
 
   /** Returns a draft with all known values, including values that equal the compiler's defaults. */
-  static KafkaYamlDraft compose(ForeignCluster cluster) {
+  static KafkaYamlDraft compose(ImportedCluster cluster) {
     return new KafkaYamlComposer(cluster).compose();
   }
 
@@ -61,21 +61,21 @@ final class KafkaYamlComposer {
     if (cluster.namespace().isEmpty()) {
       draft.addComment("The manifests name no namespace; it is named like the cluster.", METADATA);
     }
-    putMatchingFields(name -> !SECURITY.contains(name));
-    if (cluster.reusesDisks()) {
+    putMatchingFields(name -> !SECURITY_FIELDS.contains(name));
+    if (cluster.canReuseDisks()) {
       draft.put(false, SPEC, "bootstrap");
-    } else if (cluster.hasKnownDisks()) {
-      Disk disk = cluster.nodes().get(0).shape().disk();
+    } else if (cluster.hasKnownLogDirectories()) {
+      Disk disk = cluster.nodes().get(0).poolProperties().disk();
       draft.addComment(
           "To reuse the old disks instead (docs/taking-over-disks.md), write clusterId and"
               + " bootstrap: false, and here runAsUser: %s and storage.logDir: %s."
                   .formatted(disk.user() > 0 ? disk.user() : "1000", disk.logDir()),
           List.of(SPEC, POOLS));
     }
-    Map<String, List<ForeignNode>> pools = groupIntoPools();
+    Map<String, List<ImportedNode>> pools = groupIntoPools();
     pools.forEach(this::putNodePool);
     putListeners();
-    putMatchingFields(SECURITY::contains);
+    putMatchingFields(SECURITY_FIELDS::contains);
     cluster.users().forEach((name, user) -> {
       draft.putMapEvenIfEmpty(user, List.of(SPEC, "users", name));
       if (user.containsKey("reads") && List.of(name).equals(user.get("groups"))) {
@@ -87,7 +87,7 @@ final class KafkaYamlComposer {
     cluster
         .topics()
         .forEach((name, topic) -> draft.putMapEvenIfEmpty(topic, List.of(SPEC, "topics", name)));
-    cluster.remarks().forEach((path, texts) -> texts.forEach(text -> draft.addComment(text, path)));
+    cluster.comments().forEach((path, texts) -> texts.forEach(text -> draft.addComment(text, path)));
     return draft;
   }
 
@@ -103,24 +103,24 @@ final class KafkaYamlComposer {
    * Groups Kafka nodes into pools. The nodes of a pool have consecutive ids and the same roles,
    * disks, resources and scheduling.
    */
-  private Map<String, List<ForeignNode>> groupIntoPools() {
-    Map<Shape, List<List<ForeignNode>>> alike = new LinkedHashMap<>();
-    for (ForeignNode node : cluster.nodes().stream()
-        .sorted(Comparator.comparingInt(ForeignNode::id))
+  private Map<String, List<ImportedNode>> groupIntoPools() {
+    Map<PoolProperties, List<List<ImportedNode>>> alike = new LinkedHashMap<>();
+    for (ImportedNode node : cluster.nodes().stream()
+        .sorted(Comparator.comparingInt(ImportedNode::id))
         .toList()) {
-      List<List<ForeignNode>> runs =
-          alike.computeIfAbsent(node.shape(), shape -> new ArrayList<>());
-      List<ForeignNode> last = runs.isEmpty() ? List.of() : runs.get(runs.size() - 1);
+      List<List<ImportedNode>> runs =
+          alike.computeIfAbsent(node.poolProperties(), shape -> new ArrayList<>());
+      List<ImportedNode> last = runs.isEmpty() ? List.of() : runs.get(runs.size() - 1);
       if (last.isEmpty() || last.get(last.size() - 1).id() + 1 != node.id()) {
         last = new ArrayList<>();
         runs.add(last);
       }
       last.add(node);
     }
-    List<List<ForeignNode>> all = alike.values().stream().flatMap(List::stream).toList();
-    Map<String, List<ForeignNode>> pools = new LinkedHashMap<>();
-    for (List<ForeignNode> nodes : all) {
-      String name = chooseName(nodes, all.size() == 1);
+    List<List<ImportedNode>> all = alike.values().stream().flatMap(List::stream).toList();
+    Map<String, List<ImportedNode>> pools = new LinkedHashMap<>();
+    for (List<ImportedNode> nodes : all) {
+      String name = choosePoolName(nodes, all.size() == 1);
       String free = name;
       for (int i = 2; pools.containsKey(free); i++) {
         free = name + "-" + i;
@@ -135,20 +135,20 @@ final class KafkaYamlComposer {
    * that PVC names stay the same. If the pool's nodes come from several workloads, the pool is
    * named after the cluster or after the nodes' role.
    */
-  private String chooseName(List<ForeignNode> nodes, boolean isOnly) {
+  private String choosePoolName(List<ImportedNode> nodes, boolean isOnly) {
     String home = nodes.get(0).workloadName();
     String start = cluster.name() + "-";
     if (nodes.stream().allMatch(node -> node.workloadName().equals(home))) {
       return home.startsWith(start) ? home.substring(start.length()) : home;
     }
-    Set<Role> roles = nodes.get(0).shape().roles();
+    Set<Role> roles = nodes.get(0).poolProperties().roles();
     return isOnly
         ? cluster.name()
         : roles.size() == 1 ? roles.iterator().next().configValue() : "node";
   }
 
-  private void putNodePool(String name, List<ForeignNode> nodes) {
-    Shape shape = nodes.get(0).shape();
+  private void putNodePool(String name, List<ImportedNode> nodes) {
+    PoolProperties shape = nodes.get(0).poolProperties();
     Disk disk = shape.disk();
     if (shape.roles().size() == 1) {
       draft.put(shape.roles().stream().map(Role::configValue).toList(), SPEC, POOLS, name, "roles");
@@ -156,29 +156,29 @@ final class KafkaYamlComposer {
     draft.put(nodes.size(), SPEC, POOLS, name, "replicas");
     draft.put(nodes.get(0).id(), SPEC, POOLS, name, "firstNodeId");
     draft.put(shape.zone(), SPEC, POOLS, name, "zone");
-    if (cluster.reusesDisks() && disk.user() > 0) {
+    if (cluster.canReuseDisks() && disk.user() > 0) {
       draft.put(disk.user(), SPEC, POOLS, name, "runAsUser");
     }
     draft.put(disk.size(), SPEC, POOLS, name, "storage", "size");
     draft.put(disk.storageClass(), SPEC, POOLS, name, "storage", "class");
     draft.put(disk.volumes(), SPEC, POOLS, name, "storage", "volumes");
-    draft.put(cluster.reusesDisks() ? disk.logDir() : "", SPEC, POOLS, name, "storage", "logDir");
+    draft.put(cluster.canReuseDisks() ? disk.logDir() : "", SPEC, POOLS, name, "storage", "logDir");
     draft.put(
-        MemoryFields.completeResources(shape.resources(), shape.heap()),
+        MemoryFields.fillInMissingResources(shape.resources(), shape.heap()),
         SPEC,
         POOLS,
         name,
         "resources");
     draft.put(shape.heap(), SPEC, POOLS, name, "heap");
     shape.scheduling().forEach((field, value) -> draft.put(value, SPEC, POOLS, name, field));
-    draft.addComment(disk.remark(), List.of(SPEC, POOLS, name, "storage"));
+    draft.addComment(disk.comment(), List.of(SPEC, POOLS, name, "storage"));
   }
 
   /**
    * Adds the Kafka settings to the draft. A setting goes into the cluster-wide config if it has the
    * same value everywhere, and into each pool's config otherwise.
    */
-  private void putKafkaSettings(Map<String, List<ForeignNode>> pools) {
+  private void putKafkaSettings(Map<String, List<ImportedNode>> pools) {
     Map<String, Set<String>> values = new LinkedHashMap<>();
     cluster
         .nodes()
@@ -197,7 +197,7 @@ final class KafkaYamlComposer {
             List.of(SPEC, CONFIG, name));
         return;
       }
-      if (name.matches(CLASS_OPTION)
+      if (name.matches(CLASS_NAME_SETTINGS)
           && !hasCustomImage()
           && all.stream().anyMatch(PluggableClasses::hasThirdPartyClass)) {
         draft.addComment(
@@ -221,7 +221,7 @@ final class KafkaYamlComposer {
         if (inPool.get(0) != null) {
           draft.put(parseScalar(inPool.get(0)), path);
         }
-        if (inPool.size() > 1 && ComputedOptions.fieldFor(name).isEmpty()) {
+        if (inPool.size() > 1 && ComputedOptions.controllingFieldOf(name).isEmpty()) {
           draft.addComment("The nodes of this pool had different values of " + name + ".", path);
         }
       });
@@ -250,7 +250,7 @@ final class KafkaYamlComposer {
    * controller listener conflicts with a client port, it is assigned another port.
    */
   private void putListeners() {
-    boolean isTls = cluster.listeners().stream().anyMatch(ForeignListener::isEncrypted);
+    boolean isTls = cluster.listeners().stream().anyMatch(ImportedListener::isEncrypted);
     int offset = isTls ? TLS_OFFSET : 0;
     Set<Integer> ports = new TreeSet<>();
     cluster.listeners().stream()
@@ -263,19 +263,19 @@ final class KafkaYamlComposer {
     Set<Integer> taken = new TreeSet<>(ports);
     taken.addAll(List.of(REPLICATION_PORT + offset, CONTROLLER_PORT + offset));
     Set<String> names = new HashSet<>();
-    for (ForeignListener listener : cluster.listeners()) {
+    for (ImportedListener listener : cluster.listeners()) {
       boolean isExposed = !listener.expose().isEmpty();
       if (isExposed || !isDefault) {
         int port = isExposed ? reservePort(listener.port(), taken) : listener.port();
-        String name = names.add(chooseName(listener)) ? chooseName(listener) : "CLIENT_" + port;
-        draft.put(fields(listener, port, isTls), SPEC, LISTENERS, name);
+        String name = names.add(chooseListenerName(listener)) ? chooseListenerName(listener) : "CLIENT_" + port;
+        draft.put(buildListenerFields(listener, port, isTls), SPEC, LISTENERS, name);
       }
     }
     moveInternalListener("REPLICATION", "brokers", REPLICATION_PORT + offset, ports, taken);
     moveInternalListener("CONTROLLER", "controllers", CONTROLLER_PORT + offset, ports, taken);
   }
 
-  private Map<String, Object> fields(ForeignListener listener, int port, boolean isTls) {
+  private Map<String, Object> buildListenerFields(ImportedListener listener, int port, boolean isTls) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("port", port);
     fields.put("for", "clients");
@@ -326,7 +326,7 @@ final class KafkaYamlComposer {
    * Returns the listener's name if it is valid in kafka.yaml and not reserved, or else
    * {@code CLIENT_<port>}.
    */
-  private static String chooseName(ForeignListener listener) {
+  private static String chooseListenerName(ImportedListener listener) {
     String name = listener.name().toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_");
     boolean isUsable = name.matches("[A-Z][A-Z0-9]*(_[A-Z0-9]+)*") && name.length() <= 15;
     return isUsable && !name.matches("(REPLICATION|CONTROLLER)(_TLS)?")

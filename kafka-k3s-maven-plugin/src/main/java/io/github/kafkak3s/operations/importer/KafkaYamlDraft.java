@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.importer;
 
 import io.github.kafkak3s.core.diagnostics.Texts;
-import io.github.kafkak3s.core.yaml.CommentedYaml;
+import io.github.kafkak3s.core.yaml.CommentedYamlWriter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -101,7 +101,7 @@ final class KafkaYamlDraft {
   }
 
   String toYaml() {
-    return CommentedYaml.write(tree, remarks);
+    return CommentedYamlWriter.write(tree, remarks);
   }
 
   @SuppressWarnings("unchecked")

@@ -18,7 +18,7 @@ final class MemoryFields {
   private static final String REQUESTS = "requests";
   private static final String LIMITS = "limits";
   private static final String MEMORY = "memory";
-  private static final Pattern HEAP =
+  private static final Pattern HEAP_SIZE_OPTION =
       Pattern.compile("(?:^|\\s)-Xmx([0-9]{1,9})([kKmMgG])(?=\\s|$)");
 
   private MemoryFields() {}
@@ -28,7 +28,7 @@ final class MemoryFields {
    * field, or an empty string if it is not set.
    */
   static String parseMaxHeap(String jvmOptions) {
-    Matcher matcher = HEAP.matcher(jvmOptions);
+    Matcher matcher = HEAP_SIZE_OPTION.matcher(jvmOptions);
     String heap = "";
     while (matcher.find()) {
       boolean isKibi = matcher.group(2).equalsIgnoreCase("k");
@@ -50,7 +50,7 @@ final class MemoryFields {
    * Kubernetes. If there is no memory limit either, the memory request is twice the heap size. A
    * missing memory limit defaults to the request.
    */
-  static Map<String, Map<String, Object>> completeResources(
+  static Map<String, Map<String, Object>> fillInMissingResources(
       Map<String, Map<String, String>> resources, String heap) {
     Map<String, String> requests = new LinkedHashMap<>(resources.getOrDefault(REQUESTS, Map.of()));
     Map<String, String> limits = new LinkedHashMap<>(resources.getOrDefault(LIMITS, Map.of()));

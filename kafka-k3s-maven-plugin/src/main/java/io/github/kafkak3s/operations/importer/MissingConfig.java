@@ -5,11 +5,11 @@ import io.github.kafkak3s.core.diagnostics.SecretMask;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ import java.util.Set;
 
 /** Sources of Kafka configuration that the imported manifests reference but do not contain. */
 final class MissingConfig {
-  private static final Set<String> DISKS = Set.of("persistentVolumeClaim", "hostPath", "nfs");
+  private static final Set<String> PERSISTENT_VOLUME_TYPES = Set.of("persistentVolumeClaim", "hostPath", "nfs");
 
   private final ManifestModel bundle;
 
@@ -45,53 +45,53 @@ final class MissingConfig {
     MissingConfig missing = new MissingConfig(bundle);
     for (KafkaNode node : cluster.nodes()) {
       if (node.index() == 0) {
-        node.container().mounts().forEach(mount -> missing.addMount(mount, node));
-        missing.addVariables(node);
+        node.container().mounts().forEach(mount -> missing.checkMountForMissingConfig(mount, node));
+        missing.checkVariablesForMissingConfig(node);
       }
     }
     return missing;
   }
 
-  private void addMount(Mount mount, KafkaNode node) {
+  private void checkMountForMissingConfig(Mount mount, KafkaNode node) {
     Workload pod = node.workload();
-    if (DISKS.contains(pod.volumeSource(mount.volume())) && !node.isDataMount(mount)) {
+    if (PERSISTENT_VOLUME_TYPES.contains(pod.volumeSourceType(mount.volume())) && !node.isDataMount(mount)) {
       onDisks.add(mount.path());
     }
-    for (Reference reference :
-        Reference.ofVolumes(pod.volume(mount.volume()).stream().toList())) {
+    for (ObjectReference reference :
+        ObjectReference.findInVolumes(pod.volume(mount.volume()).stream().toList())) {
       boolean isKeystore = reference.kind().equals("Secret") && containsKeystore(mount, node);
-      if (reference.use() == Reference.Use.FILES && !isKeystore && isMissing(reference, node)) {
-        add(reference, mount.place());
+      if (reference.purpose() == ObjectReference.ReferencePurpose.FILES && !isKeystore && isMissing(reference, node)) {
+        addMissingReference(reference, mount.place());
       }
     }
   }
 
-  private void addVariables(KafkaNode node) {
+  private void checkVariablesForMissingConfig(KafkaNode node) {
     Map<Place, String> names = new HashMap<>();
     node.container().env().forEach(entry -> names.put(entry.node().place(), entry.name()));
     // Use an empty name for an envFrom entry, because it can supply any variable.
     node.container().node().itemsAt("envFrom").forEach(entry -> names.put(entry.place(), ""));
-    for (Reference reference : Reference.of(node.workload())) {
+    for (ObjectReference reference : ObjectReference.findAllIn(node.workload())) {
       String name = names.get(reference.place());
-      if (name == null || reference.use() != Reference.Use.VARIABLES) {
+      if (name == null || reference.purpose() != ObjectReference.ReferencePurpose.VARIABLES) {
         continue;
       }
       boolean isPassword = reference.kind().equals("Secret") && isPassword(name);
       if (!isPassword && !name.endsWith("CLUSTER_ID") && isMissing(reference, node)) {
         variables.add(name);
-        add(reference, reference.place());
+        addMissingReference(reference, reference.place());
       }
     }
   }
 
-  private boolean isMissing(Reference reference, KafkaNode node) {
+  private boolean isMissing(ObjectReference reference, KafkaNode node) {
     return bundle
         .set()
         .find(reference.kind(), node.namespace(), reference.name())
         .isEmpty();
   }
 
-  private void add(Reference reference, Place place) {
+  private void addMissingReference(ObjectReference reference, Place place) {
     places.add(place);
     uses.computeIfAbsent(reference.kind() + " " + reference.name(), name -> new LinkedHashSet<>())
         .add(reference.referrer());
@@ -108,7 +108,7 @@ final class MissingConfig {
 
   /** Returns whether a mount contains Kafka's keystore or truststore. */
   private static boolean containsKeystore(Mount mount, KafkaNode node) {
-    return node.declared().all().stream()
+    return node.declaredConfig().allProperties().stream()
         .filter(option -> option.name().matches(".*store\\.(location|filename)"))
         .map(option -> option.name().endsWith("filename")
             ? "/etc/kafka/secrets/"
@@ -117,12 +117,12 @@ final class MissingConfig {
   }
 
   /** Returns whether a setting gets its value from a missing ConfigMap or Secret. */
-  boolean suppliesValueOf(NodeOption option) {
-    return option.variable().map(Variable::name).filter(variables::contains).isPresent();
+  boolean suppliesValueOf(NodeProperty option) {
+    return option.variable().map(EnvVariable::name).filter(variables::contains).isPresent();
   }
 
   /** Returns the locations of the mounts and variables that need a missing ConfigMap or Secret. */
-  Set<Place> places() {
+  Set<Place> referenceLocations() {
     return places;
   }
 

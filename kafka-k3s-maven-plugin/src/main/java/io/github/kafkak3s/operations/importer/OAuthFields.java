@@ -8,7 +8,7 @@ import java.util.function.BiConsumer;
 
 /** Builds the {@code oauth} field from the brokers' token validation settings. */
 final class OAuthFields {
-  private static final String DEFAULT_CLAIM = "sub";
+  private static final String DEFAULT_PRINCIPAL_CLAIM = "sub";
 
   private OAuthFields() {}
 
@@ -38,7 +38,7 @@ final class OAuthFields {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("issuer", known);
     fields.put("audience", audience);
-    fields.put("usernameClaim", claim.isEmpty() ? DEFAULT_CLAIM : claim);
+    fields.put("usernameClaim", claim.isEmpty() ? DEFAULT_PRINCIPAL_CLAIM : claim);
     fields.put("jwksEndpointUrl", jwksUrl);
     return fields;
   }

@@ -7,15 +7,15 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.ConfigKey;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Selector;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
-import io.github.kafkak3s.manifests.start.Variable;
-import io.github.kafkak3s.operations.importer.ForeignNode.Disk;
+import io.github.kafkak3s.manifests.start.EnvVariable;
+import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,15 +32,15 @@ import java.util.stream.IntStream;
  * comments.
  *
  * <p>The patterns in this class match fields that merely link objects to each other, and values
- * that are Kubernetes defaults. See {@link ReadFields#consumeMatching} for their syntax.
+ * that are Kubernetes defaults. See {@link ConsumedFields#consumeMatching} for their syntax.
  */
 final class ReplacedWorkloads {
-  private static final String WORKLOAD = """
+  private static final String IGNORED_WORKLOAD_FIELDS = """
       replicas selector serviceName revisionHistoryLimit=10 progressDeadlineSeconds=600 \
       podManagementPolicy=Parallel updateStrategy/type=RollingUpdate \
       updateStrategy/rollingUpdate/partition=0 persistentVolumeClaimRetentionPolicy/.*=Retain""";
 
-  private static final String POD = """
+  private static final String IGNORED_POD_FIELDS = """
       hostname subdomain enableServiceLinks=false automountServiceAccountToken=false \
       dnsPolicy=ClusterFirst restartPolicy=Always schedulerName=default-scheduler \
       terminationGracePeriodSeconds=30 host(Network|IPC|PID)=false securityContext={}""";
@@ -49,30 +49,30 @@ final class ReplacedWorkloads {
    * Patterns for the container fields that are not reported as omitted. They include {@code env}
    * and {@code volumeMounts}, because omitted variables and volumes are reported separately.
    */
-  private static final String CONTAINER = """
+  private static final String IGNORED_CONTAINER_FIELDS = """
       name env envFrom volumeMounts ports/.*/(name|containerPort|protocol) resources={} \
       resources/(requests|limits) imagePullPolicy=IfNotPresent terminationMessagePolicy=File \
       terminationMessagePath""";
 
-  private static final String CLAIM = """
+  private static final String IGNORED_PVC_FIELDS = """
       apiVersion kind status spec/accessModes=[ReadWriteOnce] spec/volumeMode=Filesystem""";
 
   /**
    * Patterns for the Service fields that are not reported as omitted. They include the ports,
    * because {@link ClusterImport} reports any port that the generated Services lack.
    */
-  private static final String SERVICE = """
+  private static final String IGNORED_SERVICE_FIELDS = """
       selector clusterIP=None type=ClusterIP publishNotReadyAddresses sessionAffinity=None \
       ports/.*/(name|port|targetPort|protocol) ipFamilies=[IPv4] ipFamilyPolicy=SingleStack \
       (in|ex)ternalTrafficPolicy=Cluster""";
 
   private final ManifestModel bundle;
   private final KafkaCluster cluster;
-  private final ForeignCluster imported;
+  private final ImportedCluster imported;
   private final SourceInventory inventory;
-  private final ReadFields fields;
+  private final ConsumedFields fields;
 
-  private ReplacedWorkloads(ManifestModel bundle, KafkaCluster cluster, ForeignCluster imported) {
+  private ReplacedWorkloads(ManifestModel bundle, KafkaCluster cluster, ImportedCluster imported) {
     this.bundle = bundle;
     this.cluster = cluster;
     this.imported = imported;
@@ -85,7 +85,7 @@ final class ReplacedWorkloads {
    * object.
    */
   static List<String> buildClosingComments(
-      ManifestModel bundle, KafkaCluster cluster, ForeignCluster imported) {
+      ManifestModel bundle, KafkaCluster cluster, ImportedCluster imported) {
     return new ReplacedWorkloads(bundle, cluster, imported).buildClosingComments();
   }
 
@@ -98,28 +98,28 @@ final class ReplacedWorkloads {
         .forEach(workload -> shared.addAll(supportingObjects(workload)));
     for (KafkaNode node : cluster.nodes()) {
       if (node.index() == 0) {
-        markWorkload(node);
-        markVolumes(node, shared);
+        markWorkloadReplaced(node);
+        markVolumesReplaced(node, shared);
       }
-      listVariables(node);
+      recordOmittedVariables(node);
     }
     own.stream()
         .flatMap(workload -> supportingObjects(workload).stream())
         .filter(object -> !shared.contains(object))
-        .forEach(this::markSupportingObject);
+        .forEach(this::markSupportingObjectReplaced);
     return inventory.buildClosingComments();
   }
 
-  private void markWorkload(KafkaNode node) {
+  private void markWorkloadReplaced(KafkaNode node) {
     Workload workload = node.workload();
     YamlNode pod = workload.podSpec();
     YamlNode spec = workload.object().node().at("spec");
     inventory.markReplaced(workload.object());
     inventory.consumeMetadata(workload.template());
-    fields.consumeMatching(spec, WORKLOAD);
-    fields.consumeMatching(pod, POD);
-    fields.consumeMatching(node.container().node(), CONTAINER);
-    PodFields.of(pod).keySet().forEach(name -> fields.consume(pod, name));
+    fields.consumeMatching(spec, IGNORED_WORKLOAD_FIELDS);
+    fields.consumeMatching(pod, IGNORED_POD_FIELDS);
+    fields.consumeMatching(node.container().node(), IGNORED_CONTAINER_FIELDS);
+    PodFields.copyFrom(pod).keySet().forEach(name -> fields.consume(pod, name));
     for (String label :
         K8sObject.toStringMap(spec.at("selector", "matchLabels")).keySet()) {
       fields.consume(workload.template(), "metadata", "labels", label);
@@ -139,16 +139,16 @@ final class ReplacedWorkloads {
     }
   }
 
-  private void markVolumes(KafkaNode node, Set<K8sObject> shared) {
+  private void markVolumesReplaced(KafkaNode node, Set<K8sObject> shared) {
     Workload workload = node.workload();
     // Skip ConfigMap volumes, because omitted ConfigMap keys are reported instead. Those keys are
     // not reported if another workload shares the ConfigMap, so report the volume in that case.
     workload.volumes().stream()
         .filter(volume -> volume.at("configMap") != null)
         .filter(volume -> shared.stream().noneMatch(object ->
-            object.is("ConfigMap") && object.name().equals(volume.textAt("configMap", "name"))))
+            object.hasKind("ConfigMap") && object.name().equals(volume.textAt("configMap", "name"))))
         .forEach(fields::consume);
-    Disk disk = imported.nodes().get(cluster.nodes().indexOf(node)).shape().disk();
+    Disk disk = imported.nodes().get(cluster.nodes().indexOf(node)).poolProperties().disk();
     for (YamlNode claim : workload.claimTemplates()) {
       String name = claim.textAt("metadata", "name");
       boolean holdsRecords = node.container().mounts().stream()
@@ -158,7 +158,7 @@ final class ReplacedWorkloads {
           .map(Quantity::toCanonicalForm);
       if (holdsRecords && size.equals(Quantity.parse(disk.size()).map(Quantity::toCanonicalForm))) {
         inventory.consumeMetadata(claim);
-        fields.consumeMatching(claim, CLAIM);
+        fields.consumeMatching(claim, IGNORED_PVC_FIELDS);
         fields.consume(claim, "spec", "resources", "requests", "storage");
         if (claim.textAt("spec", "storageClassName").equals(disk.storageClass())) {
           fields.consume(claim, "spec", "storageClassName");
@@ -167,73 +167,73 @@ final class ReplacedWorkloads {
     }
   }
 
-  private void listVariables(KafkaNode node) {
-    List<NodeOption> options = node.declared().all().stream()
+  private void recordOmittedVariables(KafkaNode node) {
+    List<NodeProperty> options = node.declaredConfig().allProperties().stream()
         .filter(option -> !WorkloadNodes.IMAGE_ONLY_SETTINGS.contains(option.name()))
         .toList();
     node.environment().all().stream()
-        .filter(variable -> !isCarriedOver(variable, options))
-        .forEach(variable -> inventory.leaveOutVariable(variable.name()));
+        .filter(variable -> !isVariableImported(variable, options))
+        .forEach(variable -> inventory.recordOmittedVariable(variable.name()));
   }
 
   /**
    * Returns whether Kafka uses a ConfigMap key, either as an environment variable or as a
    * properties file.
    */
-  private boolean isRead(ConfigKey key) {
+  private boolean isUsedByKafka(ConfigKey key) {
     boolean isVariable = cluster.nodes().stream()
         .flatMap(node -> node.environment().all().stream())
         .anyMatch(variable -> variable.valuePlace().equals(key.scalar().place()));
     List<PropertiesText.Entry> entries =
         PropertiesText.parse(key.text().orElse("")).entries();
-    return isVariable || cluster.nodes().stream().anyMatch(node -> readsAll(node, key, entries));
+    return isVariable || cluster.nodes().stream().anyMatch(node -> usesAllSettingsOf(node, key, entries));
   }
 
   /**
    * Returns whether a Kafka node's config contains every setting in a properties file, and takes at
    * least one setting from that file.
    */
-  private static boolean readsAll(
+  private static boolean usesAllSettingsOf(
       KafkaNode node, ConfigKey key, List<PropertiesText.Entry> entries) {
-    List<Optional<NodeOption>> options =
-        entries.stream().map(entry -> node.declared().findExplicit(entry.key())).toList();
+    List<Optional<NodeProperty>> options =
+        entries.stream().map(entry -> node.declaredConfig().findExplicit(entry.key())).toList();
     Set<Place> lines =
         entries.stream().map(entry -> key.placeOfLine(entry.line())).collect(Collectors.toSet());
     return options.stream().allMatch(Optional::isPresent)
         && options.stream()
             .flatMap(Optional::stream)
-            .map(NodeOption::keyPlace)
+            .map(NodeProperty::keyPlace)
             .anyMatch(lines::contains);
   }
 
-  private boolean isCarriedOver(Variable variable, List<NodeOption> options) {
+  private boolean isVariableImported(EnvVariable variable, List<NodeProperty> options) {
     String name = variable.name();
     Optional<String> value = variable.value();
     // If no manifest refers to a downward API variable, assume that another program, such as an
     // agent, reads it, and report it as omitted.
     Pattern reference = Pattern.compile("\\$[({]?" + Pattern.quote(name) + "\\b");
-    boolean describesPod = variable.source() == Variable.Source.POD
-        || variable.source() == Variable.Source.FIELD
+    boolean describesPod = variable.source() == EnvVariable.Source.POD
+        || variable.source() == EnvVariable.Source.FIELD
             && bundle.set().texts().values().stream().anyMatch(reference.asPredicate());
     boolean isSetting = options.stream()
-        .anyMatch(option -> option.variable().map(Variable::name).equals(Optional.of(name)));
+        .anyMatch(option -> option.variable().map(EnvVariable::name).equals(Optional.of(name)));
     // A startup script is already reported as omitted, so its local variables need not be reported
     // too.
     boolean isLocalToScript =
-        variable.source() == Variable.Source.SCRIPT && !name.endsWith("_OPTS");
+        variable.source() == EnvVariable.Source.SCRIPT && !name.endsWith("_OPTS");
     return describesPod
         || isLocalToScript
         || isSetting
         || switch (name) {
           case MemoryFields.HEAP_VARIABLE ->
             value.filter(MemoryFields::setsOnlyHeap).isPresent();
-          case CreatedTopics.CREATE_TOPICS_VARIABLE -> value.isPresent();
+          case TopicImporter.CREATE_TOPICS_VARIABLE -> value.isPresent();
           case DeclaredUsers.CLIENT_USERS ->
             value.isPresent() && !imported.users().isEmpty();
           default ->
             name.endsWith("CLUSTER_ID")
                 && value.isPresent()
-                && value.get().equals(imported.fields().get(ForeignCluster.CLUSTER_ID));
+                && value.get().equals(imported.fields().get(ImportedCluster.CLUSTER_ID));
         };
   }
 
@@ -251,8 +251,8 @@ final class ReplacedWorkloads {
         .filter(policy ->
             !Selector.of(policy.object().node().at("spec", "podSelector")).isEmpty())
         .forEach(policy -> objects.add(policy.object()));
-    for (Reference reference : Reference.of(workload)) {
-      if (reference.kind().equals("ConfigMap") || reference.use() == Reference.Use.ACCOUNT) {
+    for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
+      if (reference.kind().equals("ConfigMap") || reference.purpose() == ObjectReference.ReferencePurpose.ACCOUNT) {
         bundle
             .set()
             .find(reference.kind(), workload.object().namespace(), reference.name())
@@ -262,28 +262,28 @@ final class ReplacedWorkloads {
     return objects;
   }
 
-  private void markSupportingObject(K8sObject object) {
+  private void markSupportingObjectReplaced(K8sObject object) {
     inventory.markReplaced(object);
     YamlNode spec = object.node().at("spec");
-    fields.consumeMatching(spec, object.is("Service") ? SERVICE : "selector podSelector");
+    fields.consumeMatching(spec, object.hasKind("Service") ? IGNORED_SERVICE_FIELDS : "selector podSelector");
     ConfigKey.of(object).values().stream()
-        .filter(this::isRead)
+        .filter(this::isUsedByKafka)
         .forEach(key -> fields.consume(key.scalar()));
-    if (object.is("Service")) {
+    if (object.hasKind("Service")) {
       // Ignore the cluster IP of a Service exported from a cluster, because Kubernetes assigned it.
       // Report a cluster IP that was set by hand, because clients may rely on it.
       boolean isExported = object.node().at("metadata", "resourceVersion") != null;
       fields.consumeMatching(spec, isExported ? "clusterIPs?" : "clusterIPs=[None]");
-      imported.listeners().forEach(listener -> markExposure(Service.of(object), listener.expose()));
+      imported.listeners().forEach(listener -> consumeExternalAccessFields(Service.of(object), listener.expose()));
     }
   }
 
-  private void markExposure(Service service, Map<String, Object> expose) {
+  private void consumeExternalAccessFields(Service service, Map<String, Object> expose) {
     if (service.type().equals(expose.get("type"))) {
       fields.consume(service.object().node(), "spec", "type");
     }
     for (Service.Port port : service.ports()) {
-      if (IntStream.concat(IntStream.of(-1), imported.nodes().stream().mapToInt(ForeignNode::id))
+      if (IntStream.concat(IntStream.of(-1), imported.nodes().stream().mapToInt(ImportedNode::id))
           .anyMatch(id -> ExposeFields.keepsNodePort(expose, id, port.node().textAt("nodePort")))) {
         fields.consume(port.node(), "nodePort");
       }

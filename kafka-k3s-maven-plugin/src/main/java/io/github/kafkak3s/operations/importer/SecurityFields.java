@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.importer;
 
-import io.github.kafkak3s.core.yaml.CommentedYaml;
-import io.github.kafkak3s.operations.importer.ForeignCluster.ForeignListener;
+import io.github.kafkak3s.core.yaml.CommentedYamlWriter;
+import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -24,20 +24,20 @@ final class SecurityFields {
    *     if no listener required it
    * @param oauth the {@code oauth} field; empty if unknown
    */
-  static List<ForeignListener> addSecurityFields(
-      List<ForeignListener> listeners,
+  static List<ImportedListener> addSecurityFields(
+      List<ImportedListener> listeners,
       boolean hasAuthorizer,
       boolean hasUsers,
       Map<String, Object> oauth,
       String cluster,
       Map<String, Object> fields,
       BiConsumer<String, List<String>> remarks) {
-    if (listeners.stream().anyMatch(ForeignListener::isEncrypted)) {
+    if (listeners.stream().anyMatch(ImportedListener::isEncrypted)) {
       fields.put("tls", Map.of("secret", cluster + "-tls"));
       remarks.accept(
           "Keys are not copied: mvn kafka-k3s:secrets makes this Secret.", List.of("spec", "tls"));
     }
-    boolean isAuthenticated = listeners.stream().anyMatch(ForeignListener::isAuthenticated);
+    boolean isAuthenticated = listeners.stream().anyMatch(ImportedListener::isAuthenticated);
     if (isAuthenticated) {
       List<String> mechanisms = chooseSaslMechanisms(listeners, oauth);
       fields.put(
@@ -81,14 +81,14 @@ final class SecurityFields {
                     + (isOpen
                         ? "the external listener " + listener.unsupportedAccess()
                         : listener.name() + " with expose: "
-                            + CommentedYaml.toFlowStyle(listener.expose()))
+                            + CommentedYamlWriter.toFlowStyle(listener.expose()))
                     + " (KK8001: external clients without authentication)",
                 LISTENERS);
             return false;
           }
           if (isOpen) {
             remarks.accept(
-                ExposeFields.unexposedListenerRemark(listener.unsupportedAccess(), true),
+                ExposeFields.unexposedListenerComment(listener.unsupportedAccess(), true),
                 LISTENERS);
           }
           return true;
@@ -100,13 +100,13 @@ final class SecurityFields {
    * Returns the SASL mechanisms for kafka.yaml, or an empty list if clients use only certificates.
    */
   private static List<String> chooseSaslMechanisms(
-      List<ForeignListener> listeners, Map<String, Object> oauth) {
+      List<ImportedListener> listeners, Map<String, Object> oauth) {
     boolean hasTokens = !oauth.isEmpty()
         && listeners.stream().anyMatch(listener -> listener.mechanisms().contains(OAUTH_MECHANISM));
     boolean hasOthers = listeners.stream()
-        .filter(ForeignListener::isAuthenticated)
+        .filter(ImportedListener::isAuthenticated)
         .anyMatch(listener -> !listener.mechanisms().equals(List.of(OAUTH_MECHANISM)));
-    if (listeners.stream().noneMatch(ForeignListener::isSasl)) {
+    if (listeners.stream().noneMatch(ImportedListener::isSasl)) {
       return List.of();
     }
     return !hasTokens
@@ -116,7 +116,7 @@ final class SecurityFields {
 
   /** Adds a comment if a listener's clients must change their security settings. */
   private static void addCommentIfClientsMustChange(
-      ForeignListener listener, List<String> mechanisms, BiConsumer<String, List<String>> remarks) {
+      ImportedListener listener, List<String> mechanisms, BiConsumer<String, List<String>> remarks) {
     boolean isSame = listener.isSasl()
         ? listener.protocol().isEncrypted()
             && !listener.mechanisms().isEmpty()

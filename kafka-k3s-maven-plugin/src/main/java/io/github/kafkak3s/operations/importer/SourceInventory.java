@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
  */
 final class SourceInventory {
   /** The key path under which comments appear at the end of the file. */
-  static final List<String> END = List.of("");
+  static final List<String> END_OF_FILE_PATH = List.of("");
 
   /** The fields that identify an object, or that the API server and deployment tools add. */
-  private static final String BOOKKEEPING = "apiVersion kind status";
+  private static final String IGNORED_TOP_LEVEL_FIELDS = "apiVersion kind status";
 
-  private static final String METADATA = """
+  private static final String IGNORED_METADATA_FIELDS = """
       name namespace uid generation resourceVersion selfLink creationTimestamp managedFields \
       labels/app labels/chart labels/heritage labels/release labels/app\\.kubernetes\\.io.* \
       labels/helm\\.sh.* labels/io\\.kompose\\..* labels/strimzi\\.io.cluster \
@@ -32,7 +32,7 @@ final class SourceInventory {
 
   private final ManifestSet set;
   private final String namespace;
-  private final ReadFields fields = new ReadFields();
+  private final ConsumedFields fields = new ConsumedFields();
   private final Set<K8sObject> replaced = new LinkedHashSet<>();
   private final Set<String> variables = new LinkedHashSet<>();
   private final Map<String, Long> objectsById;
@@ -48,14 +48,14 @@ final class SourceInventory {
         .forEach(this::markReplaced);
   }
 
-  ReadFields fields() {
+  ConsumedFields fields() {
     return fields;
   }
 
   /** Records that the imported kafka.yaml replaces an object. */
   void markReplaced(K8sObject object) {
     replaced.add(object);
-    fields.consumeMatching(object.node(), BOOKKEEPING);
+    fields.consumeMatching(object.node(), IGNORED_TOP_LEVEL_FIELDS);
     consumeMetadata(object.node());
   }
 
@@ -64,11 +64,11 @@ final class SourceInventory {
    * reported as omitted.
    */
   void consumeMetadata(YamlNode owner) {
-    fields.consumeMatching(owner.at("metadata"), METADATA);
+    fields.consumeMatching(owner.at("metadata"), IGNORED_METADATA_FIELDS);
   }
 
   /** Records that an environment variable of the Kafka container was not imported. */
-  void leaveOutVariable(String name) {
+  void recordOmittedVariable(String name) {
     variables.add(name);
   }
 
@@ -107,7 +107,7 @@ final class SourceInventory {
    */
   private String describeObject(K8sObject object) {
     return object.displayName()
-        + (K8sObject.maybeSameNamespace(object.namespace(), namespace)
+        + (K8sObject.mayBeSameNamespace(object.namespace(), namespace)
             ? ""
             : " in " + object.namespace())
         + (objectsById.getOrDefault(object.id(), 1L) > 1 ? " (" + object.place() + ")" : "");

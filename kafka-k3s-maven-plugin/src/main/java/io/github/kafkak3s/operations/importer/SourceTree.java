@@ -26,7 +26,7 @@ public final class SourceTree {
    *
    * @param directories the manifests of each directory or Kustomize overlay
    */
-  public static List<ForeignCluster> findClusters(
+  public static List<ImportedCluster> findClusters(
       List<ManifestSet> directories, OptionCatalogues catalogues) {
     List<ManifestModel> withKafka = directories.stream()
         .map(set -> ManifestModel.of(set, LintContext.NONE, catalogues))
@@ -36,12 +36,12 @@ public final class SourceTree {
       ManifestSet merged = merge(withKafka.get(0).set(), directories);
       withKafka = List.of(ManifestModel.of(merged, LintContext.NONE, catalogues));
     }
-    List<ForeignCluster> clusters = new ArrayList<>();
+    List<ImportedCluster> clusters = new ArrayList<>();
     for (ManifestModel model : withKafka) {
       ManifestSet set = model.set();
       List<String> remarks = describeUnreadInput(set, directories);
-      Stream.concat(WorkloadClusters.read(model).stream(), StrimziClusters.read(set).stream())
-          .map(cluster -> cluster.withClosingRemarks(remarks))
+      Stream.concat(WorkloadClusters.readClusters(model).stream(), StrimziClusters.readClusters(set).stream())
+          .map(cluster -> cluster.withClosingComments(remarks))
           // Kustomize overlays share the source location of their base, so identify each cluster by
           // its overlay directory.
           .map(cluster ->
@@ -70,8 +70,8 @@ public final class SourceTree {
         objects,
         clusterManifests.otherDocuments(),
         clusterManifests.kustomizations(),
-        clusterManifests.kustomized(),
-        clusterManifests.sharedFiles());
+        clusterManifests.kustomizeOutcome(),
+        clusterManifests.importedFiles());
   }
 
   /** Returns comments that list the files and Kustomize constructs that were not imported. */
@@ -92,7 +92,7 @@ public final class SourceTree {
     if (!files.isEmpty()) {
       remarks.add("Files with content that was not imported: " + String.join(", ", files) + ".");
     }
-    imported.kustomized().unresolved().forEach(gap -> remarks.add(WorkloadClusters.describe(gap)));
+    imported.kustomizeOutcome().unresolved().forEach(gap -> remarks.add(WorkloadClusters.describeUnresolvedConstruct(gap)));
     return remarks;
   }
 }

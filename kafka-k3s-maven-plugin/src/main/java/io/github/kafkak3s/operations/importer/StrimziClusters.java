@@ -9,9 +9,9 @@ import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.operations.importer.ForeignCluster.ForeignListener;
-import io.github.kafkak3s.operations.importer.ForeignNode.Disk;
-import io.github.kafkak3s.operations.importer.ForeignNode.Shape;
+import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
+import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
+import io.github.kafkak3s.operations.importer.ImportedNode.PoolProperties;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,9 +27,9 @@ import java.util.stream.Stream;
  * the API versions v1 and v1beta2.
  */
 final class StrimziClusters {
-  private static final String GROUP = "kafka.strimzi.io";
+  private static final String API_GROUP = "kafka.strimzi.io";
   private static final String CLUSTER_LABEL = "strimzi.io/cluster";
-  private static final String NEXT_IDS = "strimzi.io/next-node-ids";
+  private static final String NEXT_NODE_IDS_ANNOTATION = "strimzi.io/next-node-ids";
   private static final List<String> SPEC = List.of("spec");
 
   /** The size of the node id range reserved for each pool, so that pools can scale up. */
@@ -43,7 +43,7 @@ final class StrimziClusters {
    * Patterns that match Strimzi's topic and user operators if they have no settings. The generated
    * provisioner replaces these operators.
    */
-  private static final String OPERATORS =
+  private static final String DEFAULT_OPERATOR_FIELDS =
       "entityOperator={} entityOperator/(topic|user)Operator={}";
 
   private final ManifestSet set;
@@ -51,7 +51,7 @@ final class StrimziClusters {
   private final YamlNode spec;
   private final Map<List<String>, List<String>> remarks = new LinkedHashMap<>();
   private final SourceInventory inventory;
-  private final ReadFields source;
+  private final ConsumedFields source;
 
   private StrimziClusters(ManifestSet set, K8sObject kafka) {
     this.set = set;
@@ -67,13 +67,13 @@ final class StrimziClusters {
 
   private static Stream<K8sObject> findKafkaResources(ManifestSet set) {
     return set.ofKind("Kafka").stream()
-        .filter(kafka -> kafka.group().equals(GROUP))
+        .filter(kafka -> kafka.group().equals(API_GROUP))
         .filter(kafka -> kafka.node().at("spec", "kafka") instanceof YamlMap);
   }
 
-  static List<ForeignCluster> read(ManifestSet set) {
+  static List<ImportedCluster> readClusters(ManifestSet set) {
     return findKafkaResources(set)
-        .map(kafka -> new StrimziClusters(set, kafka).read())
+        .map(kafka -> new StrimziClusters(set, kafka).readCluster())
         .filter(cluster -> !cluster.nodes().isEmpty())
         .toList();
   }
@@ -82,22 +82,22 @@ final class StrimziClusters {
     remarks.computeIfAbsent(path, about -> new ArrayList<>()).add(text);
   }
 
-  private ForeignCluster read() {
+  private ImportedCluster readCluster() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("version", resolveKafkaVersion());
     fields.put("metadataVersion", statusOrSpecValue("kafkaMetadataVersion", "metadataVersion"));
     String id = kafka.node().textAt("status", "clusterId");
     fields.put("clusterId", ClusterIds.findProblem(id).isEmpty() ? id : "");
     inventory.markReplaced(kafka);
-    source.consumeMatching(kafka.node().at("spec"), OPERATORS);
+    source.consumeMatching(kafka.node().at("spec"), DEFAULT_OPERATOR_FIELDS);
     source.consumeMatching(spec, "authorization/type=simple");
     source.consumeMatching(
         kafka.node(), "metadata/annotations/strimzi\\.io.(kraft|node-pools)=enabled");
-    List<ForeignNode> nodes = readNodes();
+    List<ImportedNode> nodes = readNodes();
     YamlNode authorization = spec.at("authorization");
-    List<K8sObject> declared = ownedObjects("KafkaUser");
+    List<K8sObject> declared = objectsLabeledForCluster("KafkaUser");
     StrimziListeners read = new StrimziListeners(source, nodes, this::addComment);
-    List<ForeignListener> listeners = SecurityFields.addSecurityFields(
+    List<ImportedListener> listeners = SecurityFields.addSecurityFields(
         read.read(spec),
         authorization != null,
         authorization != null && !declared.isEmpty(),
@@ -120,8 +120,8 @@ final class StrimziClusters {
       addComment("For an exporter write metrics: {}.", SPEC);
     }
     Map<String, Map<String, Object>> topics = readTopics();
-    inventory.buildClosingComments().forEach(text -> addComment(text, SourceInventory.END));
-    return new ForeignCluster(
+    inventory.buildClosingComments().forEach(text -> addComment(text, SourceInventory.END_OF_FILE_PATH));
+    return new ImportedCluster(
         kafka.name(),
         kafka.namespace(),
         kafka.place().toString(),
@@ -153,7 +153,7 @@ final class StrimziClusters {
   private String resolveKafkaVersion() {
     String version = statusOrSpecValue("kafkaVersion", "version");
     Optional<KafkaRelease> release = KafkaReleases.find(version);
-    KafkaRelease nearest = release.orElseGet(() -> KafkaReleases.nearest(version));
+    KafkaRelease nearest = release.orElseGet(() -> KafkaReleases.suggestionFor(version));
     if (release.isEmpty()) {
       addComment(
           version.isEmpty()
@@ -164,10 +164,10 @@ final class StrimziClusters {
     return nearest.version();
   }
 
-  private List<ForeignNode> readNodes() {
+  private List<ImportedNode> readNodes() {
     Map<String, String> options = source.consumeStringMap(spec, "config");
-    List<K8sObject> pools = ownedObjects("KafkaNodePool");
-    List<ForeignNode> nodes = new ArrayList<>();
+    List<K8sObject> pools = objectsLabeledForCluster("KafkaNodePool");
+    List<ImportedNode> nodes = new ArrayList<>();
     if (pools.isEmpty()) {
       addComment(
           kafka.node().at("spec", "zookeeper") == null
@@ -183,7 +183,7 @@ final class StrimziClusters {
       if (pool.node().at("spec") instanceof YamlMap fields) {
         addPoolNodes(pool.name(), fields, nodeIdMapping(pool, i * IDS_PER_POOL), options, nodes);
         inventory.markReplaced(pool);
-        source.consume(pool.node(), "metadata", "annotations", NEXT_IDS);
+        source.consume(pool.node(), "metadata", "annotations", NEXT_NODE_IDS_ANNOTATION);
       }
     }
     return nodes;
@@ -200,7 +200,7 @@ final class StrimziClusters {
     List<Integer> running = pool.node().itemsAt("status", "nodeIds").stream()
         .map(id -> Digits.parseOrMinusOne(id.textAt(), 9))
         .toList();
-    String next = pool.annotations().getOrDefault(NEXT_IDS, "");
+    String next = pool.annotations().getOrDefault(NEXT_NODE_IDS_ANNOTATION, "");
     int named = Digits.parseOrMinusOne(next.replaceAll("^\\W*([0-9]*).*", "$1"), 9);
     int first = !running.isEmpty() ? running.get(running.size() - 1) + 1 : Math.max(named, -1);
     int start = first < 0 ? defaultFirstId : first;
@@ -212,7 +212,7 @@ final class StrimziClusters {
       YamlNode pool,
       IntUnaryOperator ids,
       Map<String, String> options,
-      List<ForeignNode> nodes) {
+      List<ImportedNode> nodes) {
     List<String> named = pool.itemsAt("roles").stream().map(source::consumeText).toList();
     Set<Role> roles = new LinkedHashSet<>();
     for (Role role : Role.values()) {
@@ -226,7 +226,7 @@ final class StrimziClusters {
     if (pool.textAt("jvmOptions", "-Xms").equals(heap)) {
       source.consume(pool, "jvmOptions", "-Xms");
     }
-    Shape shape = new Shape(
+    PoolProperties shape = new PoolProperties(
         roles,
         readDisk(pool, pool == spec ? "" : "kafka-log<id>"),
         Map.of(
@@ -234,11 +234,11 @@ final class StrimziClusters {
             "limits", source.consumeStringMap(resources, "resources", "limits")),
         MemoryFields.parseMaxHeap("-Xmx" + (heap.isEmpty() ? heapOfAll : heap)),
         "",
-        PodFields.of(pool.at("template", "pod")));
+        PodFields.copyFrom(pool.at("template", "pod")));
     shape.scheduling().keySet().forEach(name -> source.consume(pool, "template", "pod", name));
     int replicas = Digits.parseOrMinusOne(source.consumeText(pool, "replicas"), 4);
     for (int i = 0; i < replicas && nodes.size() < MAX_NODES; i++) {
-      nodes.add(new ForeignNode(workloadName, ids.applyAsInt(i), shape, options, Set.of()));
+      nodes.add(new ImportedNode(workloadName, ids.applyAsInt(i), shape, options, Set.of()));
     }
   }
 
@@ -275,7 +275,7 @@ final class StrimziClusters {
 
   private Map<String, Map<String, Object>> readTopics() {
     Map<String, Map<String, Object>> topics = new LinkedHashMap<>();
-    for (K8sObject object : ownedObjects("KafkaTopic")) {
+    for (K8sObject object : objectsLabeledForCluster("KafkaTopic")) {
       Map<String, Object> topic = new LinkedHashMap<>();
       copyTopicField(object.node(), "partitions", "partitions", topic);
       copyTopicField(object.node(), "replicas", "replicationFactor", topic);
@@ -303,11 +303,11 @@ final class StrimziClusters {
   }
 
   /** Returns the objects of a kind whose {@code strimzi.io/cluster} label names this cluster. */
-  private List<K8sObject> ownedObjects(String kind) {
+  private List<K8sObject> objectsLabeledForCluster(String kind) {
     return set.ofKind(kind).stream()
-        .filter(object -> object.group().equals(GROUP)
+        .filter(object -> object.group().equals(API_GROUP)
             && kafka.name().equals(object.labels().get(CLUSTER_LABEL))
-            && K8sObject.maybeSameNamespace(object.namespace(), kafka.namespace()))
+            && K8sObject.mayBeSameNamespace(object.namespace(), kafka.namespace()))
         .toList();
   }
 }

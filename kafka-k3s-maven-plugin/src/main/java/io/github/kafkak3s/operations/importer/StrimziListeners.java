@@ -5,7 +5,7 @@ import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.operations.importer.ExposeFields.Address;
-import io.github.kafkak3s.operations.importer.ForeignCluster.ForeignListener;
+import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,22 +22,22 @@ import java.util.stream.Collectors;
 final class StrimziListeners {
   private static final Set<String> INTERNAL_TYPES = Set.of("internal", "cluster-ip");
   private static final int HTTPS = 443;
-  private static final List<String> ADDRESS =
+  private static final List<String> ADDRESS_FIELDS =
       List.of("broker", "host", "advertisedHost", "advertisedPort", "nodePort");
 
-  private final ReadFields source;
-  private final List<ForeignNode> nodes;
+  private final ConsumedFields source;
+  private final List<ImportedNode> nodes;
   private final BiConsumer<String, List<String>> remarks;
 
   StrimziListeners(
-      ReadFields source, List<ForeignNode> nodes, BiConsumer<String, List<String>> remarks) {
+      ConsumedFields source, List<ImportedNode> nodes, BiConsumer<String, List<String>> remarks) {
     this.source = source;
     this.nodes = nodes;
     this.remarks = remarks;
   }
 
-  List<ForeignListener> read(YamlNode kafka) {
-    List<ForeignListener> listeners = new ArrayList<>();
+  List<ImportedListener> read(YamlNode kafka) {
+    List<ImportedListener> listeners = new ArrayList<>();
     for (YamlNode listener : kafka.itemsAt("listeners")) {
       String name = source.consumeText(listener, "name");
       String type = source.consumeText(listener, "type");
@@ -52,9 +52,9 @@ final class StrimziListeners {
       String addresses = isInside ? "" : describeAddresses(listener);
       Map<String, Object> expose =
           isInside ? Map.of() : readExposeFields(listener, type, addresses);
-      markAddresses(listener, expose);
+      consumeAddressFields(listener, expose);
       if (port > 0) {
-        listeners.add(new ForeignListener(
+        listeners.add(new ImportedListener(
             name,
             port,
             protocol,
@@ -143,10 +143,10 @@ final class StrimziListeners {
       return ExposeFields.of("Traefik", host, HTTPS);
     }
     boolean isKnown = nodes.stream()
-        .filter(node -> node.shape().roles().contains(Role.BROKER))
+        .filter(node -> node.poolProperties().roles().contains(Role.BROKER))
         .allMatch(node -> brokers.containsKey(node.id()));
     return isKnown
-        ? ExposeFields.read(type.equals("nodeport") ? "NodePort" : "LoadBalancer", brokers)
+        ? ExposeFields.fromBrokerAddresses(type.equals("nodeport") ? "NodePort" : "LoadBalancer", brokers)
         : Map.of();
   }
 
@@ -167,7 +167,7 @@ final class StrimziListeners {
   }
 
   /** Returns the entries that configure the bootstrap address and the brokers' addresses. */
-  private static List<YamlNode> endpoints(YamlNode listener) {
+  private static List<YamlNode> addressEntries(YamlNode listener) {
     List<YamlNode> endpoints = new ArrayList<>(listener.itemsAt("configuration", "brokers"));
     if (listener.at("configuration", "bootstrap") != null) {
       endpoints.add(0, listener.at("configuration", "bootstrap"));
@@ -180,14 +180,14 @@ final class StrimziListeners {
    * If the listener has no {@code expose} field, marks all address fields as read, because a
    * comment then lists the addresses.
    */
-  private void markAddresses(YamlNode listener, Map<String, Object> expose) {
-    for (YamlNode endpoint : endpoints(listener)) {
+  private void consumeAddressFields(YamlNode listener, Map<String, Object> expose) {
+    for (YamlNode endpoint : addressEntries(listener)) {
       int id = Digits.parseOrMinusOne(endpoint.textAt("broker"), 9);
       boolean keepsNodePort =
           expose.isEmpty() || ExposeFields.keepsNodePort(expose, id, endpoint.textAt("nodePort"));
       boolean keepsHost =
           expose.isEmpty() || endpoint.textAt("advertisedHost").equals(expose.get("host"));
-      ADDRESS.stream()
+      ADDRESS_FIELDS.stream()
           .filter(field -> keepsNodePort || !field.equals("nodePort"))
           .filter(field -> keepsHost || !field.equals("advertisedHost"))
           .forEach(field -> source.consume(endpoint, field));
@@ -199,8 +199,8 @@ final class StrimziListeners {
    */
   private static String describeAddresses(YamlNode listener) {
     Set<String> named = new LinkedHashSet<>();
-    for (YamlNode place : endpoints(listener)) {
-      String address = ADDRESS.stream()
+    for (YamlNode place : addressEntries(listener)) {
+      String address = ADDRESS_FIELDS.stream()
           .skip(1)
           .map(place::textAt)
           .filter(text -> !text.isEmpty())

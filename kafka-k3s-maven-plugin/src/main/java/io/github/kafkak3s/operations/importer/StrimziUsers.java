@@ -16,9 +16,9 @@ final class StrimziUsers {
    */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._@-]*");
 
-  private final ReadFields source;
+  private final ConsumedFields source;
 
-  StrimziUsers(ReadFields source) {
+  StrimziUsers(ConsumedFields source) {
     this.source = source;
   }
 
@@ -43,7 +43,7 @@ final class StrimziUsers {
       } else {
         source.consumeMatching(user.node(), "spec/authorization/type=simple");
         user.node().itemsAt("spec", "authorization", "acls").forEach(acl -> addAcl(acl, fields));
-        UserAcls.setExplicitGroups(fields);
+        UserAcls.addEmptyGroupsIfAbsent(fields);
       }
       Map<String, Object> quotas = new LinkedHashMap<>();
       source
@@ -82,6 +82,6 @@ final class StrimziUsers {
       operations.add(UserAcls.splitCamelCase(single, "-"));
     }
     boolean isDenied = source.consumeText(acl, "type").equals("deny");
-    UserAcls.add(resource, pattern, operations, isDenied, source.consumeText(acl, "host"), fields);
+    UserAcls.addAcl(resource, pattern, operations, isDenied, source.consumeText(acl, "host"), fields);
   }
 }

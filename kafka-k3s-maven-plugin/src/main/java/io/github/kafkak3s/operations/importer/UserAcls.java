@@ -29,7 +29,7 @@ final class UserAcls {
    * @param pattern the resource name, or a prefix followed by {@code *}
    * @param host the client address; empty for any host
    */
-  static void add(
+  static void addAcl(
       String resource,
       String pattern,
       List<String> operations,
@@ -77,7 +77,7 @@ final class UserAcls {
    * Gives a consumer an empty {@code groups} list if it has none. Without the field, the user would
    * gain access to the consumer group that has the user's name.
    */
-  static void setExplicitGroups(Map<String, Object> fields) {
+  static void addEmptyGroupsIfAbsent(Map<String, Object> fields) {
     if (fields.containsKey("reads")) {
       getOrCreateList(fields, "groups");
     }

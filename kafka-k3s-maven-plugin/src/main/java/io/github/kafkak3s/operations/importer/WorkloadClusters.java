@@ -4,15 +4,15 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.nodes.Authorizer;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.ImageRef;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.NetworkPolicy;
-import io.github.kafkak3s.manifests.objects.Unresolved;
-import io.github.kafkak3s.manifests.start.UnsetNamespace;
-import io.github.kafkak3s.operations.importer.ForeignCluster.ForeignListener;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
+import io.github.kafkak3s.manifests.start.NamespaceInference;
+import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -43,35 +43,35 @@ final class WorkloadClusters {
     this.missing = MissingConfig.read(bundle, cluster);
   }
 
-  static List<ForeignCluster> read(ManifestModel bundle) {
+  static List<ImportedCluster> readClusters(ManifestModel bundle) {
     return bundle.clusters().stream()
-        .map(cluster -> new WorkloadClusters(bundle, cluster).read())
+        .map(cluster -> new WorkloadClusters(bundle, cluster).readCluster())
         .toList();
   }
 
-  private ForeignCluster read() {
+  private ImportedCluster readCluster() {
     KafkaNode first = cluster.nodes().get(0);
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("version", cluster.release().version());
+    fields.put("version", cluster.oldestRelease().version());
     importClusterId(first, fields);
     importImage(first, fields);
     boolean hasAuthorizer =
-        cluster.brokers().stream().anyMatch(broker -> new Authorizer(broker.declared()).isSet());
+        cluster.brokers().stream().anyMatch(broker -> new AuthorizerSettings(broker.declaredConfig()).isConfigured());
     boolean isOpen =
-        cluster.brokers().stream().allMatch(broker -> new Authorizer(broker.declared()).isOpen());
+        cluster.brokers().stream().allMatch(broker -> new AuthorizerSettings(broker.declaredConfig()).allowsAnonymousAccess());
     WorkloadListeners source = new WorkloadListeners(bundle, cluster, this::addComment);
-    List<ForeignListener> listeners = SecurityFields.addSecurityFields(
+    List<ImportedListener> listeners = SecurityFields.addSecurityFields(
         source.read(),
         hasAuthorizer && !isOpen,
         false,
-        source.readOAuthConfig(),
-        name(),
+        source.readOAuthFields(),
+        deriveClusterName(),
         fields,
         this::addComment);
     boolean hasUnknownListeners = cluster.nodes().stream()
-        .map(KafkaNode::declared)
+        .map(KafkaNode::declaredConfig)
         .anyMatch(
-            options -> !options.complete() && options.findExplicit("listeners").isEmpty());
+            options -> !options.isComplete() && options.findExplicit("listeners").isEmpty());
     if (hasUnknownListeners && !fields.containsKey("authentication")) {
       addComment(
           "It is unknown how clients authenticated: here every client may do everything. To prevent"
@@ -80,13 +80,13 @@ final class WorkloadClusters {
     }
     Map<String, Map<String, Object>> users =
         fields.containsKey("authentication") ? readUsers(hasAuthorizer, listeners) : Map.of();
-    List<ForeignNode> nodes = new WorkloadNodes(bundle, cluster, missing, this::addComment).read();
+    List<ImportedNode> nodes = new WorkloadNodes(bundle, cluster, missing, this::addComment).read();
     missing.buildComments().forEach(text -> addComment(text, CONFIG));
     addCommentsForUnresolvedConstructs();
-    Map<String, Map<String, Object>> topics = CreatedTopics.read(bundle, cluster, this::addComment);
+    Map<String, Map<String, Object>> topics = TopicImporter.readTopics(bundle, cluster, this::addComment);
     addCommentsForNetworkPolicies();
-    ForeignCluster imported = new ForeignCluster(
-        name(),
+    ImportedCluster imported = new ImportedCluster(
+        deriveClusterName(),
         namespace(),
         sourceLocationOf(first.workload().object()),
         fields,
@@ -96,7 +96,7 @@ final class WorkloadClusters {
         users,
         topics,
         remarks);
-    return imported.withClosingRemarks(
+    return imported.withClosingComments(
         ReplacedWorkloads.buildClosingComments(bundle, cluster, imported));
   }
 
@@ -105,7 +105,7 @@ final class WorkloadClusters {
       return cluster.namespace();
     }
     Optional<String> written =
-        new UnsetNamespace(bundle.set().texts().values()).namespaceInHostNames();
+        new NamespaceInference(bundle.set().texts().values()).namespaceInHostNames();
     if (written.isPresent()) {
       addComment(
           "The manifests name no namespace, but their host names contain this one.",
@@ -136,7 +136,7 @@ final class WorkloadClusters {
    * Returns the workload name without its role suffix, or the common prefix if there are several
    * workloads.
    */
-  private String name() {
+  private String deriveClusterName() {
     List<String> names =
         cluster.workloads().stream().map(workload -> workload.object().name()).toList();
     String common = names.get(0);
@@ -151,13 +151,13 @@ final class WorkloadClusters {
   }
 
   private void importClusterId(KafkaNode node, Map<String, Object> fields) {
-    Optional<String> id = node.format()
+    Optional<String> id = node.formatCommand()
         .clusterId()
         // An unknown image that sets KAFKA_KRAFT_CLUSTER_ID is most likely a copy of Bitnami's
         // image.
         .or(() -> node.environment()
-            .text("KAFKA_KRAFT_CLUSTER_ID")
-            .filter(text -> !node.image().isKnown()));
+            .knownValue("KAFKA_KRAFT_CLUSTER_ID")
+            .filter(text -> !node.image().hasKnownEntrypoint()));
     Optional<String> problem = id.flatMap(ClusterIds::findProblem);
     if (id.isPresent()) {
       ClusterIds.canonicalFormIfDifferent(id.get())
@@ -203,7 +203,7 @@ final class WorkloadClusters {
   }
 
   private String explainImageReplacement(KafkaNode node, Optional<KafkaImage> contract) {
-    String release = cluster.release().version();
+    String release = cluster.oldestRelease().version();
     String otherRelease = node.isReleaseKnown()
         ? ""
         : " Its tag names no supported release, so " + release
@@ -224,22 +224,22 @@ final class WorkloadClusters {
    * users.
    */
   private Map<String, Map<String, Object>> readUsers(
-      boolean hasAuthorizer, List<ForeignListener> listeners) {
+      boolean hasAuthorizer, List<ImportedListener> listeners) {
     Set<String> ofClients =
-        listeners.stream().map(ForeignListener::name).collect(Collectors.toSet());
+        listeners.stream().map(ImportedListener::name).collect(Collectors.toSet());
     Set<String> names = new LinkedHashSet<>();
     Set<String> superUsers = new LinkedHashSet<>();
-    Map<String, Map<String, Object>> called = UserCalls.read(bundle, cluster);
+    Map<String, Map<String, Object>> called = ScriptUserImporter.readUsers(bundle, cluster);
     names.addAll(called.keySet());
     for (KafkaNode node : cluster.nodes()) {
-      names.addAll(DeclaredUsers.of(node, ofClients));
-      new Authorizer(node.declared())
+      names.addAll(DeclaredUsers.findUserNames(node, ofClients));
+      new AuthorizerSettings(node.declaredConfig())
           .superUsers()
           .ifPresent(users -> users.forEach(user -> superUsers.add(UserAcls.userNameOf(user))));
     }
     superUsers.removeAll(List.of("", "ANONYMOUS"));
     names.addAll(superUsers);
-    if (names.removeIf(name -> name.indexOf(DeclaredUsers.UNKNOWN) >= 0)) {
+    if (names.removeIf(name -> name.indexOf(DeclaredUsers.UNKNOWN_TEXT_PLACEHOLDER) >= 0)) {
       addComment("Not all users are here: only the running pod knows their names.", USERS);
     }
     Map<String, Map<String, Object>> users = new LinkedHashMap<>();
@@ -251,7 +251,7 @@ final class WorkloadClusters {
               : called.getOrDefault(name, Map.of()));
     }
     boolean isScram = cluster.nodes().stream()
-        .flatMap(node -> node.listeners().stream().flatMap(each -> node.mechanisms(each).stream()))
+        .flatMap(node -> node.listeners().stream().flatMap(each -> node.saslMechanisms(each).stream()))
         .anyMatch(mechanisms -> mechanisms.stream().anyMatch(each -> each.startsWith("SCRAM")));
     if (isScram) {
       addComment(
@@ -287,22 +287,22 @@ final class WorkloadClusters {
    * settings, unless another comment already mentions the construct.
    */
   private void addCommentsForUnresolvedConstructs() {
-    if (cluster.nodes().stream().allMatch(node -> node.declared().complete())) {
+    if (cluster.nodes().stream().allMatch(node -> node.declaredConfig().isComplete())) {
       return;
     }
-    Set<Place> covered = new HashSet<>(missing.places());
+    Set<Place> covered = new HashSet<>(missing.referenceLocations());
     cluster.nodes().stream()
-        .flatMap(node -> node.declared().all().stream())
+        .flatMap(node -> node.declaredConfig().allProperties().stream())
         .filter(option -> option.value().isEmpty())
         .forEach(option -> covered.add(option.valuePlace()));
-    bundle.unknowns().stream()
+    bundle.unresolvedConstructs().stream()
         .filter(unknown -> !covered.contains(unknown.place()))
-        .filter(unknown -> !bundle.set().kustomized().unresolved().contains(unknown))
-        .forEach(unknown -> addComment(describe(unknown), SPEC));
+        .filter(unknown -> !bundle.set().kustomizeOutcome().unresolved().contains(unknown))
+        .forEach(unknown -> addComment(describeUnresolvedConstruct(unknown), SPEC));
   }
 
   /** Returns the comment for a construct that could not be evaluated. */
-  static String describe(Unresolved construct) {
+  static String describeUnresolvedConstruct(UnresolvedConstruct construct) {
     return "Could not be evaluated, please compare: %s, %s (KK1015)."
         .formatted(construct.description(), construct.place());
   }

@@ -8,9 +8,9 @@ import io.github.kafkak3s.manifests.Route;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Ports;
-import io.github.kafkak3s.operations.importer.ForeignCluster.ForeignListener;
+import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ final class WorkloadListeners {
     this.remarks = remarks;
   }
 
-  List<ForeignListener> read() {
+  List<ImportedListener> read() {
     KafkaNode broker =
         cluster.brokers().stream().findFirst().orElse(cluster.nodes().get(0));
     Map<String, ExternalAccess> outside = new LinkedHashMap<>();
@@ -61,20 +61,20 @@ final class WorkloadListeners {
         .filter(listener ->
             !broker.isInterBrokerListener(listener) || hasClientService(broker, listener))
         .toList();
-    List<ForeignListener> listeners = new ArrayList<>();
+    List<ImportedListener> listeners = new ArrayList<>();
     for (NodeListener listener : clients.isEmpty() ? inside.isEmpty() ? all : inside : clients) {
-      listeners.add(toForeignListener(broker, listener, Map.of(), ""));
+      listeners.add(toImportedListener(broker, listener, Map.of(), ""));
     }
     for (ExternalAccess access : outside.values()) {
-      Map<String, Object> expose = ExposeFields.read(access, cluster.brokers());
+      Map<String, Object> expose = ExposeFields.fromBrokerAddresses(access, cluster.brokers());
       String name = access.listener().name();
       if (expose.isEmpty() && inside.isEmpty()) {
         boolean isEncrypted =
             access.listener().protocol().map(SecurityProtocol::isEncrypted).orElse(true);
-        remarks.accept(ExposeFields.unexposedListenerRemark(name, isEncrypted), LISTENERS);
+        remarks.accept(ExposeFields.unexposedListenerComment(name, isEncrypted), LISTENERS);
       } else {
         listeners.add(
-            toForeignListener(broker, access.listener(), expose, expose.isEmpty() ? name : ""));
+            toImportedListener(broker, access.listener(), expose, expose.isEmpty() ? name : ""));
       }
     }
     return listeners;
@@ -109,9 +109,9 @@ final class WorkloadListeners {
     boolean mayBeController = node.isController() || node.roles().isEmpty();
     return mayBeController
         && Stream.of("controller.quorum.voters", "controller.quorum.bootstrap.servers")
-            .flatMap(name -> node.declared().findExplicit(name).stream())
+            .flatMap(name -> node.declaredConfig().findExplicit(name).stream())
             .flatMap(option -> CommaList.split(option.text().raw()).stream())
-            .anyMatch(address -> address.endsWith(":" + listener.bind().port()));
+            .anyMatch(address -> address.endsWith(":" + listener.bindAddress().port()));
   }
 
   /**
@@ -121,34 +121,34 @@ final class WorkloadListeners {
     return bundle.servicesOf(broker.workload()).stream()
         .filter(service -> !service.isHeadless())
         .flatMap(service -> service.ports().stream())
-        .flatMap(port -> Ports.resolve(broker.workload(), port.target()).stream())
-        .anyMatch(port -> port == listener.bind().port());
+        .flatMap(port -> Ports.resolve(broker.workload(), port.targetPort()).stream())
+        .anyMatch(port -> port == listener.bindAddress().port());
   }
 
-  private ForeignListener toForeignListener(
+  private ImportedListener toImportedListener(
       KafkaNode broker, NodeListener listener, Map<String, Object> expose, String openAccess) {
-    return new ForeignListener(
+    return new ImportedListener(
         listener.name(),
-        listener.bind().port(),
+        listener.bindAddress().port(),
         listener.protocol().orElse(SecurityProtocol.PLAINTEXT),
-        listener.isSasl() ? broker.mechanisms(listener).orElse(List.of()) : List.of(),
-        listener.needsCertificate(),
+        listener.isSasl() ? broker.saslMechanisms(listener).orElse(List.of()) : List.of(),
+        listener.requiresClientCertificate(),
         "",
         expose,
         openAccess);
   }
 
   /** Returns the {@code oauth} field, based on the settings of Kafka's built-in token validator. */
-  Map<String, Object> readOAuthConfig() {
+  Map<String, Object> readOAuthFields() {
     for (KafkaNode broker : cluster.brokers()) {
       for (NodeListener listener : broker.listeners()) {
         if (listener.isSasl()
-            && broker.mechanisms(listener).orElse(List.of()).contains("OAUTHBEARER")) {
+            && broker.saslMechanisms(listener).orElse(List.of()).contains("OAUTHBEARER")) {
           return OAuthFields.of(
-              readOAuthConfig(broker, listener, "expected.issuer"),
-              readOAuthConfig(broker, listener, "expected.audience"),
-              readOAuthConfig(broker, listener, "jwks.endpoint.url"),
-              readOAuthConfig(broker, listener, "sub.claim.name"),
+              readOAuthSetting(broker, listener, "expected.issuer"),
+              readOAuthSetting(broker, listener, "expected.audience"),
+              readOAuthSetting(broker, listener, "jwks.endpoint.url"),
+              readOAuthSetting(broker, listener, "sub.claim.name"),
               remarks);
         }
       }
@@ -156,11 +156,11 @@ final class WorkloadListeners {
     return Map.of();
   }
 
-  private static String readOAuthConfig(KafkaNode broker, NodeListener listener, String option) {
+  private static String readOAuthSetting(KafkaNode broker, NodeListener listener, String option) {
     return broker
-        .declared()
-        .ofListener(listener.name(), "sasl.oauthbearer." + option)
-        .flatMap(NodeOption::value)
+        .declaredConfig()
+        .findForListener(listener.name(), "sasl.oauthbearer." + option)
+        .flatMap(NodeProperty::value)
         .orElse("")
         .strip();
   }

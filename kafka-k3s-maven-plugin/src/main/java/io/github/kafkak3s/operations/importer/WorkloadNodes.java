@@ -16,12 +16,12 @@ import io.github.kafkak3s.manifests.nodes.JaasSource;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.start.Variable;
-import io.github.kafkak3s.operations.importer.ForeignNode.Disk;
-import io.github.kafkak3s.operations.importer.ForeignNode.Shape;
+import io.github.kafkak3s.manifests.start.EnvVariable;
+import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
+import io.github.kafkak3s.operations.importer.ImportedNode.PoolProperties;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -48,7 +48,7 @@ final class WorkloadNodes {
   private static final String BITNAMI_LOG_DIR = "/bitnami/kafka/data";
   private static final int BITNAMI_USER = 1001;
   private static final String RACK = "broker.rack";
-  private static final String[] CLAIMS = {"spec", "volumeClaimTemplates", "0"};
+  private static final String[] FIRST_PVC_TEMPLATE_PATH = {"spec", "volumeClaimTemplates", "0"};
 
   private final ManifestModel bundle;
   private final KafkaCluster cluster;
@@ -66,34 +66,34 @@ final class WorkloadNodes {
     this.remarks = remarks;
   }
 
-  List<ForeignNode> read() {
+  List<ImportedNode> read() {
     Map<String, Integer> ids = resolveNodeIds();
     boolean hasControllers =
         !cluster.controllers().isEmpty() && !cluster.brokers().isEmpty();
-    if (cluster.nodes().get(0).isZooKeeper()) {
+    if (cluster.nodes().get(0).usesZooKeeper()) {
       remarks.accept(
           "The manifests run Kafka with ZooKeeper; here the nodes are controllers as well"
               + " (KK3019).",
           List.of("spec", "nodePools"));
     }
-    List<ForeignNode> nodes = new ArrayList<>();
+    List<ImportedNode> nodes = new ArrayList<>();
     for (KafkaNode node : cluster.nodes()) {
       Set<Role> roles = hasControllers && !node.roles().isEmpty()
           ? node.roles()
           : new LinkedHashSet<>(List.of(Role.BROKER, Role.CONTROLLER));
       Set<String> replacedOptions = new HashSet<>();
       Map<String, String> options = readKafkaSettings(node, replacedOptions);
-      nodes.add(new ForeignNode(
+      nodes.add(new ImportedNode(
           node.workload().object().name(),
           ids.get(nodeKey(node)),
-          new Shape(
+          new PoolProperties(
               roles,
               readDisk(node),
               readResources(node),
               MemoryFields.parseMaxHeap(
-                  node.environment().text(MemoryFields.HEAP_VARIABLE).orElse("")),
-              node.declared().findExplicit(RACK).flatMap(NodeOption::value).orElse(""),
-              PodFields.of(node.workload().podSpec())),
+                  node.environment().knownValue(MemoryFields.HEAP_VARIABLE).orElse("")),
+              node.declaredConfig().findExplicit(RACK).flatMap(NodeProperty::value).orElse(""),
+              PodFields.copyFrom(node.workload().podSpec())),
           options,
           replacedOptions));
     }
@@ -139,10 +139,10 @@ final class WorkloadNodes {
   private Disk readDisk(KafkaNode node) {
     List<LogDirectory> all = node.logDirectories();
     List<LogDirectory> ofRecords = all.stream()
-        .filter(directory -> !directory.option().name().equals("metadata.log.dir"))
+        .filter(directory -> !directory.property().name().equals("metadata.log.dir"))
         .toList();
     if (ofRecords.isEmpty()
-        && node.workload().object().node().at(CLAIMS) instanceof YamlMap claim) {
+        && node.workload().object().node().at(FIRST_PVC_TEMPLATE_PATH) instanceof YamlMap claim) {
       String size = claim.textAt("spec", "resources", "requests", "storage");
       return new Disk(size, claim.textAt("spec", "storageClassName"), 1, "", 0, "");
     }
@@ -178,7 +178,7 @@ final class WorkloadNodes {
             .map(directory -> directory.storageClass().orElse(""))
             .toList(),
         isOneEach ? logDirs.get(0) : "",
-        node.user()
+        node.runAsUid()
             .map(user -> Digits.parseOrMinusOne(user, 9))
             .orElse(bitnamiMount(node).isPresent() ? BITNAMI_USER : 0));
   }
@@ -188,13 +188,13 @@ final class WorkloadNodes {
    * Returns an empty string if kafka.yaml cannot reuse the directory.
    */
   private String reusableLogDir(KafkaNode node, LogDirectory directory) {
-    String home = FileNames.directory(node.workload().object().file());
+    String home = FileNames.parentDirectory(node.workload().object().file());
     Optional<Mount> ofBitnami =
         bitnamiMount(node).filter(mount -> directory.mount().equals(Optional.of(mount)));
     boolean isOfChart = node.image() == KafkaImage.BITNAMI
         || ofBitnami.isPresent()
         || bundle.set().objects().stream()
-            .filter(object -> FileNames.directory(object.file()).equals(home))
+            .filter(object -> FileNames.parentDirectory(object.file()).equals(home))
             .anyMatch(object -> object.labels().containsKey("helm.sh/chart"));
     String logDir = directory
         .mount()
@@ -204,7 +204,7 @@ final class WorkloadNodes {
         .map(path -> path.replaceAll("^/+|/+$", ""))
         .map(path -> path.isEmpty() ? "." : path)
         .orElse("");
-    return isOfChart && !node.isZooKeeper() && logDir.matches(StorageSpec.LOG_DIR_PATTERN)
+    return isOfChart && !node.usesZooKeeper() && logDir.matches(StorageSpec.LOG_DIR_PATTERN)
         ? logDir
         : "";
   }
@@ -214,9 +214,9 @@ final class WorkloadNodes {
    * other log directory is set. An image with such a mount is treated as a copy of Bitnami's image.
    */
   private static Optional<Mount> bitnamiMount(KafkaNode node) {
-    boolean usesDefault = !node.image().isKnown()
-        && node.declared().findExplicit("log.dirs").isEmpty()
-        && node.declared().findExplicit("log.dir").isEmpty();
+    boolean usesDefault = !node.image().hasKnownEntrypoint()
+        && node.declaredConfig().findExplicit("log.dirs").isEmpty()
+        && node.declaredConfig().findExplicit("log.dir").isEmpty();
     return node.container()
         .mountOf(BITNAMI_LOG_DIR)
         .filter(mount -> usesDefault && mount.path().startsWith("/bitnami"));
@@ -238,21 +238,21 @@ final class WorkloadNodes {
    */
   private Map<String, String> readKafkaSettings(KafkaNode node, Set<String> replaced) {
     boolean isSecretFile =
-        node.propertiesFileInUse().filter(file -> file.source().is("Secret")).isPresent();
+        node.propertiesFileInUse().filter(file -> file.source().hasKind("Secret")).isPresent();
     Map<String, String> options = new TreeMap<>();
-    for (NodeOption fact : node.declared().all()) {
-      Optional<KafkaOption> known = node.declared().catalogue().findBrokerProperty(fact.name());
-      boolean isSecret = fact.variable().filter(Variable::isSecret).isPresent()
+    for (NodeProperty fact : node.declaredConfig().allProperties()) {
+      Optional<KafkaOption> known = node.declaredConfig().catalogue().findBrokerProperty(fact.name());
+      boolean isSecret = fact.variable().filter(EnvVariable::isSecret).isPresent()
           || known.filter(KafkaOption::isPassword).isPresent()
           || isSecretFile && known.isEmpty();
       if (!fact.isExplicit() || IMAGE_ONLY_SETTINGS.contains(fact.name())) {
         continue;
       }
-      boolean isLogin = fact.name().endsWith(JaasSource.OPTION);
+      boolean isLogin = fact.name().endsWith(JaasSource.JAAS_CONFIG_PROPERTY);
       if (fact.value().isPresent() && !isSecret && !isLogin) {
         options.put(fact.name(), fact.value().get());
       } else if (isLogin
-          || !fact.name().equals(RACK) && ComputedOptions.fieldFor(fact.name()).isPresent()) {
+          || !fact.name().equals(RACK) && ComputedOptions.controllingFieldOf(fact.name()).isPresent()) {
         replaced.add(fact.name());
       } else if (!missing.suppliesValueOf(fact)) {
         remarks.accept(

@@ -10,7 +10,7 @@ public final class Background {
   private Background() {}
 
   public static <T> CompletableFuture<T> run(Supplier<T> task) {
-    return CompletableFuture.supplyAsync(task, Background::start);
+    return CompletableFuture.supplyAsync(task, Background::startDaemonThread);
   }
 
   /**
@@ -22,7 +22,7 @@ public final class Background {
         .join();
   }
 
-  private static void start(Runnable task) {
+  private static void startDaemonThread(Runnable task) {
     Thread thread = new Thread(task, "kubectl");
     thread.setDaemon(true);
     thread.start();

@@ -74,11 +74,11 @@ public interface ClusterQueries {
    * Describes the queried cluster, for example {@code context k3s}. Returns an empty string for
    * saved output.
    */
-  String source();
+  String describeSource();
 
   /**
    * Returns the time of the queries, or empty if it must be inferred from the newest timestamp in
    * the results.
    */
-  Optional<Instant> time();
+  Optional<Instant> queryTime();
 }

@@ -41,7 +41,7 @@ public final class Kubectl implements ClusterQueries {
    * is small because the JVM shares the broker's memory limit. The program deletes its jar and
    * exits when its input is closed.
    */
-  private static final String SCRIPT = """
+  private static final String RUN_JAR_SCRIPT = """
       IFS= read -r jar || exit 1
       for directory in /tmp /dev/shm; do
         file=$directory/kafka-k3s-$$.jar
@@ -115,17 +115,17 @@ public final class Kubectl implements ClusterQueries {
 
   /** Returns a Secret as YAML. This is the only query that reads Secret content. */
   public QueryResult secret(String name) {
-    return get("secret", name, "-o", "yaml");
+    return runGetCommand("secret", name, "-o", "yaml");
   }
 
   @Override
   public QueryResult pods() {
-    return get("pods");
+    return runGetCommand("pods");
   }
 
   @Override
   public QueryResult namespaceObjects() {
-    return get(NAMESPACE_KINDS);
+    return runGetCommand(NAMESPACE_KINDS);
   }
 
   private synchronized QueryResult currentContext() {
@@ -138,29 +138,29 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
-  public String source() {
+  public String describeSource() {
     String name = currentContext().text().strip();
     return name.matches("[^\\s{}]{1,200}") ? "context " + name : "";
   }
 
   @Override
   public QueryResult clusterObjects() {
-    return get(CLUSTER_KINDS);
+    return runGetCommand(CLUSTER_KINDS);
   }
 
   @Override
   public QueryResult allPods() {
-    return get("pods,statefulsets", "--all-namespaces", "-o", "json");
+    return runGetCommand("pods,statefulsets", "--all-namespaces", "-o", "json");
   }
 
   @Override
   public QueryResult certificates() {
-    return get("certificates.cert-manager.io");
+    return runGetCommand("certificates.cert-manager.io");
   }
 
   @Override
   public QueryResult certificateRequestsAndIssuers() {
-    return get("certificaterequests.cert-manager.io,issuers.cert-manager.io,"
+    return runGetCommand("certificaterequests.cert-manager.io,issuers.cert-manager.io,"
         + "clusterissuers.cert-manager.io");
   }
 
@@ -174,7 +174,7 @@ public final class Kubectl implements ClusterQueries {
 
   @Override
   public QueryResult coreDnsPods() {
-    return get(
+    return runGetCommand(
         "pods",
         "-o",
         "wide",
@@ -182,11 +182,11 @@ public final class Kubectl implements ClusterQueries {
         "--selector=k8s-app in (kube-dns,coredns)");
   }
 
-  private QueryResult get(String kinds) {
-    return get(kinds, "-o", "json");
+  private QueryResult runGetCommand(String kinds) {
+    return runGetCommand(kinds, "-o", "json");
   }
 
-  private QueryResult get(String... arguments) {
+  private QueryResult runGetCommand(String... arguments) {
     QueryResult current = currentContext();
     boolean isInPod = System.getenv("KUBERNETES_SERVICE_HOST") != null;
     if (current.error().contains("current-context is not set") && !isInPod) {
@@ -210,14 +210,14 @@ public final class Kubectl implements ClusterQueries {
     }
     arguments.add("--");
     arguments.addAll(names);
-    return get(arguments.toArray(String[]::new));
+    return runGetCommand(arguments.toArray(String[]::new));
   }
 
   @Override
   public QueryResult secretNames() {
     // Use kubectl's table output, which has only names, types and ages. Other formats would make
     // kubectl fetch the content of the Secrets.
-    return get("secrets", "--no-headers");
+    return runGetCommand("secrets", "--no-headers");
   }
 
   @Override
@@ -230,7 +230,7 @@ public final class Kubectl implements ClusterQueries {
         limit.dividedBy(5),
         input,
         List.of(
-            "exec", "-i", pod.pod(), "-c", pod.container(), "--", "sh", "-c", SCRIPT, pod.tool()));
+            "exec", "-i", pod.pod(), "-c", pod.container(), "--", "sh", "-c", RUN_JAR_SCRIPT, pod.tool()));
   }
 
   @Override
@@ -240,7 +240,7 @@ public final class Kubectl implements ClusterQueries {
 
   @Override
   public QueryResult cronJobs() {
-    return get("cronjobs");
+    return runGetCommand("cronjobs");
   }
 
   @Override
@@ -249,7 +249,7 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
-  public Optional<Instant> time() {
+  public Optional<Instant> queryTime() {
     return Optional.of(Instant.now());
   }
 
@@ -279,15 +279,15 @@ public final class Kubectl implements ClusterQueries {
           "", "there is no " + program + " on the PATH", QueryResult.Outcome.NOT_INSTALLED);
     }
     try {
-      CompletableFuture<String> text = read(process.getInputStream());
-      CompletableFuture<String> error = read(process.getErrorStream());
+      CompletableFuture<String> text = readInBackground(process.getInputStream());
+      CompletableFuture<String> error = readInBackground(process.getErrorStream());
       // Standard input stays open after any input is written. The program in the pod exits when its
       // input is closed, which happens even if this process is killed.
-      write(input, process.getOutputStream());
+      writeToStdin(input, process.getOutputStream());
       // Enforce a timeout, because a kubectl credential plugin may block while it waits for input.
       if (!Background.completesWithin(
           timeout, CompletableFuture.allOf(process.onExit(), text, error))) {
-        terminate(process);
+        killProcessTree(process);
         return new QueryResult(
             text.completeOnTimeout("", 1, TimeUnit.SECONDS).join(),
             late,
@@ -301,16 +301,16 @@ public final class Kubectl implements ClusterQueries {
               : message.isBlank() ? "exit code " + process.exitValue() : message);
 
     } finally {
-      terminate(process);
+      killProcessTree(process);
     }
   }
 
-  private static void terminate(Process process) {
+  private static void killProcessTree(Process process) {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
   }
 
-  private static void write(String input, OutputStream out) {
+  private static void writeToStdin(String input, OutputStream out) {
     try {
       out.write(input.getBytes(StandardCharsets.UTF_8));
       out.flush();
@@ -322,7 +322,7 @@ public final class Kubectl implements ClusterQueries {
     }
   }
 
-  private static CompletableFuture<String> read(InputStream stream) {
+  private static CompletableFuture<String> readInBackground(InputStream stream) {
     return Background.run(() -> {
       try (stream) {
         String text = new String(stream.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);

@@ -18,27 +18,27 @@ import java.util.stream.Stream;
  * uncommented for TLS clusters and removed otherwise.
  */
 public final class RunbookPage {
-  private static final Pattern WITH_TLS = Pattern.compile("(?m)^( *)# with tls: (.*\\R)");
-  private static final String CLUSTER = "This is for the cluster `kafka` in the namespace `kafka`.";
-  private static final String ONLY_BROKER =
+  private static final Pattern TLS_ONLY_LINE = Pattern.compile("(?m)^( *)# with tls: (.*\\R)");
+  private static final String EXAMPLE_CLUSTER_SENTENCE = "This is for the cluster `kafka` in the namespace `kafka`.";
+  private static final String SINGLE_BROKER_WARNING =
       " It has one broker, whose disk holds the only copy of every record.";
 
   /** Matches a shell block or code span with a command for the example cluster. */
-  private static final Pattern COMMAND =
+  private static final Pattern EXAMPLE_COMMAND =
       Pattern.compile("```sh\\R[^`]*kubectl -n kafka [^`]*```|`kubectl -n kafka [^`]*`");
 
-  private static final int TOOL = "/opt/kafka/bin/".length();
+  private static final int TOOL_DIRECTORY_LENGTH = "/opt/kafka/bin/".length();
 
   /** The replacement function for each regular expression, in matching order. */
   private final Map<String, UnaryOperator<String>> replacements = new LinkedHashMap<>();
 
-  private final PageNames names;
+  private final RunbookNameMapping names;
   private String tool = "";
   private boolean hasOptions;
 
-  private RunbookPage(PageNames names) {
+  private RunbookPage(RunbookNameMapping names) {
     this.names = names;
-    replacements.put("/opt/kafka/bin/kafka-[a-z-]+[.]sh", this::tool);
+    replacements.put("/opt/kafka/bin/kafka-[a-z-]+[.]sh", this::recordToolAndMapPath);
     replacements.put("--command-config", this::recordCommandConfigOption);
     replacements.put(
         "(?<=--bootstrap-server )kafka-bootstrap:9092", text -> bootstrapServerArguments());
@@ -57,11 +57,11 @@ public final class RunbookPage {
         "(?<=-n |namespace |namespace: |namespace `)kafka(?![\\w-])", text -> names.namespace());
     replacements.put(
         "(?<=kafka-k3s[.])kafka[.]kafka(?![\\w-])",
-        text -> names.namespace() + "." + names.cluster());
-    replacements.put("(?<=cluster=|cluster: |cluster `)kafka(?![\\w-])", text -> names.cluster());
+        text -> names.namespace() + "." + names.clusterName());
+    replacements.put("(?<=cluster=|cluster: |cluster `)kafka(?![\\w-])", text -> names.clusterName());
     replacements.put(
         "(?<![\\w.-])kafka(?=-(?:bootstrap|ca|client|exporter|provision|user)\\b)",
-        text -> names.cluster());
+        text -> names.clusterName());
   }
 
   /**
@@ -86,11 +86,11 @@ public final class RunbookPage {
    * @param cluster the cluster's manifests, with at least one broker
    * @param affectedPod the affected pod, which replaces {@code kafka-2}
    */
-  public static String of(
+  public static String adaptRunbook(
       String name, String page, ManifestModel cluster, Optional<String> affectedPod) {
-    PageNames names = new PageNames(cluster, affectedPod);
-    String introduction = names.hasOneBroker() ? CLUSTER + ONLY_BROKER : CLUSTER;
-    String text = WITH_TLS.matcher(page).replaceAll(names.tools().isSecured() ? "$1$2" : "");
+    RunbookNameMapping names = new RunbookNameMapping(cluster, affectedPod);
+    String introduction = names.hasOneBroker() ? EXAMPLE_CLUSTER_SENTENCE + SINGLE_BROKER_WARNING : EXAMPLE_CLUSTER_SENTENCE;
+    String text = TLS_ONLY_LINE.matcher(page).replaceAll(names.toolCommands().isSecured() ? "$1$2" : "");
     return new RunbookPage(names)
         .replaceExampleNames(Stream.of(text.split("\\R{2}", -1))
             .map(paragraph -> isRunbook(name, paragraph) ? introduction : paragraph)
@@ -99,17 +99,17 @@ public final class RunbookPage {
 
   /** Returns whether a page contains {@code kubectl} commands for the example cluster. */
   public static boolean hasCommands(String page) {
-    return COMMAND.matcher(page).find();
+    return EXAMPLE_COMMAND.matcher(page).find();
   }
 
   /**
    * Adapts only the {@code kubectl} commands in a page to a cluster. This method is meant for rule
    * pages, whose examples and explanations are not about the user's cluster.
    */
-  public static String withCommandsFor(
+  public static String adaptCommands(
       String page, ManifestModel cluster, Optional<String> affectedPod) {
-    RunbookPage runbook = new RunbookPage(new PageNames(cluster, affectedPod));
-    return COMMAND
+    RunbookPage runbook = new RunbookPage(new RunbookNameMapping(cluster, affectedPod));
+    return EXAMPLE_COMMAND
         .matcher(page)
         .replaceAll(
             command -> Matcher.quoteReplacement(runbook.replaceExampleNames(command.group())));
@@ -133,10 +133,10 @@ public final class RunbookPage {
     return text.charAt(text.length() - 1) - '0';
   }
 
-  private String tool(String path) {
-    tool = path.substring(TOOL, path.length() - ".sh".length());
+  private String recordToolAndMapPath(String path) {
+    tool = path.substring(TOOL_DIRECTORY_LENGTH, path.length() - ".sh".length());
     hasOptions = false;
-    return names.tools().image().toolPath(tool);
+    return names.toolCommands().image().toolPath(tool);
   }
 
   private String recordCommandConfigOption(String option) {
@@ -145,6 +145,6 @@ public final class RunbookPage {
   }
 
   private String bootstrapServerArguments() {
-    return hasOptions ? names.tools().server() : names.tools().connectionArguments(tool);
+    return hasOptions ? names.toolCommands().bootstrapServer() : names.toolCommands().connectionArguments(tool);
   }
 }

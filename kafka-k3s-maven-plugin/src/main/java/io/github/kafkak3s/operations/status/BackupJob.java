@@ -68,7 +68,7 @@ record BackupJob(
    * Returns the state of the last run, or an empty string if the report belongs to a different
    * restore.
    */
-  String state() {
+  String lastRunState() {
     String id = object.annotations().getOrDefault("kafka-k3s/restore-id", "");
     return reportField("restoreId").equals(id) ? reportField("state") : "";
   }
@@ -76,11 +76,11 @@ record BackupJob(
   /** Returns the restore points of the whole cluster, as of this broker's last backup. */
   Stream<Instant> restorePoints() {
     return Stream.of(reportField("restorePoints").split(" ", -1))
-        .flatMap(each -> Times.of(each).stream());
+        .flatMap(each -> Timestamps.parse(each).stream());
   }
 
   /** Returns why a pod of this Job cannot start, such as a missing Secret or image. */
-  Stream<String> startProblems(LiveObjects live) {
+  Stream<String> podStartErrors(LiveObjects live) {
     return live.pods().stream()
         .filter(pod -> pod.object().labels().containsKey(LABEL))
         .filter(pod -> pod.name().startsWith(object.name() + "-") && pod.phase().equals("Pending"))

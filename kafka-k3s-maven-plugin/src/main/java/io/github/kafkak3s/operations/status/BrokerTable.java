@@ -10,13 +10,13 @@ import java.util.TreeSet;
  * A table of each broker's replica count and disk usage, shown while partitions are moving or a
  * broker is being drained.
  */
-record BrokerTable(CommittedManifests committed, KafkaState kafka, Moves moves) {
+record BrokerTable(CommittedManifests committed, KafkaState kafka, PendingMoves moves) {
   /** Returns the header and one row per broker, or an empty list if no partitions are moving. */
   List<List<String>> rows() {
     if (!kafka.topics().isKnown()
         || !moves.isPending()
             && !moves.isBlocked()
-            && moves.declared().draining().isEmpty()) {
+            && moves.declaredState().drainingBrokers().isEmpty()) {
       return List.of();
     }
     Set<Integer> ids = new TreeSet<>(committed.brokerIds());
@@ -25,7 +25,7 @@ record BrokerTable(CommittedManifests committed, KafkaState kafka, Moves moves) 
     rows.add(List.of("broker", "replicas", "size", "disk used", "state"));
     for (int id : ids) {
       rows.add(List.of(
-          committed.nameOf(id),
+          committed.podNameOf(id),
           Long.toString(kafka.topics().replicasOn(id)),
           kafka.logDirs().disks().containsKey(id)
               ? Sizes.format(kafka.logDirs().usedBytes(id))
@@ -42,11 +42,11 @@ record BrokerTable(CommittedManifests committed, KafkaState kafka, Moves moves) 
   }
 
   private String describeBrokerState(int id) {
-    if (committed.isRemoved(id)) {
+    if (committed.isNodeRemoved(id)) {
       return "removed";
     }
-    if (!moves.declared().draining().contains(id)) {
-      return moves.receivers().contains(id) ? "receiving" : "";
+    if (!moves.declaredState().drainingBrokers().contains(id)) {
+      return moves.receivingBrokers().contains(id) ? "receiving" : "";
     }
     if (kafka.topics().replicasOn(id) > 0) {
       return "draining";

@@ -26,7 +26,7 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
    * slow, because each query starts a process in a pod.
    */
   List<Problem> findProblems() {
-    List<PodState> running = context.pods(pod -> pod.runningSince().isPresent());
+    List<PodState> running = context.kafkaPods(pod -> pod.runningSince().isPresent());
     if (!kafka.isLeaderless() && !kafka.isSlow() && running.stream().noneMatch(this::isSlow)) {
       return List.of();
     }
@@ -43,7 +43,7 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
     Map<String, Problem> problems = new TreeMap<>();
     slow.forEach((pod, time) -> {
       String cause = time.isThrottled() ? "CPU limit" : "busy nodes";
-      Problem own = Causes.of(context, cause, Phrase.nounWithNames("node", nodes))
+      Problem own = Causes.of(context, cause, NameLists.nounWithNames("node", nodes))
           .withPods(List.of(pod.name()));
       Problem all =
           problems.getOrDefault(cause, own).merge(own).withEvidence(pod.name() + ": " + time);
@@ -68,7 +68,7 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
    */
   private boolean isSlow(PodState pod) {
     Instant since = Collections.max(
-        List.of(context.lastStart().plusSeconds(30), context.time().minusSeconds(120)));
+        List.of(context.latestKafkaStartTime().plusSeconds(30), context.time().minusSeconds(120)));
     return findProbeTimeout(pod).isPresent()
         || context.controllers().mayHaveLeader()
             && (context.log(pod).countElectionsSince(since) > MAX_ELECTIONS
@@ -78,7 +78,7 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
   /** Returns the last probe event of an unready pod, if that probe timed out. */
   private Optional<Event> findProbeTimeout(PodState pod) {
     return context
-        .lastProbe(pod)
+        .lastFailedProbe(pod)
         .filter(probe -> !pod.isReady() && ProcessProblems.isProbeTimeout(probe));
   }
 }

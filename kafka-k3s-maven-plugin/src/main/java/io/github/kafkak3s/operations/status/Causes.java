@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 
 /** Creates problems from the message templates in {@code causes.yaml}. */
 final class Causes {
-  private static final YamlMap TABLE = KnownError.loadTable("causes.yaml");
+  private static final YamlMap TEMPLATES = KnownError.loadTable("causes.yaml");
 
   private Causes() {}
 
@@ -20,10 +20,10 @@ final class Causes {
   }
 
   static Problem of(UnaryOperator<String> placeholders, String name, Object... values) {
-    YamlMap row = (YamlMap) TABLE.at(name);
+    YamlMap row = (YamlMap) TEMPLATES.at(name);
     String severity = row.entries().iterator().next().name();
     return KnownError.createProblem(row.textAt(severity), row, List.of(values), placeholders)
         .withSeverity(Severity.valueOf(severity.toUpperCase(Locale.ROOT)))
-        .withEffect(KnownError.expand(row.textAt("happens"), List.of(values), placeholders));
+        .withEffect(KnownError.expandTemplate(row.textAt("happens"), List.of(values), placeholders));
   }
 }

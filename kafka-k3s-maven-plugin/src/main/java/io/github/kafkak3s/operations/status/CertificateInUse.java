@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
  *
  * @param since when the pod loaded or rejected the mounted files
  * @param directory the mount path of the Secret
- * @param refusal why the pod rejected the mounted files; empty if it uses them
- * @param start when the certificate in use became valid
- * @param end when the certificate in use expires
+ * @param rejectionReason why the pod rejected the mounted files; empty if it uses them
+ * @param notBefore when the certificate in use became valid
+ * @param notAfter when the certificate in use expires
  */
 record CertificateInUse(
-    Instant since, String directory, Optional<String> refusal, Instant start, Instant end) {
-  private static final Pattern LINE = Pattern.compile("(?m)^(\\S+) .*?certificate in ([^\\s:]+)"
+    Instant since, String directory, Optional<String> rejectionReason, Instant notBefore, Instant notAfter) {
+  private static final Pattern STATE_LINE = Pattern.compile("(?m)^(\\S+) .*?certificate in ([^\\s:]+)"
       + "(?: is refused: (.*)\\. New connections|:) .*, valid from (\\S+) until (\\S+)$");
 
   /**
@@ -30,14 +30,14 @@ record CertificateInUse(
 
   /** Parses the certificate state lines in a text, ignoring all other lines. */
   static List<CertificateInUse> parseAll(String text) {
-    return LINE.matcher(text)
+    return STATE_LINE.matcher(text)
         .results()
         .map(line -> new CertificateInUse(
-            Times.of(line.group(1)).orElse(Instant.EPOCH),
+            Timestamps.parse(line.group(1)).orElse(Instant.EPOCH),
             line.group(2),
             Optional.ofNullable(line.group(3)),
-            Times.of(line.group(4)).orElse(Instant.EPOCH),
-            Times.of(line.group(5)).orElse(Instant.EPOCH)))
+            Timestamps.parse(line.group(4)).orElse(Instant.EPOCH),
+            Timestamps.parse(line.group(5)).orElse(Instant.EPOCH)))
         .toList();
   }
 }

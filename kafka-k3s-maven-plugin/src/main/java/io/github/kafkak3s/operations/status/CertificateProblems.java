@@ -32,15 +32,15 @@ record CertificateProblems(StatusContext context) {
    */
   private record Validity(Instant start, Instant renewal, Instant end) {
     static Optional<Validity> of(K8sObject certificate) {
-      Optional<Instant> start = Times.of(certificate, "status", "notBefore");
-      Optional<Instant> end = Times.of(certificate, "status", "notAfter");
+      Optional<Instant> start = Timestamps.parseField(certificate, "status", "notBefore");
+      Optional<Instant> end = Timestamps.parseField(certificate, "status", "notAfter");
       if (start.isEmpty() || end.isEmpty() || !end.get().isAfter(start.get())) {
         return Optional.empty();
       }
       Duration lifetime = Duration.between(start.get(), end.get());
       // If the status has no renewal time, assume cert-manager's default, which is after two thirds
       // of the lifetime.
-      Instant renewal = Times.of(certificate, "status", "renewalTime")
+      Instant renewal = Timestamps.parseField(certificate, "status", "renewalTime")
           .filter(start.get()::isBefore)
           .orElse(start.get().plus(lifetime.multipliedBy(2).dividedBy(3)));
       return Optional.of(new Validity(start.get(), renewal, end.get()));
@@ -75,18 +75,18 @@ record CertificateProblems(StatusContext context) {
     if (context.certificatesInUse().isEmpty()) {
       context.mountedCertificate().flatMap(this::diagnoseExpiry).ifPresent(problems::add);
     }
-    problems.addAll(new AuthorityProblems(context).findProblems());
+    problems.addAll(new CaProblems(context).findProblems());
     return problems;
   }
 
   private Optional<Problem> diagnoseRejectedCertificate(
       CertificateInUse certificate, String secret) {
-    String expiry = (certificate.end().isBefore(context.time()) ? "expired on " : "expires on ")
-        + Times.format(certificate.end());
+    String expiry = (certificate.notAfter().isBefore(context.time()) ? "expired on " : "expires on ")
+        + Timestamps.format(certificate.notAfter());
     return certificate
-        .refusal()
+        .rejectionReason()
         .map(reason -> Causes.of(context, "refused certificate", secret, reason, expiry)
-            .withPods(PodState.names(context.pods())));
+            .withPods(PodState.names(context.kafkaPods())));
   }
 
   /**
@@ -95,8 +95,8 @@ record CertificateProblems(StatusContext context) {
    * comparison, cert-manager renews a certificate when a third of its lifetime is left.
    */
   private Optional<Problem> diagnoseOverdueRenewal(CertificateInUse certificate, String secret) {
-    Duration left = Duration.between(context.time(), certificate.end());
-    Duration quarter = Duration.between(certificate.start(), certificate.end()).dividedBy(4);
+    Duration left = Duration.between(context.time(), certificate.notAfter());
+    Duration quarter = Duration.between(certificate.notBefore(), certificate.notAfter()).dividedBy(4);
     boolean isOfCertManager = context.certificates().stream()
         .anyMatch(each -> each.node().textAt("spec", "secretName").equals(secret));
     if (isOfCertManager
@@ -105,15 +105,15 @@ record CertificateProblems(StatusContext context) {
       return Optional.empty();
     }
     return Optional.of(
-        diagnoseMissedRenewal("The certificate in Secret " + secret, certificate.end())
+        diagnoseMissedRenewal("The certificate in Secret " + secret, certificate.notAfter())
             .withHelp("renew it (docs/security.md, \"Renewal\")" + NO_RESTART_HINT)
             .withRule(EXPIRY_RULE));
   }
 
   private Problem diagnoseMissedRenewal(String certificate, Instant end) {
     return end.isBefore(context.time())
-        ? Problem.error(certificate + " expired on " + Times.format(end))
-        : Problem.warning(certificate + " is not renewed and expires on " + Times.format(end));
+        ? Problem.error(certificate + " expired on " + Timestamps.format(end))
+        : Problem.warning(certificate + " is not renewed and expires on " + Timestamps.format(end));
   }
 
   private String secretNameMountedAt(String directory) {
@@ -138,11 +138,11 @@ record CertificateProblems(StatusContext context) {
     }
     if (end.isBefore(context.time())) {
       String steps = new PodDeletion(context).adviceAfterCertificateExpiry(Optional.of(end));
-      return Optional.of(Causes.of(context, "expired certificate", Times.format(end), steps));
+      return Optional.of(Causes.of(context, "expired certificate", Timestamps.format(end), steps));
     }
     return end.isAfter(context.time().plus(EXPIRY_WARNING_PERIOD))
         ? Optional.empty()
-        : Optional.of(Causes.of(context, "expiring certificate", Times.format(end)));
+        : Optional.of(Causes.of(context, "expiring certificate", Timestamps.format(end)));
   }
 
   private Optional<Problem> diagnoseMissedRenewal(K8sObject certificate, Validity validity) {
@@ -168,7 +168,7 @@ record CertificateProblems(StatusContext context) {
   /** Reports pods that started before the last renewal and do not reload certificates. */
   private Optional<Problem> diagnoseOutdatedPods(K8sObject certificate, Validity validity) {
     String secret = certificate.node().textAt("spec", "secretName");
-    List<PodState> pods = context.pods().stream()
+    List<PodState> pods = context.kafkaPods().stream()
         .filter(pod -> pod.requiredObjects("Secret").contains(secret) && !pod.reloadsCertificates())
         .filter(pod -> pod.runningSince().filter(validity.start()::isAfter).isPresent())
         .toList();
@@ -179,9 +179,9 @@ record CertificateProblems(StatusContext context) {
         .map(end -> Causes.of(
             context,
             end.isBefore(context.time()) ? "expired in pods" : "expiring in pods",
-            Times.format(end),
+            Timestamps.format(end),
             certificate.displayName(),
-            Times.format(validity.start()),
+            Timestamps.format(validity.start()),
             together))
         .map(problem -> problem.withPods(PodState.names(pods)));
   }

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.status;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.operations.status.FailureLog.Line;
+import io.github.kafkak3s.operations.status.FailureLog.TimedMatch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -22,29 +22,29 @@ record ClientProblems(StatusContext context) {
    * Matches a broker's log message about a wrong password. In this pattern and the next, group 1 is
    * the client address.
    */
-  private static final Pattern PASSWORD = Pattern.compile("Failed authentication with"
+  private static final Pattern WRONG_PASSWORD_MESSAGE = Pattern.compile("Failed authentication with"
       + " [^/ ]*/(\\S+) .*\\((Authentication failed.*(?:credentials|password).*)\\) \\(");
 
-  private static final Pattern DENIED = Pattern.compile(
+  private static final Pattern ACCESS_DENIED_MESSAGE = Pattern.compile(
       "Principal = .* is Denied operation = \\S+ from host = (\\S+) .*?(?= \\([\\w.]+\\)$|$)");
 
   List<Problem> findProblems() {
     return Stream.concat(
-            diagnoseRejectedClients(DENIED, this::diagnoseMissingAcl),
-            diagnoseRejectedClients(PASSWORD, this::diagnoseWrongPassword))
+            diagnoseRejectedClients(ACCESS_DENIED_MESSAGE, this::diagnoseMissingAcl),
+            diagnoseRejectedClients(WRONG_PASSWORD_MESSAGE, this::diagnoseWrongPassword))
         .toList();
   }
 
   /** Returns one problem per rejected client, based on its last attempt. */
   private Stream<Problem> diagnoseRejectedClients(
-      Pattern logPattern, Function<List<Line>, Problem> problemFactory) {
+      Pattern logPattern, Function<List<TimedMatch>, Problem> problemFactory) {
     boolean isApplying = context
         .provisionerPods()
         .anyMatch(pod ->
-            pod.phase().equals("Pending") && !pod.isFailing() && context.isNew(pod.object(), 10));
-    return context.pods().stream()
+            pod.phase().equals("Pending") && !pod.isFailing() && context.wasCreatedWithin(pod.object(), 10));
+    return context.kafkaPods().stream()
         .flatMap(pod -> context.log(pod).matchesSince(context.time().minus(LOOKBACK), logPattern))
-        .sorted(Comparator.comparing(Line::time))
+        .sorted(Comparator.comparing(TimedMatch::time))
         .collect(
             Collectors.groupingBy(line -> line.match().group(1), TreeMap::new, Collectors.toList()))
         .values()
@@ -56,8 +56,8 @@ record ClientProblems(StatusContext context) {
             : each);
   }
 
-  private Problem diagnoseMissingAcl(List<Line> attempts) {
-    Line last = attempts.get(attempts.size() - 1);
+  private Problem diagnoseMissingAcl(List<TimedMatch> attempts) {
+    TimedMatch last = attempts.get(attempts.size() - 1);
     return KnownError.match("authorizer", last.match().group(), context::placeholderValue)
         .orElseThrow()
         .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.WARNING : Severity.ERROR)
@@ -65,8 +65,8 @@ record ClientProblems(StatusContext context) {
         .withEvidence(last.time(), last.match().group());
   }
 
-  private Problem diagnoseWrongPassword(List<Line> attempts) {
-    Line last = attempts.get(attempts.size() - 1);
+  private Problem diagnoseWrongPassword(List<TimedMatch> attempts) {
+    TimedMatch last = attempts.get(attempts.size() - 1);
     Problem problem = Problem.warning("Kafka rejects the password of a client")
         .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.INFO : Severity.WARNING)
         .withPods(
@@ -74,7 +74,7 @@ record ClientProblems(StatusContext context) {
             attempts.size() == 1 ? "could not connect" : "cannot connect")
         .withEvidence(last.time(), last.match().group(2))
         .withHelp(context.committed().provisioners().stream()
-            .filter(each -> each.is("Deployment"))
+            .filter(each -> each.hasKind("Deployment"))
             .findFirst()
             .map(each -> "if it was changed in the Secret, apply it to Kafka too: "
                 + new PodDeletion(context).restartCommand(each) + ". Then restart the client")
@@ -97,7 +97,7 @@ record ClientProblems(StatusContext context) {
           : Optional.empty();
       if (set.isPresent()) {
         String known =
-            "Kafka has had the password of Secret " + secret + " since " + Times.format(set.get());
+            "Kafka has had the password of Secret " + secret + " since " + Timestamps.format(set.get());
         return Optional.of(
             client.runningSince().filter(set.get()::isAfter).isPresent()
                 ? known + ", but the client started earlier: restart the client"
@@ -126,7 +126,7 @@ record ClientProblems(StatusContext context) {
    * if the provisioner has completed since then, or if the client's next failed attempt is overdue.
    * The expected delay is doubled to allow for the back-off of a crashing pod.
    */
-  private boolean hasRecovered(List<Line> attempts) {
+  private boolean hasRecovered(List<TimedMatch> attempts) {
     Instant last = attempts.get(attempts.size() - 1).time();
     Duration pause = Duration.ZERO;
     for (int i = 1; i < attempts.size(); i++) {
@@ -145,11 +145,11 @@ record ClientProblems(StatusContext context) {
   }
 
   /** Returns the client's pod name, or its address if the pod is not in this namespace. */
-  private String clientName(Line attempt) {
+  private String clientName(TimedMatch attempt) {
     return findClientPod(attempt).map(PodState::name).orElse(attempt.match().group(1));
   }
 
-  private Optional<PodState> findClientPod(Line attempt) {
+  private Optional<PodState> findClientPod(TimedMatch attempt) {
     return context.live().pods().stream()
         .filter(pod -> pod.statusField("podIP").equals(attempt.match().group(1)))
         .findFirst();

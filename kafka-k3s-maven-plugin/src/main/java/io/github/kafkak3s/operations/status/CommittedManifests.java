@@ -22,10 +22,10 @@ public record CommittedManifests(ManifestModel bundle) {
    * The second half of a help message that names a kafka.yaml field to edit. It tells the user to
    * regenerate, commit and apply the manifests.
    */
-  static final String APPLY_EDIT = applyEditAdvice("");
+  static final String APPLY_EDIT_ADVICE = applyEditAdvice("");
 
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
-  private static final String PROVISION = "kafka-k3s/provision";
+  private static final String PROVISIONER_LABEL = "kafka-k3s/provision";
 
   /**
    * Returns the bundles in a directory that run Kafka.
@@ -33,8 +33,8 @@ public record CommittedManifests(ManifestModel bundle) {
    * @param name the directory name to use in messages
    */
   public static List<CommittedManifests> find(Path directory, String name, Findings findings) {
-    return ManifestSource.find(directory, name, findings).stream()
-        .map(source -> of(source.read(findings)))
+    return ManifestSource.findBundles(directory, name, findings).stream()
+        .map(source -> of(source.readManifests(findings)))
         .filter(each -> !each.nodes().isEmpty())
         .toList();
   }
@@ -83,7 +83,7 @@ public record CommittedManifests(ManifestModel bundle) {
       return directory();
     }
     K8sObject first = kafkaWorkloads().get(0).object();
-    String label = first.labels().getOrDefault(KafkaCluster.LABEL, "");
+    String label = first.labels().getOrDefault(KafkaCluster.CLUSTER_NAME_LABEL, "");
     return label.isEmpty() || first.namespace().isEmpty()
         ? bundle.clusters().get(0).name()
         : first.namespace() + "/" + label;
@@ -107,9 +107,9 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /** Returns the Deployments that do not run Kafka, such as an exporter. */
-  List<Workload> otherDeployments() {
+  List<Workload> nonKafkaDeployments() {
     return bundle.workloads().stream()
-        .filter(each -> each.object().is("Deployment") && !kafkaWorkloads().contains(each))
+        .filter(each -> each.object().hasKind("Deployment") && !kafkaWorkloads().contains(each))
         .toList();
   }
 
@@ -118,11 +118,11 @@ public record CommittedManifests(ManifestModel bundle) {
    * older bundles.
    */
   List<K8sObject> provisioners() {
-    String[] label = {"spec", "template", "metadata", "labels", PROVISION};
+    String[] label = {"spec", "template", "metadata", "labels", PROVISIONER_LABEL};
     return bundle.workloads().stream()
         .filter(each -> !each.podLabels(0).containsKey(BackupJob.LABEL))
         .map(Workload::object)
-        .filter(each -> each.is("Job") || !each.node().textAt(label).isEmpty())
+        .filter(each -> each.hasKind("Job") || !each.node().textAt(label).isEmpty())
         .toList();
   }
 
@@ -139,7 +139,7 @@ public record CommittedManifests(ManifestModel bundle) {
       return 0;
     }
     boolean isChanged = bundle.set().hasUnknownChanges(workload.object());
-    return isChanged ? LiveObjects.replicas(live) : workload.replicas();
+    return isChanged ? LiveObjects.desiredReplicas(live) : workload.replicas();
   }
 
   /** Returns the workload that owns a pod. */
@@ -149,7 +149,7 @@ public record CommittedManifests(ManifestModel bundle) {
         .findFirst();
   }
 
-  public boolean hasNode(String pod) {
+  public boolean isKafkaPod(String pod) {
     return node(pod).isPresent();
   }
 
@@ -168,13 +168,13 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /** Returns the pod name of a Kafka node id, or {@code node <id>} if the id is unknown. */
-  String nameOf(int id) {
+  String podNameOf(int id) {
     return node(id).map(KafkaNode::podName).orElse("node " + id);
   }
 
   /** Returns the distinct names of Kafka nodes, ordered by id. */
-  List<String> namesOf(Stream<Integer> ids) {
-    return ids.distinct().sorted().map(this::nameOf).toList();
+  List<String> podNamesOf(Stream<Integer> ids) {
+    return ids.distinct().sorted().map(this::podNameOf).toList();
   }
 
   List<Integer> brokerIds() {
@@ -182,7 +182,7 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /** Returns whether the manifests are known to have no Kafka node with the given id. */
-  boolean isRemoved(int id) {
+  boolean isNodeRemoved(int id) {
     return !brokers().isEmpty()
         && nodes().stream()
             .allMatch(each -> each.nodeId().filter(other -> other != id).isPresent());
@@ -205,7 +205,7 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /**
-   * Returns the text of {@link #APPLY_EDIT} with additional options for the {@code generate} goal.
+   * Returns the text of {@link #APPLY_EDIT_ADVICE} with additional options for the {@code generate} goal.
    * Each option must start with a space.
    */
   static String applyEditAdvice(String options) {

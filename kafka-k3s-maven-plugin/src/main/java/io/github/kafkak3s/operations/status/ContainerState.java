@@ -30,8 +30,8 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
               map.textAt("reason"),
               Digits.parseOrMinusOne(map.textAt("exitCode"), 4),
               map.textAt("message"),
-              Times.of(map.textAt("startedAt")),
-              Times.of(map.textAt("finishedAt"))))
+              Timestamps.parse(map.textAt("startedAt")),
+              Timestamps.parse(map.textAt("finishedAt"))))
           : Optional.empty();
     }
 
@@ -48,7 +48,7 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
    * Returns whether the container no longer blocks pod readiness: it is ready, has completed, or is
    * a started sidecar.
    */
-  boolean isDone() {
+  boolean isReadyOrCompleted() {
     return isInit
         ? currentTermination().map(end -> end.exitCode() == 0).orElse(isSidecar && hasStarted())
         : node.textAt("ready").equals("true");
@@ -60,7 +60,7 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
   }
 
   /** Returns whether the container is waiting for its first start without any failure so far. */
-  boolean isBeingSetUp() {
+  boolean isAwaitingFirstStart() {
     return waitingReason().equals("PodInitializing") || waitingReason().equals("ContainerCreating");
   }
 
@@ -68,10 +68,10 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
    * Returns whether the container cannot be created, has exited with an error, or is crash-looping.
    */
   boolean isFailing() {
-    return !isDone()
+    return !isReadyOrCompleted()
         && (failure().isPresent()
             ? runningSince().isEmpty() || restarts() >= PERSISTENT_FAILURE_RESTARTS
-            : !waitingReason().isEmpty() && !isBeingSetUp());
+            : !waitingReason().isEmpty() && !isAwaitingFirstStart());
   }
 
   int restarts() {
@@ -88,7 +88,7 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
   }
 
   Optional<Instant> runningSince() {
-    return Times.of(node.textAt("state", "running", "startedAt"));
+    return Timestamps.parse(node.textAt("state", "running", "startedAt"));
   }
 
   Optional<Termination> currentTermination() {

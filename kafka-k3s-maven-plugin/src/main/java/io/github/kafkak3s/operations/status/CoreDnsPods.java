@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
  * @param isKnown whether listing the pods succeeded
  */
 record CoreDnsPods(boolean isKnown, List<Pod> pods) {
-  private static final String COLUMNS = "\\s{2,}";
+  private static final String COLUMN_SEPARATOR = "\\s{2,}";
 
   /**
    * A CoreDNS pod.
@@ -26,12 +26,12 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
   static CoreDnsPods of(QueryResult answer) {
     List<String> lines = answer.text().lines().filter(line -> !line.isBlank()).toList();
     List<Pod> pods = new ArrayList<>();
-    List<String> names = lines.isEmpty() ? List.of() : List.of(lines.get(0).split(COLUMNS));
+    List<String> names = lines.isEmpty() ? List.of() : List.of(lines.get(0).split(COLUMN_SEPARATOR));
     int node = names.indexOf("NODE");
     int status = names.indexOf("STATUS");
     int ready = names.indexOf("READY");
     for (int i = 1; i < lines.size(); i++) {
-      String[] values = lines.get(i).split(COLUMNS);
+      String[] values = lines.get(i).split(COLUMN_SEPARATOR);
       if (node >= 0 && status >= 0 && ready >= 0 && values.length > node) {
         boolean isReady = values[status].equals("Running") && !values[ready].startsWith("0/");
         pods.add(new Pod(values[node], isReady));
@@ -72,7 +72,7 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
         .toList();
     String cause =
         pods.isEmpty() ? "no CoreDNS" : down.isEmpty() ? "CoreDNS not ready" : "CoreDNS down";
-    return Optional.of(Causes.of(placeholders, cause, Phrase.of(down)));
+    return Optional.of(Causes.of(placeholders, cause, NameLists.joinNames(down)));
   }
 
   /** Returns whether a Kubernetes node is up. kubectl shows {@code <none>} for a Pending pod. */

@@ -15,18 +15,18 @@ import java.util.regex.Pattern;
  *     pod
  */
 record CpuStats(int processors, double load, double waitPercent, double throttledPercent) {
-  private static final Pattern NUMBERS = Pattern.compile(
+  private static final Pattern STATS_OUTPUT = Pattern.compile(
       "(?s)^\\s*(\\d{1,4})\\s+(\\d{1,6}\\.\\d+) .*?(?:some avg10=\\S+ avg60=(\\d{1,3}\\.\\d+).*?)?"
           + "(?:nr_periods (\\d{1,15})\\s+nr_throttled (\\d{1,15}).*)?");
 
   /** The load per CPU above which Kafka misses its timeouts. */
-  private static final int MAX_LOAD = 4;
+  private static final int MAX_LOAD_PER_CPU = 4;
 
-  private static final int MAX_PERCENT = 50;
+  private static final int STARVATION_THRESHOLD_PERCENT = 50;
 
   /** Parses the output of {@link ClusterQueries#cpuStats}. */
   static Optional<CpuStats> of(String text) {
-    Matcher numbers = NUMBERS.matcher(text);
+    Matcher numbers = STATS_OUTPUT.matcher(text);
     if (!numbers.matches()) {
       return Optional.empty();
     }
@@ -43,11 +43,11 @@ record CpuStats(int processors, double load, double waitPercent, double throttle
   }
 
   boolean isThrottled() {
-    return throttledPercent > MAX_PERCENT;
+    return throttledPercent > STARVATION_THRESHOLD_PERCENT;
   }
 
   boolean isStarved() {
-    return isThrottled() || waitPercent > MAX_PERCENT || load > MAX_LOAD * processors;
+    return isThrottled() || waitPercent > STARVATION_THRESHOLD_PERCENT || load > MAX_LOAD_PER_CPU * processors;
   }
 
   @Override

@@ -16,20 +16,20 @@ import java.util.stream.Stream;
  * third-party manifests.
  *
  * @param topics the declared topics, keyed by name
- * @param factors the declared replication factors, keyed by topic; the key {@code *} applies to all
+ * @param replicationFactors the declared replication factors, keyed by topic; the key {@code *} applies to all
  *     other topics
- * @param shrinking the topics whose replication factor was lowered in kafka.yaml
- * @param added the ids of the brokers that were added to the running cluster
- * @param draining the ids of the brokers listed in the {@code drain} field
- * @param removed the ids of the brokers that were removed from kafka.yaml
+ * @param shrinkingTopics the topics whose replication factor was lowered in kafka.yaml
+ * @param addedBrokers the ids of the brokers that were added to the running cluster
+ * @param drainingBrokers the ids of the brokers listed in the {@code drain} field
+ * @param removedBrokers the ids of the brokers that were removed from kafka.yaml
  */
 record DeclaredState(
     Map<String, Topic> topics,
-    Map<String, Integer> factors,
-    Set<String> shrinking,
-    Set<Integer> added,
-    Set<Integer> draining,
-    Set<Integer> removed) {
+    Map<String, Integer> replicationFactors,
+    Set<String> shrinkingTopics,
+    Set<Integer> addedBrokers,
+    Set<Integer> drainingBrokers,
+    Set<Integer> removedBrokers) {
   private static final String PARTITIONS = "partitions";
   private static final String REPLICAS = "replicas";
 
@@ -44,7 +44,7 @@ record DeclaredState(
 
   static DeclaredState of(CommittedManifests committed) {
     Map<String, List<List<String>>> lines = committed.bundle().set().ofKind("ConfigMap").stream()
-        .filter(map -> map.labels().containsKey(KafkaCluster.LABEL))
+        .filter(map -> map.labels().containsKey(KafkaCluster.CLUSTER_NAME_LABEL))
         .flatMap(map -> map.node().entriesAt("data").stream())
         .filter(file -> file.name().endsWith(".state"))
         .flatMap(file -> file.value().textAt().lines())
@@ -102,15 +102,15 @@ record DeclaredState(
   }
 
   /** Returns the replication factor that the provisioner gives a partition. */
-  int factor(Partition partition) {
-    int declared = factors.getOrDefault(partition.topic(), factors.getOrDefault("*", 0));
-    return declared > 0 && shrinking.contains(partition.topic())
+  int replicationFactor(Partition partition) {
+    int declared = replicationFactors.getOrDefault(partition.topic(), replicationFactors.getOrDefault("*", 0));
+    return declared > 0 && shrinkingTopics.contains(partition.topic())
         ? declared
         : Math.max(declared, partition.targetReplicas().size());
   }
 
   /** Returns whether the provisioner moves all replicas off a broker. */
   boolean isLeaving(int broker) {
-    return draining.contains(broker) || removed.contains(broker);
+    return drainingBrokers.contains(broker) || removedBrokers.contains(broker);
   }
 }

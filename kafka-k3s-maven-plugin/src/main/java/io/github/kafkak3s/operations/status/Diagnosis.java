@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 final class Diagnosis {
   private final StatusContext context;
   private final KafkaState kafka;
-  private final Differences differences;
-  private final Moves moves;
-  private final Backups backups;
-  private final Problems found = new Problems();
+  private final ManifestDrift differences;
+  private final PendingMoves moves;
+  private final BackupStatus backups;
+  private final ProblemCollector found = new ProblemCollector();
 
-  Diagnosis(StatusContext context, Differences differences, Moves moves, Backups backups) {
+  Diagnosis(StatusContext context, ManifestDrift differences, PendingMoves moves, BackupStatus backups) {
     this.context = context;
     this.moves = moves;
     this.backups = backups;
@@ -28,14 +28,14 @@ final class Diagnosis {
   }
 
   /** Returns the problems, with causes ordered before their consequences. */
-  List<Problem> problems() {
+  List<Problem> findProblems() {
     found.add(new MissingPodProblems(context)
         .diagnoseTerminatingNamespace()
         .or(this::diagnoseNotDeployed));
-    boolean isGone = !found.all().isEmpty();
+    boolean isGone = !found.toMergedList().isEmpty();
     found.addAll(new FinalizerProblems(context).findProblems());
     if (isGone) {
-      return found.all();
+      return found.toMergedList();
     }
     MoveProblems ofMoves = new MoveProblems(context, kafka, moves);
     KafkaProblems problems =
@@ -47,7 +47,7 @@ final class Diagnosis {
     found.add(context.dnsProblem());
     found.add(network.diagnoseBlockingPolicy());
     found.addAll(certificates.stream().filter(Problem::isError).toList());
-    found.add(problems.clientConnectionProblem().filter(each -> !found.hasRule(each.rule())));
+    found.add(problems.diagnoseClientConnection().filter(each -> !found.hasRule(each.rule())));
     found.add(problems.diagnoseMissingVoters());
     found.add(problems.diagnoseLostDisks());
     addPodProblems(problems.podsJoiningQuorum(), !busy.isEmpty());
@@ -58,18 +58,18 @@ final class Diagnosis {
     List<Problem> ofKafka = problems.findProblems(found.startingPods());
     ofKafka.stream().filter(Problem::isError).forEach(effects::add);
     found.addAll(ofKafka);
-    found.addConsequences(problems.outOfSyncBrokers());
+    found.addConsequences(problems.diagnoseOutOfSyncBrokers());
     addProvisioningProblems(ofMoves);
-    found.addAll(backups.problems());
-    if (context.pods().stream().anyMatch(PodState::isServing)) {
-      found.addAll(network.blockedClients());
+    found.addAll(backups.findProblems());
+    if (context.kafkaPods().stream().anyMatch(PodState::isServing)) {
+      found.addAll(network.diagnoseBlockedClients());
       found.addAll(new ClientProblems(context).findProblems());
     }
     found.addCausesBeforeEffects(
-        each -> effects.contains(each) || each.rule().equals(ProcessProblems.KILLED_BY_PROBE),
+        each -> effects.contains(each) || each.rule().equals(ProcessProblems.KILLED_BY_PROBE_RULE),
         busy);
     found.addConsequences(problems.diagnoseSlowResponse());
-    List<Workload> companions = context.committed().otherDeployments();
+    List<Workload> companions = context.committed().nonKafkaDeployments();
     Stream<PodState> theirPods =
         companions.stream().flatMap(each -> context.live().podsOf(each.object()).stream());
     found.addConsequences(Stream.concat(
@@ -79,16 +79,16 @@ final class Diagnosis {
     found.addAll(certificates.stream()
         .filter(each -> !found.hasRule(each.rule()) && !each.isError())
         .toList());
-    return withOutage(
-        found.all().stream().map(new DiskDeletion(context)::withDataAtRisk).toList());
+    return withOutageError(
+        found.toMergedList().stream().map(new DiskDeletion(context)::withDataLossWarning).toList());
   }
 
   /**
    * Adds an outage error if clients cannot write but no error has been found. In that case, also
    * moves the problems of unavailable pods to the front of the list.
    */
-  private List<Problem> withOutage(List<Problem> problems) {
-    Writes writes = Writes.of(context);
+  private List<Problem> withOutageError(List<Problem> problems) {
+    WriteAvailability writes = WriteAvailability.of(context);
     if (!writes.isOutage() || problems.stream().anyMatch(Problem::isError)) {
       return problems;
     }
@@ -111,26 +111,26 @@ final class Diagnosis {
     DriftProblems drift = new DriftProblems(context, differences);
     found.addAll(diagnoseMissingPods(context.committed().kafkaWorkloads()));
     // Terminating pods come first, because the other pods may be waiting for their replacement.
-    List<Problem> failing = context.pods().stream()
+    List<Problem> failing = context.kafkaPods().stream()
         .sorted(Comparator.comparing(pod -> !pod.isTerminating()))
         .flatMap(pod -> diagnosePod(pod)
             .filter(each -> pod.isReady()
                 || !joining.contains(pod.name())
                     && !found.podsWithProblems(each.severity()).contains(pod.name()))
-            .filter(each -> !isBusy || !each.has(Trait.PROBE_TIMEOUT))
+            .filter(each -> !isBusy || !each.hasTrait(Trait.PROBE_TIMEOUT))
             .map(each -> pod.isReady() ? each : revisions.withRevisionAdvice(pod, each)))
         .sorted(Comparator.comparing(Problem::severity))
         .toList();
-    Optional<Problem> cause = drift.driftCausingFailures(failing);
+    Optional<Problem> cause = drift.diagnoseDriftThatBreaksPods(failing);
     found.add(cause);
     found.addAll(failing.stream()
         .filter(each -> cause.isEmpty() || !cause.get().pods().containsAll(each.pods()))
         .toList());
-    found.addAll(new NetworkProblems(context).serviceProblems());
+    found.addAll(new NetworkProblems(context).diagnoseServices());
     found.addAll(revisions.diagnoseHeldUpdates());
     found.addConsequences(revisions.diagnoseUpdatesInProgress());
     if (cause.isEmpty()) {
-      found.add(drift.diagnoseRemainingDrift(found.all()));
+      found.add(drift.diagnoseRemainingDrift(found.toMergedList()));
     }
   }
 
@@ -141,20 +141,20 @@ final class Diagnosis {
   private void addProvisioningProblems(MoveProblems moveProblems) {
     ProvisionProblems provisioner = new ProvisionProblems(context);
     TopicProblems topics = new TopicProblems(context, kafka.topics(), moves, backups);
-    List<Problem> obstacles = moveProblems.obstacles();
+    List<Problem> obstacles = moveProblems.findBlockingProblems();
     found.addConsequences(provisioner.findProblems());
     // Report differences only after the provisioner has applied the committed topics and users,
     // because they are expected until then.
-    if (provisioner.hasApplied()
+    if (provisioner.hasAppliedDesiredState()
         && differences.all().stream().noneMatch(this::concernsProvisioner)) {
       List<Problem> all = new ArrayList<>(obstacles);
-      all.addAll(topics.differences());
+      all.addAll(topics.diagnoseDeclaredTopics());
       all.sort(Comparator.comparing(Problem::severity));
       found.addAll(all);
       found.addConsequences(moveProblems.diagnoseMoveProgress().stream().toList());
     } else {
       found.addAll(obstacles);
-      if (moves.isPending() || !topics.differences().isEmpty()) {
+      if (moves.isPending() || !topics.diagnoseDeclaredTopics().isEmpty()) {
         found.addConsequences(List.of(Causes.of(context, "not yet provisioned")));
       }
     }
@@ -167,7 +167,7 @@ final class Diagnosis {
    */
   private boolean concernsProvisioner(FieldDifference difference) {
     return context.committed().provisioners().stream()
-        .anyMatch(each -> each.is(difference.kind()) && each.name().equals(difference.name()));
+        .anyMatch(each -> each.hasKind(difference.kind()) && each.name().equals(difference.name()));
   }
 
   private List<Problem> diagnoseMissingPods(List<Workload> workloads) {
@@ -187,7 +187,7 @@ final class Diagnosis {
   private Optional<Problem> diagnoseNotDeployed() {
     List<K8sObject> workloads =
         context.committed().kafkaWorkloads().stream().map(Workload::object).toList();
-    if (!context.pods().isEmpty()
+    if (!context.kafkaPods().isEmpty()
         || workloads.stream().anyMatch(each -> !context.isMissing(each.kind(), each.name()))) {
       return Optional.empty();
     }

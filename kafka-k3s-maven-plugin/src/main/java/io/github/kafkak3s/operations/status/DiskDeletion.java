@@ -9,15 +9,15 @@ import java.util.Optional;
  * to delete a bound PVC must go through this class.
  */
 record DiskDeletion(StatusContext context) {
-  private static final String KEEP =
+  private static final String KEEP_RECORDS_ADVICE =
       "To keep them, repair or copy the old disk (docs/taking-over-disks.md)";
 
   /**
    * If a problem's help message may lead to replacing a disk, appends a warning about the records
    * that would be lost.
    */
-  Problem withDataAtRisk(Problem problem) {
-    if (!problem.has(Trait.REPLACES_DISK)) {
+  Problem withDataLossWarning(Problem problem) {
+    if (!problem.hasTrait(Trait.REPLACES_DISK)) {
       return problem;
     }
     List<String> pods =
@@ -38,17 +38,17 @@ record DiskDeletion(StatusContext context) {
     }
     if (brokers.containsAll(all)) {
       return ". No other broker has the records, so deleting the "
-          + (all.size() == 1 ? "PVC" : "PVCs") + " loses them all. " + KEEP;
+          + (all.size() == 1 ? "PVC" : "PVCs") + " loses them all. " + KEEP_RECORDS_ADVICE;
     }
     if (!context.kafka().topics().isKnown()) {
       return ". Kafka has not listed its partitions, so it is unknown whether other brokers have all records of "
-          + Phrase.of(brokers) + ": copy a disk before you delete its PVC";
+          + NameLists.joinNames(brokers) + ": copy a disk before you delete its PVC";
     }
     List<Partition> only = partitionsOnlyOn(brokers);
     return only.isEmpty()
         ? ""
-        : ". No other broker has an in-sync replica of " + Phrase.of(Partition.names(only))
-            + ", so deleting the PVC loses their records. " + KEEP;
+        : ". No other broker has an in-sync replica of " + NameLists.joinNames(Partition.names(only))
+            + ", so deleting the PVC loses their records. " + KEEP_RECORDS_ADVICE;
   }
 
   /**
@@ -60,12 +60,12 @@ record DiskDeletion(StatusContext context) {
     List<Partition> single =
         only.stream().filter(each -> each.replicationFactor() == 1).toList();
     if (!single.isEmpty() && pod.isServing()) {
-      return Optional.of("first move the only replica of " + Phrase.of(Partition.names(single))
-          + " to another broker" + howToMove(pod) + ", and run this goal again");
+      return Optional.of("first move the only replica of " + NameLists.joinNames(Partition.names(single))
+          + " to another broker" + replicaMoveAdvice(pod) + ", and run this goal again");
     }
     if (!only.isEmpty()) {
-      return Optional.of("first bring another replica of " + Phrase.of(Partition.names(only))
-          + " in sync: only the disk of " + pod.name() + " has all their records. " + KEEP);
+      return Optional.of("first bring another replica of " + NameLists.joinNames(Partition.names(only))
+          + " in sync: only the disk of " + pod.name() + " has all their records. " + KEEP_RECORDS_ADVICE);
     }
     boolean isBroker =
         context.committed().node(pod.name()).filter(KafkaNode::isBroker).isPresent();
@@ -75,14 +75,14 @@ record DiskDeletion(StatusContext context) {
         : Optional.empty();
   }
 
-  private String howToMove(PodState pod) {
+  private String replicaMoveAdvice(PodState pod) {
     CommittedManifests committed = context.committed();
     if (!committed.isGenerated()) {
       return " with kafka-reassign-partitions";
     }
     return committed.brokers().size() == 1
         ? ", which you have to add (docs/scaling.md)"
-        : ": add " + pod.name() + " to drain" + CommittedManifests.APPLY_EDIT;
+        : ": add " + pod.name() + " to drain" + CommittedManifests.APPLY_EDIT_ADVICE;
   }
 
   /**

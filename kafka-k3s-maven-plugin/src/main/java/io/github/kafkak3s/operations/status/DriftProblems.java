@@ -7,45 +7,45 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Reports drift from the committed manifests. */
-record DriftProblems(StatusContext context, Differences differences) {
+record DriftProblems(StatusContext context, ManifestDrift differences) {
   private static final int MAX_LINES = 8;
 
   /**
    * The ConfigMap key of the format policy. It is the only key that can change without restarting
    * pods.
    */
-  private static final String POLICY = "format.policy";
+  private static final String FORMAT_POLICY_KEY = "format.policy";
 
   /**
    * Reports drift that makes pods fail, either now or after their next restart. For example, if a
    * bundle was only partly applied, the pods get their configuration from a different commit.
    */
-  Optional<Problem> driftCausingFailures(List<Problem> failing) {
+  Optional<Problem> diagnoseDriftThatBreaksPods(List<Problem> failing) {
     List<FieldDifference> configuration = differences.all().stream()
         .filter(each -> each.kind().equals("ConfigMap")
             && !each.field().isEmpty()
-            && !each.field().equals(POLICY))
-        .filter(each -> isMounted(each.name()))
+            && !each.field().equals(FORMAT_POLICY_KEY))
+        .filter(each -> isConfigMapMounted(each.name()))
         .toList();
     // Attribute problems with wrong settings to the drift. Their usual advice is to correct the
     // committed manifests, which does not help while the cluster runs different manifests.
 
     List<Problem> victims =
-        failing.stream().filter(each -> each.has(Trait.WRONG_SETTING)).toList();
+        failing.stream().filter(each -> each.hasTrait(Trait.WRONG_SETTING)).toList();
     boolean isInPart = context.committed().isGenerated()
         && !differences.isManualChange()
         && differences.all().stream().noneMatch(each -> each.kind().equals("StatefulSet"));
     if (!configuration.isEmpty() && (!victims.isEmpty() || isInPart)) {
-      String apply = GitOps.of(context.live())
+      String apply = GitOpsOwner.detect(context.live())
           .map(each ->
-              each.syncCommand() + ". If that fails, " + each.describeCommand() + " shows why")
+              each.syncCommand() + ". If that fails, " + each.showErrorsCommand() + " shows why")
           .orElse(context.committed().applyCommand());
       Problem problem = withDifferences(
-          Causes.of(context, "other ConfigMap", configuration.get(0).object(), apply),
+          Causes.of(context, "other ConfigMap", configuration.get(0).kindAndName(), apply),
           configuration);
       return Optional.of(
           victims.isEmpty()
-              ? problem.withPods(PodState.names(context.pods()))
+              ? problem.withPods(PodState.names(context.kafkaPods()))
               : victims.stream()
                   .reduce(problem, (all, each) -> all.merge(each).withEvidence(each.cause()))
                   .withEffect("cannot start with it, nor can any other pod that restarts"));
@@ -55,8 +55,8 @@ record DriftProblems(StatusContext context, Differences differences) {
     return isMentioned ? diagnoseRemainingDrift(List.of()) : Optional.empty();
   }
 
-  private boolean isMounted(String map) {
-    return context.pods().stream()
+  private boolean isConfigMapMounted(String map) {
+    return context.kafkaPods().stream()
         .anyMatch(pod -> pod.requiredObjects("ConfigMap").contains(map));
   }
 
@@ -80,8 +80,8 @@ record DriftProblems(StatusContext context, Differences differences) {
     }
     // Include the sync command, because Argo CD stops retrying a commit after a few attempts.
     return "if the cluster is to run without the policy, delete it, then run "
-        + GitOps.of(context.live())
-            .map(GitOps::syncCommand)
+        + GitOpsOwner.detect(context.live())
+            .map(GitOpsOwner::syncCommand)
             .orElse(context.committed().applyCommand());
   }
 
@@ -113,7 +113,7 @@ record DriftProblems(StatusContext context, Differences differences) {
         : context.committed().directory();
     Problem problem = differences.isManualChange()
         ? Causes.of(context, "changed by hand", describeMainDifference(remaining), keep)
-        : GitOps.of(context.live())
+        : GitOpsOwner.detect(context.live())
             .map(each -> Causes.of(
                 context,
                 "drift with GitOps",
@@ -130,16 +130,16 @@ record DriftProblems(StatusContext context, Differences differences) {
         .findFirst()
         .orElse(differences.get(0));
     int more = differences.size() - 1;
-    return first.object() + ": " + first.text() + (more == 0 ? "" : "; and " + more + " more");
+    return first.kindAndName() + ": " + first.describe() + (more == 0 ? "" : "; and " + more + " more");
   }
 
   private static Problem withDifferences(Problem problem, List<FieldDifference> differences) {
     List<String> lines = new ArrayList<>();
     for (String object :
-        differences.stream().map(FieldDifference::object).distinct().toList()) {
+        differences.stream().map(FieldDifference::kindAndName).distinct().toList()) {
       List<FieldDifference> own =
-          differences.stream().filter(each -> each.object().equals(object)).toList();
-      own.stream().limit(MAX_LINES).forEach(each -> lines.add(object + ": " + each.text()));
+          differences.stream().filter(each -> each.kindAndName().equals(object)).toList();
+      own.stream().limit(MAX_LINES).forEach(each -> lines.add(object + ": " + each.describe()));
       if (own.size() > MAX_LINES) {
         lines.add(object + ": and " + (own.size() - MAX_LINES) + " more");
       }

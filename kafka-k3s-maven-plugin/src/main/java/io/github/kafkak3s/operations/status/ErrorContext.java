@@ -3,7 +3,7 @@ package io.github.kafkak3s.operations.status;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.PodResources;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
@@ -30,15 +30,15 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
    *
    * @param source the component that produced the message, as a key in {@code errors.yaml}
    */
-  Optional<Problem> explain(String source, String message) {
-    return explain(source, message, message);
+  Optional<Problem> matchKnownError(String source, String message) {
+    return matchKnownError(source, message, message);
   }
 
   /**
    * Returns the known problem that matches an error message, using the last argument as the value
    * of the {@code message} placeholder.
    */
-  Optional<Problem> explain(String source, String message, String messageText) {
+  Optional<Problem> matchKnownError(String source, String message, String messageText) {
     return KnownError.match(
         source,
         message,
@@ -63,7 +63,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       case "credentials" -> registryCredentialsAdvice();
       case "secret" -> describeSecretKeys();
       case "cordoned" -> cordonedNodes().isEmpty() ? "<node>" : String.join(" ", cordonedNodes());
-      case "cordonedSubject" -> Placeholders.nodesWithVerb(cordonedNodes(), "is", "are");
+      case "cordonedSubject" -> PlaceholderResolver.nodesWithVerb(cordonedNodes(), "is", "are");
       case "file" -> describeFileOnNode(argument);
       default -> context.placeholderValue(placeholder);
     };
@@ -92,7 +92,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       Optional<String> directory = context
           .live()
           .find("PersistentVolumeClaim", mount.volume() + "-" + pod.name())
-          .flatMap(context.nodes()::directoryOf);
+          .flatMap(context.nodes()::hostDirectoryOfPvc);
       if (file.startsWith(mount.path() + "/") && directory.isPresent()) {
         return directory.get() + file.substring(mount.path().length()) + " on " + node;
       }
@@ -114,9 +114,9 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
    */
   private String describeSettingContaining(String value) {
     return context.committed().nodes().stream()
-        .flatMap(node -> node.declared().all().stream())
-        .filter(fact -> fact.raw().contains(value))
-        .map(NodeOption::name)
+        .flatMap(node -> node.declaredConfig().allProperties().stream())
+        .filter(fact -> fact.rawValue().contains(value))
+        .map(NodeProperty::name)
         .findFirst()
         .map(name -> " (" + name + ")")
         .orElse("");
@@ -145,14 +145,14 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
             .filter(each -> each.textAt("name").equals(mount.volume()))
             .map(each -> each.textAt("secret", "secretName"))
             .filter(name -> !name.isEmpty())
-            .forEach(name -> node.declared().all().stream()
-                .flatMap(option -> file.matcher(option.raw()).results())
+            .forEach(name -> node.declaredConfig().allProperties().stream()
+                .flatMap(option -> file.matcher(option.rawValue()).results())
                 .forEach(
                     key -> keys.computeIfAbsent(name, each -> new TreeSet<>()).add(key.group(1))));
       }
     });
     return keys.entrySet().stream()
-        .map(each -> ": Kafka reads " + Phrase.of(List.copyOf(each.getValue())) + " of Secret "
+        .map(each -> ": Kafka reads " + NameLists.joinNames(List.copyOf(each.getValue())) + " of Secret "
             + each.getKey() + ", and " + context.kubectlCommand("describe secret " + each.getKey())
             + " lists its keys")
         .collect(Collectors.joining());
@@ -161,9 +161,9 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
   private String describeRequestAndCapacity(String resource) {
     Optional<Quantity> most = context.nodes().maxAllocatable(resource);
     return pod.object()
-        .workload()
-        .flatMap(each -> PodResources.of(each, "requests", resource))
-        .flatMap(each -> Quantity.parse(each.largest().textAt())
+        .asWorkload()
+        .flatMap(each -> PodResources.computeTotal(each, "requests", resource))
+        .flatMap(each -> Quantity.parse(each.largestValueNode().textAt())
             .map(one -> new Quantity(each.amount(), one.form())))
         .map(wanted -> ": a pod requests " + wanted.toCanonicalForm()
             + most.map(each -> ", the largest node has " + formatQuantity(each) + " for all pods")

@@ -14,7 +14,7 @@ record Event(String involvedUid, String reason, String message, Instant time) {
   static Event of(YamlMap node) {
     Instant time = Stream.of(
             "series.lastObservedTime", "lastTimestamp", "eventTime", "metadata.creationTimestamp")
-        .flatMap(path -> Times.of(node.textAt(path.split("\\."))).stream())
+        .flatMap(path -> Timestamps.parse(node.textAt(path.split("\\."))).stream())
         .findFirst()
         .orElse(Instant.MIN);
     return new Event(

@@ -23,12 +23,12 @@ import java.util.stream.Stream;
  */
 final class FailureLog {
   /** Matches Kafka's log format: {@code [date] ERROR text (logger)}. */
-  private static final Pattern ENTRY =
+  private static final Pattern LOG_ENTRY =
       Pattern.compile("\\[?[0-9]{4}-[0-9]{2}-[0-9]{2}[^A-Z]*\\]? *([A-Z]{4,5})\\b *(.*)");
 
   private static final Pattern TIME = Pattern.compile("\\[?([0-9-]{10}) ([0-9:]{8})");
-  private static final Pattern LOGGER = Pattern.compile(" \\([\\w.$]+\\)$");
-  private static final Pattern FRAME =
+  private static final Pattern LOGGER_NAME_SUFFIX = Pattern.compile(" \\([\\w.$]+\\)$");
+  private static final Pattern STACK_FRAME =
       Pattern.compile("\\s+(at [^ ]+\\(.*\\)|\\.{3} [0-9]+ (more|common frames omitted))");
   private static final Pattern EXCEPTION_LINE =
       Pattern.compile("(?:Caused by: |Exception in thread \"[^\"]*\" |Suppressed: )?"
@@ -42,7 +42,7 @@ final class FailureLog {
       "(Runtime|Config|Kafka|IllegalArgument|IllegalState|IO|Execution|Completion)Exception");
 
   /** Messages that mark a fatal error, most specific first. */
-  private static final List<String> FATAL = List.of(
+  private static final List<String> FATAL_MESSAGES = List.of(
       "Exiting Kafka due to fatal exception",
       "Fatal error during",
       "Encountered fatal fault",
@@ -68,7 +68,7 @@ final class FailureLog {
 
   private static final Pattern VOTERS = Pattern.compile("\\bvoters=\\[([0-9, ]+)]");
 
-  private static final Pattern TRANSITION = Pattern.compile("Completed transition to (\\w+)\\(");
+  private static final Pattern RAFT_TRANSITION = Pattern.compile("Completed transition to (\\w+)\\(");
   private static final Pattern TLS_ERROR = Pattern.compile("ertificate|SSL|PEM|[Kk]eystore");
 
   private static final String REJECTED_REGISTRATION =
@@ -79,7 +79,7 @@ final class FailureLog {
    * the broker's old session blocks registration for 9 seconds, and the broker retries every 2
    * seconds.
    */
-  private static final int MAX_REGISTRATIONS = 7;
+  private static final int MAX_REJECTED_REGISTRATIONS = 7;
 
   private static final int RECENT_LINES = 400;
 
@@ -87,7 +87,7 @@ final class FailureLog {
    * Matches errors that do not go away by themselves: a mismatched cluster id or a duplicate node
    * id. Kafka logs some of them at INFO level.
    */
-  private static final Pattern CONFLICT =
+  private static final Pattern ID_CONFLICT =
       Pattern.compile("INCONSISTENT_CLUSTER_ID|doesn't match the local key");
 
   private static final int MIN_REPEATS = 3;
@@ -99,14 +99,14 @@ final class FailureLog {
   private static final String SLOW_EVENT = "Exceptionally slow controller event";
 
   /** The final line that older provisioners print after the actual error. */
-  private static final String UNCHANGED = "Nothing was changed.";
+  private static final String NOTHING_CHANGED_MESSAGE = "Nothing was changed.";
 
   /** Matches the API server's response when no log is available. */
-  private static final Pattern NO_LOG =
+  private static final Pattern LOG_UNAVAILABLE_MESSAGE =
       Pattern.compile("Error from server.*|unable to retrieve container logs .*");
 
   /** A pattern match in a log line, with the line's timestamp. */
-  record Line(Instant time, MatchResult match) {}
+  record TimedMatch(Instant time, MatchResult match) {}
 
   private final List<String> lines;
 
@@ -114,27 +114,27 @@ final class FailureLog {
   FailureLog(String text) {
     this.lines = JsonLog.toText(text)
         .lines()
-        .filter(line -> !NO_LOG.matcher(line).matches())
+        .filter(line -> !LOG_UNAVAILABLE_MESSAGE.matcher(line).matches())
         .toList();
   }
 
   /** Returns the failure message with its cause, or empty if the log shows no failure. */
   Optional<String> findFailureReason() {
-    for (String sign : FATAL) {
+    for (String sign : FATAL_MESSAGES) {
       Optional<Integer> fatal = indexOfFirstLine(line -> line.contains(sign));
       if (fatal.isPresent()) {
-        return fatal.map(this::errorAt);
+        return fatal.map(this::errorMessageAt);
       }
     }
-    Predicate<String> isPlainError = line -> !ENTRY.matcher(line).matches()
+    Predicate<String> isPlainError = line -> !LOG_ENTRY.matcher(line).matches()
         && (EXCEPTION_LINE.matcher(line).matches()
             || STARTUP_ERROR.matcher(line).find());
     return indexOfFirstLine(
             line -> parseLogLevel(line).matches("ERROR|FATAL") && !line.contains(SLOW_EVENT))
-        .map(this::errorAt)
+        .map(this::errorMessageAt)
         .or(() -> indexOfFirstLine(line -> GENERIC_JVM_ERROR.matcher(line).find())
             .map(this::jvmStartupCause))
-        .or(() -> indexOfFirstLine(isPlainError).map(this::errorAt));
+        .or(() -> indexOfFirstLine(isPlainError).map(this::errorMessageAt));
   }
 
   /** Returns the actual cause printed next to a generic JVM startup error. */
@@ -171,10 +171,10 @@ final class FailureLog {
   }
 
   /** Returns the pattern matches in lines logged after the given time. */
-  Stream<Line> matchesSince(Instant start, Pattern pattern) {
+  Stream<TimedMatch> matchesSince(Instant start, Pattern pattern) {
     return lines.stream()
-        .flatMap(line -> time(line).filter(start::isBefore).stream()
-            .flatMap(time -> pattern.matcher(line).results().map(found -> new Line(time, found))));
+        .flatMap(line -> parseTimestamp(line).filter(start::isBefore).stream()
+            .flatMap(time -> pattern.matcher(line).results().map(found -> new TimedMatch(time, found))));
   }
 
   /**
@@ -182,7 +182,7 @@ final class FailureLog {
    * majority.
    */
   boolean isLeader() {
-    return lastMatchOf(TRANSITION).filter(state -> state.equals("Leader")).isPresent();
+    return lastMatchOf(RAFT_TRANSITION).filter(state -> state.equals("Leader")).isPresent();
   }
 
   /**
@@ -190,12 +190,12 @@ final class FailureLog {
    * loaded its certificate.
    */
   boolean hasLoggedRaftTransition() {
-    return lastMatchOf(TRANSITION).isPresent();
+    return lastMatchOf(RAFT_TRANSITION).isPresent();
   }
 
   /** Returns how many elections the Kafka node has started since the given time. */
   long countElectionsSince(Instant start) {
-    return matchesSince(start, TRANSITION)
+    return matchesSince(start, RAFT_TRANSITION)
         .filter(line -> line.match().group(1).matches("(Prospective|Candidate)State"))
         .count();
   }
@@ -209,10 +209,10 @@ final class FailureLog {
   }
 
   /** Returns the timestamp of a log entry, assuming that Kafka logs in UTC. */
-  private static Optional<Instant> time(String line) {
+  private static Optional<Instant> parseTimestamp(String line) {
     Matcher time = TIME.matcher(line);
     return time.lookingAt()
-        ? Times.of(time.group(1) + "T" + time.group(2) + "Z")
+        ? Timestamps.parse(time.group(1) + "T" + time.group(2) + "Z")
         : Optional.empty();
   }
 
@@ -231,7 +231,7 @@ final class FailureLog {
 
   /** Returns the level of a log entry, or an empty string if the line does not start an entry. */
   private static String parseLogLevel(String line) {
-    Matcher entry = ENTRY.matcher(line);
+    Matcher entry = LOG_ENTRY.matcher(line);
     return entry.matches() ? entry.group(1) : "";
   }
 
@@ -245,15 +245,15 @@ final class FailureLog {
   }
 
   boolean hasStarted() {
-    return startLine().isPresent();
+    return findKafkaStartedLine().isPresent();
   }
 
   /** Returns when Kafka finished starting, assuming that it logs in UTC. */
   Optional<Instant> startTime() {
-    return startLine().flatMap(FailureLog::time);
+    return findKafkaStartedLine().flatMap(FailureLog::parseTimestamp);
   }
 
-  private Optional<String> startLine() {
+  private Optional<String> findKafkaStartedLine() {
     return lines.stream().filter(line -> line.contains("Kafka Server started")).findFirst();
   }
 
@@ -261,8 +261,8 @@ final class FailureLog {
   Optional<String> lastLine() {
     return lines.stream()
         .filter(line -> !line.isBlank()
-            && !line.startsWith(UNCHANGED)
-            && !FRAME.matcher(line).matches())
+            && !line.startsWith(NOTHING_CHANGED_MESSAGE)
+            && !STACK_FRAME.matcher(line).matches())
         .reduce((before, last) -> last)
         .map(FailureLog::maskedMessage);
   }
@@ -270,7 +270,7 @@ final class FailureLog {
   /**
    * Returns the exception that follows a line, or the line's own message if no exception follows.
    */
-  private String errorAt(int start) {
+  private String errorMessageAt(int start) {
     String own = maskedMessage(lines.get(start));
     List<String> thrown = new ArrayList<>();
     // Prefer the innermost Kafka exception, because wrappers and JDK exceptions are less specific.
@@ -280,7 +280,7 @@ final class FailureLog {
     }
     for (int i = start + 1; i < lines.size(); i++) {
       String line = lines.get(i);
-      if (ENTRY.matcher(line).matches() || line.startsWith("Exception in thread")) {
+      if (LOG_ENTRY.matcher(line).matches() || line.startsWith("Exception in thread")) {
         break;
       }
       if (EXCEPTION_LINE.matcher(line).matches()) {
@@ -315,9 +315,9 @@ final class FailureLog {
   }
 
   private static String maskedMessage(String line) {
-    Matcher entry = ENTRY.matcher(line);
+    Matcher entry = LOG_ENTRY.matcher(line);
     String words =
-        LOGGER.matcher(entry.matches() ? entry.group(2) : line.strip()).replaceFirst("");
+        LOGGER_NAME_SUFFIX.matcher(entry.matches() ? entry.group(2) : line.strip()).replaceFirst("");
     return SecretMask.mask(words, "", false);
   }
 
@@ -326,8 +326,8 @@ final class FailureLog {
     List<String> rejected =
         lines.stream().filter(line -> line.contains(REJECTED_REGISTRATION)).toList();
     return Stream.concat(
-            lines.stream().filter(line -> CONFLICT.matcher(line).find()),
-            rejected.stream().skip(MAX_REGISTRATIONS))
+            lines.stream().filter(line -> ID_CONFLICT.matcher(line).find()),
+            rejected.stream().skip(MAX_REJECTED_REGISTRATIONS))
         .reduce((before, last) -> last)
         .map(FailureLog::maskedMessage);
   }
@@ -343,17 +343,17 @@ final class FailureLog {
     Map<String, List<String>> kinds = new LinkedHashMap<>();
     Map<String, Instant> last = new HashMap<>();
     Instant end = lines.stream()
-        .flatMap(line -> time(line).stream())
+        .flatMap(line -> parseTimestamp(line).stream())
         .reduce((before, after) -> after)
         .orElse(Instant.MAX);
     for (int i = Math.max(0, lines.size() - RECENT_LINES); i < lines.size(); i++) {
       String level = parseLogLevel(lines.get(i));
       if (!level.isEmpty()
           && (!level.matches("INFO|DEBUG|TRACE")
-              || CONFLICT.matcher(lines.get(i)).find())) {
-        String words = errorAt(i);
+              || ID_CONFLICT.matcher(lines.get(i)).find())) {
+        String words = errorMessageAt(i);
         String kind = words.replaceAll("[0-9]+", "0");
-        Instant time = time(lines.get(i)).orElse(end);
+        Instant time = parseTimestamp(lines.get(i)).orElse(end);
         if (time.isAfter(certificateLoadTime) || !isTlsError(words)) {
           kinds.computeIfAbsent(kind, each -> new ArrayList<>()).add(words);
           last.put(kind, time);

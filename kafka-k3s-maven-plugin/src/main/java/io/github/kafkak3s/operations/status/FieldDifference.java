@@ -17,7 +17,7 @@ record FieldDifference(String kind, String name, String field, String live, Stri
   }
 
   /** Returns the object's kind and name, for example {@code StatefulSet kafka}. */
-  String object() {
+  String kindAndName() {
     return kind + " " + name;
   }
 
@@ -26,7 +26,7 @@ record FieldDifference(String kind, String name, String field, String live, Stri
   }
 
   /** Describes the difference, for example {@code replicas is 2, committed is 3}. */
-  String text() {
+  String describe() {
     if (field.isEmpty()) {
       return "does not exist";
     }
@@ -50,7 +50,7 @@ record FieldDifference(String kind, String name, String field, String live, Stri
 
   /** Returns whether a problem's cause quotes this field's name or live value. */
   boolean isQuotedBy(Problem problem) {
-    return problem.facts().quoted().stream()
+    return problem.facts().quotedValues().stream()
         .anyMatch(text -> live.length() > 3 && text.contains(live)
             || field.contains(".") && text.contains(field));
   }

@@ -17,9 +17,9 @@ record FinalizerProblems(StatusContext context) {
 
   List<Problem> findProblems() {
     return Stream.concat(
-            context.live().all().stream().filter(this::belongsToCluster),
+            context.live().all().stream().filter(this::isKafkaObjectAwaitingFinalizer),
             context.namespace().stream())
-        .filter(PodState::isDeleted)
+        .filter(PodState::isBeingDeleted)
         .flatMap(object -> diagnoseStuckObject(object).stream())
         .toList();
   }
@@ -28,8 +28,8 @@ record FinalizerProblems(StatusContext context) {
    * Returns whether an object belongs to the Kafka cluster. Excludes pods in which Kafka is still
    * running, and their PVCs, because those are not yet waiting for a finalizer.
    */
-  private boolean belongsToCluster(K8sObject object) {
-    if (!object.is("Pod") && !object.is("PersistentVolumeClaim")) {
+  private boolean isKafkaObjectAwaitingFinalizer(K8sObject object) {
+    if (!object.hasKind("Pod") && !object.hasKind("PersistentVolumeClaim")) {
       return context.committed().findObject(object.kind(), object.name()).isPresent();
     }
     List<String> running = context.podNames(pod -> pod.runningContainer().isPresent());
@@ -38,7 +38,7 @@ record FinalizerProblems(StatusContext context) {
 
   /** Returns the pod that cannot be recreated until the object is gone. */
   private Optional<String> findBlockedPod(K8sObject object) {
-    String claim = object.is("PersistentVolumeClaim") ? ".+-" : "";
+    String claim = object.hasKind("PersistentVolumeClaim") ? ".+-" : "";
     return context.committed().nodes().stream()
         .map(KafkaNode::podName)
         .filter(pod -> object.name().matches(claim + Pattern.quote(pod)))
@@ -48,7 +48,7 @@ record FinalizerProblems(StatusContext context) {
   private Optional<Problem> diagnoseStuckObject(K8sObject object) {
     String kind = object.kind().toLowerCase(Locale.ROOT);
     String loss =
-        object.is("PersistentVolumeClaim") ? ", which deletes the records on the disk" : "";
+        object.hasKind("PersistentVolumeClaim") ? ", which deletes the records on the disk" : "";
     return object.node().textsAt("metadata", "finalizers").stream()
         .filter(each -> !BUILT_IN_FINALIZERS.contains(each))
         .findFirst()
@@ -56,6 +56,6 @@ record FinalizerProblems(StatusContext context) {
                 context, "finalizer", object.kind(), object.name(), finalizer, loss, kind)
             .withPods(findBlockedPod(object).stream().toList()))
         .map(problem ->
-            object.is("PersistentVolumeClaim") ? problem.with(Trait.REPLACES_DISK) : problem);
+            object.hasKind("PersistentVolumeClaim") ? problem.withTrait(Trait.REPLACES_DISK) : problem);
   }
 }

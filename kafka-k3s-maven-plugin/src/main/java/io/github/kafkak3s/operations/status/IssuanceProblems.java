@@ -48,7 +48,7 @@ record IssuanceProblems(StatusContext context) {
     // cert-manager sets the Issuing condition within seconds when a certificate is missing or due
     // for renewal, so a missing condition suggests that cert-manager is not running.
     if (PodState.condition(certificate, "Issuing").isEmpty()) {
-      return context.isNew(certificate, 1)
+      return context.wasCreatedWithin(certificate, 1)
           ? Optional.empty()
           : Optional.of(Causes.of(context, "cert-manager down", certificate.name()));
     }
@@ -77,12 +77,12 @@ record IssuanceProblems(StatusContext context) {
   /** Reports the newest request of a Certificate if it is denied, failed or still pending. */
   private Optional<Problem> diagnoseRequest(K8sObject certificate, List<K8sObject> objects) {
     return objects.stream()
-        .filter(each -> each.is("CertificateRequest"))
+        .filter(each -> each.hasKind("CertificateRequest"))
         .filter(each -> each.node()
             .textAt("metadata", "annotations", "cert-manager.io/certificate-name")
             .equals(certificate.name()))
         .max(Comparator.comparing(
-            each -> Times.of(each, "metadata", "creationTimestamp").orElse(Instant.MIN)))
+            each -> Timestamps.parseField(each, "metadata", "creationTimestamp").orElse(Instant.MIN)))
         .filter(request -> !PodState.isConditionTrue(request, "Ready"))
         .map(request -> Causes.of(context, causeOf(request), request.name(), certificate.name())
             .withEvidence(Stream.of("Denied", "Ready")

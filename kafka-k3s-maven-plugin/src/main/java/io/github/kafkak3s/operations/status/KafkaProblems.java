@@ -17,18 +17,18 @@ import java.util.stream.Stream;
 record KafkaProblems(
     StatusContext context,
     KafkaState kafka,
-    Differences differences,
-    Controllers controllers,
+    ManifestDrift differences,
+    ControllerPods controllers,
     MoveProblems moves) {
 
   /** Returns the reason why clients cannot connect, such as an expired certificate. */
-  Optional<Problem> clientConnectionProblem() {
-    String effect = kafka.hasUnusableFiles()
+  Optional<Problem> diagnoseClientConnection() {
+    String effect = kafka.hasUnusableCertificateFiles()
         ? "Kafka's tools and new pods cannot use the Secret: "
         : "New clients cannot connect: ";
-    return kafka.clientError().isEmpty() || context.isToolsOnlyFailure()
+    return kafka.clientError().isEmpty() || context.isTlsErrorLimitedToCliTools()
         ? Optional.empty()
-        : context.pods().stream()
+        : context.kafkaPods().stream()
             .filter(PodState::isServing)
             .findFirst()
             .map(pod -> new ProcessProblems(context)
@@ -43,7 +43,7 @@ record KafkaProblems(
     List<Integer> committed = context.committed().controllers().stream()
         .flatMap(node -> node.nodeId().stream())
         .toList();
-    for (PodState pod : context.pods()) {
+    for (PodState pod : context.kafkaPods()) {
       boolean isWaiting =
           controllers.all().contains(pod.name()) && (!pod.isReady() || kafka.isLeaderless());
       List<Integer> voters = isWaiting ? context.log(pod).voters() : List.of();
@@ -53,7 +53,7 @@ record KafkaProblems(
           .toList();
       if (!missing.isEmpty() && missing.size() * 2 >= voters.size()) {
         return Optional.of(Causes.of(
-                context, "missing voters", voters.size(), Phrase.nounWithNames("node", missing))
+                context, "missing voters", voters.size(), NameLists.nounWithNames("node", missing))
             .withPods(controllers.all()));
       }
     }
@@ -80,7 +80,7 @@ record KafkaProblems(
     List<String> others =
         controllers.all().stream().filter(pod -> !empty.contains(pod)).toList();
     return Optional.of(
-        Causes.of(context, "lost disks", empty.size(), all, Phrase.of(others)).withPods(empty));
+        Causes.of(context, "lost disks", empty.size(), all, NameLists.joinNames(others)).withPods(empty));
   }
 
   /**
@@ -91,12 +91,12 @@ record KafkaProblems(
   List<Problem> findProblems(List<String> starting) {
     List<Problem> problems = new ArrayList<>();
     diagnoseQuorum(starting).ifPresent(problems::add);
-    scaleUpInProgress()
+    diagnoseScaleUpProgress()
         .ifPresentOrElse(problems::add, () -> problems.addAll(diagnoseDynamicSettings()));
     moves.diagnosePartitionsOnRemovedBrokers().ifPresent(problems::add);
     diagnoseUnavailablePartitions(
             "offline",
-            each -> !each.hasLeader() && !moves.needsRevert(each),
+            each -> !each.hasLeader() && !moves.isOnlyOnRemovedBrokers(each),
             Partition::leaderCandidates,
             starting)
         .ifPresent(problems::add);
@@ -120,12 +120,12 @@ record KafkaProblems(
     boolean isTight =
         partitions.stream().anyMatch(each -> each.replicationFactor() == each.minIsr());
     Problem problem = Causes.of(
-            context, cause, Phrase.of(Partition.names(partitions)), Phrase.of(names))
+            context, cause, NameLists.joinNames(Partition.names(partitions)), NameLists.joinNames(names))
         .withRule(isSingle ? "KK3503" : isTight ? "KK3501" : "");
     return Optional.of(
         starting.containsAll(names)
             ? problem.withHelp(
-                "wait for " + Phrase.of(names)
+                "wait for " + NameLists.joinNames(names)
                     + " to start. To survive a restart, a topic needs one more replica than min.insync.replicas")
             : problem);
   }
@@ -134,7 +134,7 @@ record KafkaProblems(
    * Reports a scale-up in progress. The cluster first adds the new controllers as voters, then
    * replicates partitions, and finally raises {@code min.insync.replicas}.
    */
-  private Optional<Problem> scaleUpInProgress() {
+  private Optional<Problem> diagnoseScaleUpProgress() {
     int all = controllers.all().size();
     boolean isCopying = kafka.options().stream()
         .anyMatch(option -> option.name().equals("min.insync.replicas")
@@ -153,7 +153,7 @@ record KafkaProblems(
 
   private boolean replicatesTopics() {
     ManifestModel bundle = context.committed().bundle();
-    return bundle.clusters().stream().anyMatch(bundle::replicatesTopics);
+    return bundle.clusters().stream().anyMatch(bundle::provisionerAddsMissingReplicas);
   }
 
   /**
@@ -177,7 +177,7 @@ record KafkaProblems(
    * Reports brokers with out-of-sync replicas, for example while they catch up after a restart or a
    * disk replacement.
    */
-  List<Problem> outOfSyncBrokers() {
+  List<Problem> diagnoseOutOfSyncBrokers() {
     Map<Integer, Integer> numbers = new TreeMap<>();
     for (Partition each : kafka.underReplicatedPartitions()) {
       each.outOfSyncReplicas().forEach(id -> numbers.merge(id, 1, Integer::sum));
@@ -185,11 +185,11 @@ record KafkaProblems(
     List<Problem> problems = new ArrayList<>();
     // Skip removed brokers: the provisioner moves their replicas to other brokers, and that move is
     // reported separately.
-    numbers.keySet().removeAll(moves.moves().declared().removed());
+    numbers.keySet().removeAll(moves.moves().declaredState().removedBrokers());
     numbers.forEach((id, number) -> {
       String of = number + " of " + kafka.partitions().size() + " partitions";
-      String pod = context.committed().nameOf(id);
-      boolean isLong = context.pods().stream()
+      String pod = context.committed().podNameOf(id);
+      boolean isLong = context.kafkaPods().stream()
           .anyMatch(each -> each.name().equals(pod) && context.isOlderThan(each.readySince(), 60));
       problems.add(
           context.committed().node(id).isEmpty()
@@ -204,7 +204,7 @@ record KafkaProblems(
       List<Partition> partitions, Function<Partition, List<Integer>> brokers) {
     return context
         .committed()
-        .namesOf(partitions.stream().flatMap(each -> brokers.apply(each).stream()));
+        .podNamesOf(partitions.stream().flatMap(each -> brokers.apply(each).stream()));
   }
 
   /**
@@ -216,10 +216,10 @@ record KafkaProblems(
     List<String> names = kafka.isLeaderless()
         ? controllers.all()
         : brokerNames(kafka.underReplicatedPartitions(), Partition::outOfSyncReplicas);
-    return context.pods().stream()
+    return context.kafkaPods().stream()
         .filter(pod -> pod.isReady() && names.contains(pod.name()))
         .flatMap(pod -> pod.runningContainer().stream()
-            .flatMap(each -> context.warnings(context.log(pod)).stream()
+            .flatMap(each -> context.relevantWarnings(context.log(pod)).stream()
                 .limit(1)
                 .map(words -> problems.diagnoseLoggedWarning(pod, each, words)))
             .map(each -> each.withPods(List.of(pod.name()), "cannot replicate or vote")))
@@ -268,8 +268,8 @@ record KafkaProblems(
         .toList();
   }
 
-  private Stream<Problem> diagnoseOverriddenSetting(KafkaNode node, LiveOption option) {
-    return node.declared().value(option.name()).stream()
+  private Stream<Problem> diagnoseOverriddenSetting(KafkaNode node, DynamicBrokerSetting option) {
+    return node.declaredConfig().value(option.name()).stream()
         .filter(committed -> !committed.equals(option.value()))
         .map(committed -> Problem.warning(option.name() + " is " + option.value()
                 + " in the running cluster, committed is " + committed
@@ -278,7 +278,7 @@ record KafkaProblems(
             .withRule(option.name().equals("min.insync.replicas") ? "KK9510" : ""));
   }
 
-  private String alterConfigCommand(LiveOption option, String value) {
+  private String alterConfigCommand(DynamicBrokerSetting option, String value) {
     String arguments = "--alter --entity-type brokers"
         + (option.broker().isEmpty() ? " --entity-default" : " --entity-name " + option.broker())
         + " --add-config " + option.name() + "=" + value;

@@ -32,10 +32,10 @@ record KafkaState(
     boolean isLeaderless,
     int voters,
     Topics topics,
-    List<Registration> brokers,
+    List<BrokerRegistration> brokers,
     List<Integer> stoppedBrokers,
     LogDirs logDirs,
-    List<LiveOption> options,
+    List<DynamicBrokerSetting> options,
     DnsState dnsState,
     String clientError,
     boolean isSlow,
@@ -52,35 +52,35 @@ record KafkaState(
     UNKNOWN
   }
 
-  private static final String RESOLVED = "Host names resolve.";
+  private static final String DNS_RESOLVED_MESSAGE = "Host names resolve.";
 
   /**
    * Matches the errors for an unresponsive DNS server, which vary with the image's C library. Does
    * not match unknown host errors, which are normal while a pod is down.
    */
-  private static final Pattern UNRESOLVED =
+  private static final Pattern DNS_FAILURE_MESSAGE =
       Pattern.compile("Temporary failure in name resolution|: Try again|No resolvable bootstrap");
 
   private static final Pattern LEADER = Pattern.compile("(?m)^LeaderId:\\s+(-?[0-9]{1,9})\\s*$");
   private static final Pattern VOTERS = Pattern.compile("(?m)^CurrentVoters:\\s+(.*)$");
 
   /** Returns the state to use when no broker can be queried. */
-  static KafkaState none() {
-    return of(QueryResult.failure(""), Map.of());
+  static KafkaState unavailable() {
+    return parse(QueryResult.failure(""), Map.of());
   }
 
   /** Parses the output of Kafka's tools, or of the inspect program, which uses the same format. */
-  static KafkaState of(QueryResult answer, Map<String, String> unreachable) {
+  static KafkaState parse(QueryResult answer, Map<String, String> unreachable) {
     String text = answer.text();
     Matcher leader = LEADER.matcher(text);
     boolean isAnswered = leader.find();
     int id = isAnswered ? Integer.parseInt(leader.group(1)) : -1;
     Matcher voters = VOTERS.matcher(text);
-    Topics topics = Topics.of(text);
-    List<Registration> brokers = Registration.parseAll(text);
+    Topics topics = Topics.parse(text);
+    List<BrokerRegistration> brokers = BrokerRegistration.parseAll(text);
 
     String error = text + "\n" + answer.error();
-    boolean isUnresolved = UNRESOLVED.matcher(error).find();
+    boolean isUnresolved = DNS_FAILURE_MESSAGE.matcher(error).find();
     Optional<String> thrown = isAnswered ? Optional.empty() : new FailureLog(error).rootCause();
     // A timeout after the topics were listed means that the broker is waiting for the active
     // controller.
@@ -95,16 +95,16 @@ record KafkaState(
         id < 0 ? Topics.UNKNOWN : topics,
         brokers,
         brokers.isEmpty()
-            ? Registration.parseObserverIds(text)
+            ? BrokerRegistration.parseObserverIds(text)
             : brokers.stream()
-                .filter(Registration::isFenced)
-                .map(Registration::id)
+                .filter(BrokerRegistration::isFenced)
+                .map(BrokerRegistration::id)
                 .toList(),
-        LogDirs.of(text),
-        LiveOption.parseAll(id < 0 ? "" : text),
+        LogDirs.parse(text),
+        DynamicBrokerSetting.parseAll(id < 0 ? "" : text),
         isUnresolved
             ? DnsState.UNRESOLVED
-            : text.contains(RESOLVED) ? DnsState.RESOLVED : DnsState.UNKNOWN,
+            : text.contains(DNS_RESOLVED_MESSAGE) ? DnsState.RESOLVED : DnsState.UNKNOWN,
         isTimeout || isUnresolved ? "" : thrown.orElse(""),
         isSlow,
         hasRun
@@ -146,7 +146,7 @@ record KafkaState(
    * Returns whether the tools cannot load their own certificate or key. Other clients may still be
    * able to connect.
    */
-  boolean hasUnusableFiles() {
+  boolean hasUnusableCertificateFiles() {
     return KnownError.match("kafka", clientError, word -> "").stream()
         .anyMatch(cause -> cause.rule().equals(CertificateProblems.UNUSABLE_CERTIFICATE_RULE));
   }

@@ -15,26 +15,26 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
    * Matches the errors that the API server returns if it cannot connect to a kubelet. The wording
    * depends on the Kubernetes version.
    */
-  private static final Pattern NO_CONNECTION =
+  private static final Pattern KUBELET_UNREACHABLE_ERROR =
       Pattern.compile("error dialing backend|error sending request: ");
 
   /**
    * Queries the serving brokers in turn until one responds, because a broker may have just failed.
    */
-  KafkaState query() {
+  KafkaState queryKafkaState() {
     List<PodState> all;
     try {
-      all = committed.selectKafkaPods(StatusContext.read(queries.pods()).pods());
+      all = committed.selectKafkaPods(StatusContext.parseNamespaceObjects(queries.pods()).pods());
     } catch (ClusterUnreachableException e) {
-      return KafkaState.none();
+      return KafkaState.unavailable();
     }
     List<ToolPod> pods = all.stream()
         .filter(PodState::isServing)
         .flatMap(each -> committed.node(each.name()).filter(KafkaNode::isBroker).stream())
         .flatMap(each -> ToolPod.of(each).stream())
         .toList();
-    if (pods.isEmpty() || !Controllers.of(committed, all).mayHaveLeader()) {
-      return KafkaState.none();
+    if (pods.isEmpty() || !ControllerPods.of(committed, all).mayHaveLeader()) {
+      return KafkaState.unavailable();
     }
     QueryResult answer = QueryResult.failure("");
     Map<String, String> unreachable = new TreeMap<>();
@@ -45,10 +45,10 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
       if (!answer.isEmpty() || answer.isTimeout() || answer.error().contains("orbidden")) {
         break;
       }
-      if (NO_CONNECTION.matcher(answer.error()).find()) {
+      if (KUBELET_UNREACHABLE_ERROR.matcher(answer.error()).find()) {
         unreachable.put(pod.pod(), answer.lastError());
       }
     }
-    return KafkaState.of(answer, unreachable);
+    return KafkaState.parse(answer, unreachable);
   }
 }

@@ -21,11 +21,11 @@ import java.util.stream.IntStream;
  * documents the fields.
  */
 record KnownError(Pattern pattern, YamlNode row) {
-  private static final Pattern VALUE = Pattern.compile("\\$([1-9])");
+  private static final Pattern NUMBERED_PLACEHOLDER = Pattern.compile("\\$([1-9])");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}\"]+)}|\\$[1-9]");
-  private static final Map<String, List<KnownError>> ALL = read();
+  private static final Map<String, List<KnownError>> ERRORS_BY_SOURCE = loadKnownErrors();
 
-  private static Map<String, List<KnownError>> read() {
+  private static Map<String, List<KnownError>> loadKnownErrors() {
     Map<String, List<KnownError>> all = new HashMap<>();
     for (YamlMap.Entry source : loadTable("errors.yaml").entries()) {
       List<KnownError> errors = source.value().itemsAt().stream()
@@ -44,7 +44,7 @@ record KnownError(Pattern pattern, YamlNode row) {
    */
   static Optional<Problem> match(
       String source, String message, UnaryOperator<String> placeholders) {
-    for (KnownError error : ALL.get(source)) {
+    for (KnownError error : ERRORS_BY_SOURCE.get(source)) {
       Matcher sign = error.pattern.matcher(message);
       if (sign.find()) {
         // Each alternative of the pattern has its own groups, so skip the groups that did not
@@ -67,7 +67,7 @@ record KnownError(Pattern pattern, YamlNode row) {
    * transient.
    */
   static boolean mayBeTransient(String source, String message) {
-    return ALL.get(source).stream()
+    return ERRORS_BY_SOURCE.get(source).stream()
         .filter(each -> each.pattern.matcher(message).find())
         .findFirst()
         .map(each -> each.row.textAt("passes").equals("true"))
@@ -82,24 +82,24 @@ record KnownError(Pattern pattern, YamlNode row) {
   static Problem createProblem(
       String causeTemplate, YamlNode row, List<?> values, UnaryOperator<String> placeholders) {
     String help = row.textAt("help");
-    return Problem.error(expand(causeTemplate, values, placeholders))
-        .withHelp(expand(help, values, placeholders))
+    return Problem.error(expandTemplate(causeTemplate, values, placeholders))
+        .withHelp(expandTemplate(help, values, placeholders))
         .withRule(row.textAt("rule"))
         .withQuotedValues(PLACEHOLDER
             .matcher(causeTemplate)
             .results()
-            .map(each -> expand(each.group(), values, placeholders))
+            .map(each -> expandTemplate(each.group(), values, placeholders))
             .toList())
-        .with(row.textsAt("traits").stream().map(Trait::valueOf))
-        .with(PLACEHOLDER
+        .withTraits(row.textsAt("traits").stream().map(Trait::valueOf))
+        .withTraits(PLACEHOLDER
             .matcher(help)
             .results()
             .filter(each -> each.group(1) != null)
-            .flatMap(each -> Trait.ofPlaceholder(each.group(1).split(" ")[0])));
+            .flatMap(each -> Trait.impliedByPlaceholder(each.group(1).split(" ")[0])));
   }
 
   /** Expands {@code $1} to {@code $9} and the {@code {placeholders}} in a template. */
-  static String expand(String text, List<?> values, UnaryOperator<String> placeholders) {
+  static String expandTemplate(String text, List<?> values, UnaryOperator<String> placeholders) {
     return PLACEHOLDER
         .matcher(text)
         .replaceAll(each -> Matcher.quoteReplacement(
@@ -109,7 +109,7 @@ record KnownError(Pattern pattern, YamlNode row) {
   }
 
   private static String substituteValues(List<?> values, String text) {
-    return VALUE.matcher(text).replaceAll(each -> {
+    return NUMBERED_PLACEHOLDER.matcher(text).replaceAll(each -> {
       int number = Integer.parseInt(each.group(1));
       return Matcher.quoteReplacement(
           number <= values.size() ? values.get(number - 1).toString() : "");
@@ -119,6 +119,6 @@ record KnownError(Pattern pattern, YamlNode row) {
   static YamlMap loadTable(String name) {
     String text = Resources.readText(KnownError.class, name);
     return (YamlMap)
-        YamlReader.readOne(name, text, YamlLimits.MANIFESTS, new Findings()).orElseThrow();
+        YamlReader.readSingleDocument(name, text, YamlLimits.MANIFESTS, new Findings()).orElseThrow();
   }
 }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * list them.
  */
 record KubernetesNodes(LiveObjects objects) {
-  private static final String SELECTED = "volume.kubernetes.io/selected-node";
+  private static final String SELECTED_NODE_ANNOTATION = "volume.kubernetes.io/selected-node";
 
   boolean isKnown() {
     return !objects.ofKind("Node").isEmpty();
@@ -33,7 +33,7 @@ record KubernetesNodes(LiveObjects objects) {
         .isPresent();
   }
 
-  boolean isReporting(String name) {
+  boolean isUnreadyButReporting(String name) {
     return readyCondition(name)
         .filter(each -> each.textAt("status").equals("False"))
         .isPresent();
@@ -42,7 +42,7 @@ record KubernetesNodes(LiveObjects objects) {
   /** Returns the transition time and message of a Kubernetes node's {@code Ready} condition. */
   String readyMessage(String name) {
     return readyCondition(name)
-        .map(each -> name + " since " + Times.format(Times.of(each.textAt("lastTransitionTime")))
+        .map(each -> name + " since " + Timestamps.format(Timestamps.parse(each.textAt("lastTransitionTime")))
             + ": " + each.textAt("message"))
         .orElse("");
   }
@@ -81,16 +81,16 @@ record KubernetesNodes(LiveObjects objects) {
    * Returns the Kubernetes node that holds a PVC's volume, or empty if the volume is not tied to a
    * node.
    */
-  Optional<String> nodeOf(K8sObject claim) {
+  Optional<String> nodeOfPvc(K8sObject claim) {
     Optional<K8sObject> volume =
         objects.find("PersistentVolume", claim.node().textAt("spec", "volumeName"));
     return volume.isPresent()
-        ? new PersistentVolume(volume.get()).host()
-        : Optional.ofNullable(claim.annotations().get(SELECTED));
+        ? new PersistentVolume(volume.get()).pinnedNodeName()
+        : Optional.ofNullable(claim.annotations().get(SELECTED_NODE_ANNOTATION));
   }
 
   /** Returns the directory of a PVC's volume on its Kubernetes node, if the volume is local. */
-  Optional<String> directoryOf(K8sObject claim) {
+  Optional<String> hostDirectoryOfPvc(K8sObject claim) {
     return objects
         .find("PersistentVolume", claim.node().textAt("spec", "volumeName"))
         .map(volume -> volume.node().textAt("spec", "local", "path")

@@ -36,7 +36,7 @@ final class LiveObjects {
       return live;
     }
     Findings faults = new Findings();
-    YamlNode root = YamlReader.readOne(name, json, YamlLimits.MANIFESTS, faults).orElse(null);
+    YamlNode root = YamlReader.readSingleDocument(name, json, YamlLimits.MANIFESTS, faults).orElse(null);
     if (!(root instanceof YamlMap map) || map.at("kind") == null) {
       String why =
           faults.sorted().isEmpty() ? "" : ": " + faults.sorted().get(0).message();
@@ -52,19 +52,19 @@ final class LiveObjects {
 
   private void add(YamlMap node) {
     K8sObject object = new K8sObject(node);
-    if (object.is("Event")) {
+    if (object.hasKind("Event")) {
       Event event = Event.of(node);
       events.computeIfAbsent(event.involvedUid(), uid -> new ArrayList<>()).add(event);
       return;
     }
     objects.add(object);
-    if (object.is("Pod")) {
+    if (object.hasKind("Pod")) {
       pods.add(PodState.of(object));
     }
   }
 
   /** Returns the desired replica count of a live workload. The Kubernetes default is 1. */
-  static int replicas(K8sObject workload) {
+  static int desiredReplicas(K8sObject workload) {
     int replicas = Digits.parseOrMinusOne(workload.node().textAt("spec", "replicas"), 9);
     return replicas < 0 ? 1 : replicas;
   }
@@ -90,7 +90,7 @@ final class LiveObjects {
   }
 
   List<K8sObject> ofKind(String kind) {
-    return objects.stream().filter(each -> each.is(kind)).toList();
+    return objects.stream().filter(each -> each.hasKind(kind)).toList();
   }
 
   Optional<K8sObject> find(String kind, String name) {

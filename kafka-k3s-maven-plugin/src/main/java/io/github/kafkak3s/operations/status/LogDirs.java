@@ -38,12 +38,12 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
    * Parses the JSON line of {@code kafka-log-dirs --describe}, to which the inspect program adds
    * {@code totalBytes} and {@code usableBytes}.
    */
-  static LogDirs of(String text) {
+  static LogDirs parse(String text) {
     Map<Integer, List<Disk>> disks = new HashMap<>();
     text.lines()
         .filter(line -> line.startsWith("{") && line.contains("\"logDirs\""))
         .flatMap(line ->
-            YamlReader.readOne("log dirs", line, YamlLimits.MANIFESTS, new Findings()).stream())
+            YamlReader.readSingleDocument("log dirs", line, YamlLimits.MANIFESTS, new Findings()).stream())
         .flatMap(json -> json.itemsAt("brokers").stream())
         .forEach(broker -> disks.put(
             Digits.parseOrMinusOne(broker.textAt("broker"), 9),
@@ -69,19 +69,19 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
         : 0;
   }
 
-  private Stream<Disk> of(int broker) {
+  private Stream<Disk> disksOf(int broker) {
     return disks.getOrDefault(broker, List.of()).stream();
   }
 
-  long size(Partition partition) {
+  long largestReplicaBytes(Partition partition) {
     return partition.replicas().stream()
-        .mapToLong(id -> size(partition, id))
+        .mapToLong(id -> replicaBytes(partition, id))
         .max()
         .orElse(0);
   }
 
-  long size(Partition partition, int broker) {
-    return of(broker)
+  long replicaBytes(Partition partition, int broker) {
+    return disksOf(broker)
         .mapToLong(disk -> disk.replicas().getOrDefault(partition.name(), 0L))
         .max()
         .orElse(0);
@@ -89,7 +89,7 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
 
   /** Returns the total size of a broker's replicas. */
   long usedBytes(int broker) {
-    return of(broker)
+    return disksOf(broker)
         .flatMap(disk -> disk.replicas().values().stream())
         .mapToLong(Long::longValue)
         .sum();
@@ -100,7 +100,7 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
    * the broker, because Kafka may place a new replica on any disk.
    */
   Optional<Disk> fullestDisk(int broker) {
-    return of(broker)
+    return disksOf(broker)
         .filter(disk -> disk.total() > 0)
         .min(Comparator.comparingLong(Disk::usableBytes));
   }
@@ -111,7 +111,7 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
    */
   boolean hasRoom(int broker, Partition partition) {
     return fullestDisk(broker)
-        .map(disk -> size(partition) <= disk.usableBytes())
+        .map(disk -> largestReplicaBytes(partition) <= disk.usableBytes())
         .orElse(true);
   }
 }

@@ -19,7 +19,7 @@ record MissingPodProblems(StatusContext context) {
   }
 
   private Optional<Problem> diagnoseWorkload(Workload committed, K8sObject workload) {
-    int wanted = LiveObjects.replicas(workload);
+    int wanted = LiveObjects.desiredReplicas(workload);
     if (wanted == 0 && context.committed().replicas(committed, workload) > 0) {
       String effect = context.committed().kafkaWorkloads().contains(committed)
           ? ", so that Kafka does not run"
@@ -63,7 +63,7 @@ record MissingPodProblems(StatusContext context) {
 
   private Problem explainRejection(String message) {
     return new MissingObjectProblems(context)
-        .fromMessage(message, null)
+        .diagnoseErrorMessage(message, null)
         .or(() -> KnownError.match("api server", message, context::placeholderValue))
         .orElseThrow();
   }

@@ -11,15 +11,15 @@ import java.util.stream.Stream;
  * Reports partition moves, the obstacles that stop them, and removed brokers that still hold
  * records or are still registered.
  */
-record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
+record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves) {
   /**
    * The time, in minutes, that a new provisioner pod may take to start its first batch of partition
    * moves.
    */
-  private static final int START_MINUTES = 3;
+  private static final int FIRST_BATCH_TIMEOUT_MINUTES = 3;
 
   /** Returns the problems with partition moves and removed brokers that the user must fix. */
-  List<Problem> obstacles() {
+  List<Problem> findBlockingProblems() {
     return Stream.of(
             diagnoseLackOfDiskSpace(), diagnoseTooFewBrokers(), diagnoseStaleRegistrations())
         .flatMap(Optional::stream)
@@ -31,20 +31,20 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
    * manifests.
    */
   Optional<Problem> diagnosePartitionsOnRemovedBrokers() {
-    List<Partition> lost = kafka.partitions(this::needsRevert);
+    List<Partition> lost = kafka.partitions(this::isOnlyOnRemovedBrokers);
     return lost.isEmpty()
         ? Optional.empty()
         : Optional.of(Causes.of(
             context,
             "removed too early",
-            Phrase.of(Partition.names(lost)),
+            NameLists.joinNames(Partition.names(lost)),
             formatBrokerNames(lost, Partition::leaderCandidates)));
   }
 
-  boolean needsRevert(Partition partition) {
+  boolean isOnlyOnRemovedBrokers(Partition partition) {
     return !partition.hasLeader()
         && !partition.leaderCandidates().isEmpty()
-        && partition.leaderCandidates().stream().allMatch(context.committed()::isRemoved);
+        && partition.leaderCandidates().stream().allMatch(context.committed()::isNodeRemoved);
   }
 
   /** Reports the progress of pending partition moves, or reports that the moves have stalled. */
@@ -55,7 +55,7 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
     boolean isExpected = moves.isActive()
         || context
             .provisionerPods()
-            .anyMatch(pod -> !context.isOlderThan(pod.readySince(), START_MINUTES));
+            .anyMatch(pod -> !context.isOlderThan(pod.readySince(), FIRST_BATCH_TIMEOUT_MINUTES));
     return Optional.of(
         isExpected
             ? Causes.of(context, "moving", moves.describeProgress())
@@ -67,26 +67,26 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
   }
 
   private Optional<Problem> diagnoseLackOfDiskSpace() {
-    List<Partition> stuck = moves.blockedBy(Moves.Obstacle.NO_ROOM);
+    List<Partition> stuck = moves.partitionsBlockedBy(PendingMoves.Obstacle.NO_ROOM);
     return stuck.stream()
-        .map(kafka.logDirs()::size)
+        .map(kafka.logDirs()::largestReplicaBytes)
         .min(Comparator.naturalOrder())
         .map(size ->
-            Causes.of(context, "no room", Phrase.of(Partition.names(stuck)), Sizes.format(size)));
+            Causes.of(context, "no room", NameLists.joinNames(Partition.names(stuck)), Sizes.format(size)));
   }
 
   private Optional<Problem> diagnoseTooFewBrokers() {
-    List<Partition> stuck = moves.blockedBy(Moves.Obstacle.TOO_FEW_BROKERS);
+    List<Partition> stuck = moves.partitionsBlockedBy(PendingMoves.Obstacle.TOO_FEW_BROKERS);
     if (stuck.isEmpty()) {
       return Optional.empty();
     }
-    String names = Phrase.of(Partition.names(stuck));
+    String names = NameLists.joinNames(Partition.names(stuck));
     String leaving = formatBrokerNames(
         stuck,
-        each -> each.replicas().stream().filter(moves.declared()::isLeaving).toList());
+        each -> each.replicas().stream().filter(moves.declaredState()::isLeaving).toList());
     boolean isRemoved = stuck.stream()
         .flatMap(each -> each.replicas().stream())
-        .anyMatch(moves.declared().removed()::contains);
+        .anyMatch(moves.declaredState().removedBrokers()::contains);
     if (isRemoved || leaving.isEmpty()) {
       return Optional.of(Causes.of(context, "too few brokers", names));
     }
@@ -95,14 +95,14 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
 
   private String formatBrokerNames(
       List<Partition> partitions, Function<Partition, List<Integer>> ids) {
-    return Phrase.of(
-        context.committed().namesOf(partitions.stream().flatMap(each -> ids.apply(each).stream())));
+    return NameLists.joinNames(
+        context.committed().podNamesOf(partitions.stream().flatMap(each -> ids.apply(each).stream())));
   }
 
   private Optional<Problem> diagnoseStaleRegistrations() {
     CommittedManifests committed = context.committed();
     List<Integer> ids = kafka.stoppedBrokers().stream()
-        .filter(id -> committed.isRemoved(id) && kafka.topics().replicasOn(id) == 0)
+        .filter(id -> committed.isNodeRemoved(id) && kafka.topics().replicasOn(id) == 0)
         .toList();
     if (ids.isEmpty()) {
       return Optional.empty();
@@ -111,7 +111,7 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
         .map(id -> committed.toolCommand("kafka-cluster", "unregister", "--id " + id))
         .collect(Collectors.joining("; "));
     String brokers =
-        Phrase.nounWithNames("broker", ids.stream().map(Object::toString).toList());
+        NameLists.nounWithNames("broker", ids.stream().map(Object::toString).toList());
     Problem problem = Causes.of(context, "still registered", brokers, commands);
     return Optional.of(
         kafka.brokers().isEmpty()

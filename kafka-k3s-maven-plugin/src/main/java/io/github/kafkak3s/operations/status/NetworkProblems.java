@@ -9,8 +9,8 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.PolicyView;
-import io.github.kafkak3s.manifests.PolicyView.Block;
+import io.github.kafkak3s.manifests.NetworkPolicyEvaluator;
+import io.github.kafkak3s.manifests.NetworkPolicyEvaluator.PolicyDenial;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -33,7 +33,7 @@ record NetworkProblems(StatusContext context) {
   private static final String KIND = "NetworkPolicy";
 
   /** Matches Kafka's log messages about a Kafka node that refuses connections or drops packets. */
-  private static final Pattern NO_CONNECTION =
+  private static final Pattern CONNECTION_FAILURE_MESSAGE =
       Pattern.compile("(?:Connection to|Disconnecting from)"
           + " node ([0-9]{1,9}) .*(could not be established|setup timeout|request timeout)");
 
@@ -48,16 +48,16 @@ record NetworkProblems(StatusContext context) {
     if (pods.isEmpty() || context.live().ofKind(KIND).stream().allMatch(this::isCommitted)) {
       return Optional.empty();
     }
-    PolicyView view = livePolicies();
-    for (KafkaNode node : view.bundle().firstNodes()) {
-      Optional<Problem> problem = view.findDnsBlock(node.workload())
+    NetworkPolicyEvaluator view = livePolicyView();
+    for (KafkaNode node : view.bundle().firstNodePerWorkload()) {
+      Optional<Problem> problem = view.findDnsDenial(node.workload())
           .map(block -> createBlockedTrafficProblem(block, "DNS (port 53)")
               .withPods(pods, "cannot resolve host names"))
           .or(() -> node.listeners().stream()
               .filter(node::isInterNodeListener)
-              .map(listener -> listener.bind().port())
+              .map(listener -> listener.bindAddress().port())
               .flatMap(port -> view.bundle().kafkaWorkloads().stream()
-                  .flatMap(source -> view.findBlock(source, node.workload(), port).stream())
+                  .flatMap(source -> view.findDenial(source, node.workload(), port).stream())
                   .map(block -> createBlockedTrafficProblem(
                       block, "port " + port + " between the pods of Kafka")))
               .map(each -> each.withPods(pods, "cannot connect to the others"))
@@ -76,9 +76,9 @@ record NetworkProblems(StatusContext context) {
   /**
    * Returns a view of the committed objects combined with the live NetworkPolicies and namespaces.
    */
-  private PolicyView livePolicies() {
+  private NetworkPolicyEvaluator livePolicyView() {
     List<K8sObject> objects = new ArrayList<>(context.committed().bundle().set().objects());
-    objects.removeIf(each -> each.is(KIND) || each.is("Namespace"));
+    objects.removeIf(each -> each.hasKind(KIND) || each.hasKind("Namespace"));
     objects.addAll(context.live().ofKind(KIND));
     objects.addAll(context.nodes().objects().ofKind("Namespace"));
     // Add a placeholder namespace, which represents all namespaces that are not selected by name in
@@ -86,16 +86,16 @@ record NetworkProblems(StatusContext context) {
     objects.add(parseObject("{apiVersion: v1, kind: Namespace, metadata: {name: '-'}}"));
     List<YamlNode> nodes = objects.stream().<YamlNode>map(K8sObject::node).toList();
     ManifestSet set = ManifestSet.of("", Map.of(), Map.of("", nodes));
-    return new PolicyView(ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()));
+    return new NetworkPolicyEvaluator(ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()));
   }
 
-  List<Problem> blockedClients() {
+  List<Problem> diagnoseBlockedClients() {
     List<Service> services =
-        services().filter(each -> !each.isHeadless() && !each.isExternal()).toList();
+        kafkaServices().filter(each -> !each.isHeadless() && !each.isExternal()).toList();
     if (context.live().ofKind(KIND).isEmpty()) {
       return List.of();
     }
-    PolicyView view = livePolicies();
+    NetworkPolicyEvaluator view = livePolicyView();
     K8sObject stranger =
         parseObject("{kind: Pod, metadata: {namespace: '-'}, spec: {containers: []}}");
     boolean isClosed = services.stream()
@@ -106,7 +106,7 @@ record NetworkProblems(StatusContext context) {
     others.removeIf(this::isInKafkaNamespace);
     List<PodState> pods = new ArrayList<>(context.live().pods());
     pods.removeIf(pod -> context.committed().owner(pod).isPresent());
-    others.stream().filter(each -> each.is("Pod")).map(PodState::of).forEach(pods::add);
+    others.stream().filter(each -> each.hasKind("Pod")).map(PodState::of).forEach(pods::add);
     return services.stream()
         .flatMap(service -> pods.stream()
             .filter(pod -> isClient(pod, service, others))
@@ -116,7 +116,7 @@ record NetworkProblems(StatusContext context) {
 
   private static K8sObject parseObject(String yaml) {
     return new K8sObject((YamlMap)
-        YamlReader.readOne("", yaml, YamlLimits.MANIFESTS, new Findings()).orElseThrow());
+        YamlReader.readSingleDocument("", yaml, YamlLimits.MANIFESTS, new Findings()).orElseThrow());
   }
 
   /** Returns the namespace of the live policies, because the manifests may not set a namespace. */
@@ -125,7 +125,7 @@ record NetworkProblems(StatusContext context) {
   }
 
   private boolean isInKafkaNamespace(K8sObject object) {
-    return K8sObject.maybeSameNamespace(namespace(), object.namespace());
+    return K8sObject.mayBeSameNamespace(namespace(), object.namespace());
   }
 
   /**
@@ -141,7 +141,7 @@ record NetworkProblems(StatusContext context) {
     boolean isHere = isInKafkaNamespace(pod.object());
     boolean isOurSecret = isHere
         || objectsInOtherNamespaces.stream()
-            .noneMatch(each -> name.equals(each.labels().get(KafkaCluster.LABEL)));
+            .noneMatch(each -> name.equals(each.labels().get(KafkaCluster.CLUSTER_NAME_LABEL)));
     String domain =
         "(\\." + Pattern.quote(namespace()) + "(\\.svc[\\w.-]*)?)" + (isHere ? "?" : "");
     Pattern address =
@@ -158,20 +158,20 @@ record NetworkProblems(StatusContext context) {
    * Returns the NetworkPolicy that blocks a client. The port that the client uses is unknown, so a
    * policy is returned only if all of the Service's ports are blocked.
    */
-  private static Optional<Block> findBlockingPolicy(
-      PolicyView view, K8sObject pod, Service service) {
-    Workload source = pod.workload().orElseThrow();
+  private static Optional<PolicyDenial> findBlockingPolicy(
+      NetworkPolicyEvaluator view, K8sObject pod, Service service) {
+    Workload source = pod.asWorkload().orElseThrow();
     return findBlockingPolicy(
-        view, service, (target, port) -> view.findBlock(source, target, port));
+        view, service, (target, port) -> view.findDenial(source, target, port));
   }
 
-  private static Optional<Block> findPolicyBlockingHostNetwork(PolicyView view, Service service) {
-    return findBlockingPolicy(view, service, view::findBlockForHostNetwork);
+  private static Optional<PolicyDenial> findPolicyBlockingHostNetwork(NetworkPolicyEvaluator view, Service service) {
+    return findBlockingPolicy(view, service, view::findDenialForHostNetwork);
   }
 
-  private static Optional<Block> findBlockingPolicy(
-      PolicyView view, Service service, BiFunction<Workload, Integer, Optional<Block>> blocking) {
-    List<Block> blocks = view.bundle().kafkaWorkloads().stream()
+  private static Optional<PolicyDenial> findBlockingPolicy(
+      NetworkPolicyEvaluator view, Service service, BiFunction<Workload, Integer, Optional<PolicyDenial>> blocking) {
+    List<PolicyDenial> blocks = view.bundle().kafkaWorkloads().stream()
         .filter(service::selects)
         .limit(1)
         .flatMap(target ->
@@ -181,13 +181,13 @@ record NetworkProblems(StatusContext context) {
     return isOpen ? Optional.empty() : blocks.stream().findFirst();
   }
 
-  private Optional<Problem> diagnoseClient(PolicyView view, PodState client, Service service) {
+  private Optional<Problem> diagnoseClient(NetworkPolicyEvaluator view, PodState client, Service service) {
     if (client.object().node().textAt("spec", "hostNetwork").equals("true")) {
       // A pod always accepts connections from its own Kubernetes node, so report a host-network
       // client only if some Kafka pod runs on another node.
       return findPolicyBlockingHostNetwork(view, service)
           .filter(block ->
-              !context.pods(pod -> !pod.nodeName().equals(client.nodeName())).isEmpty())
+              !context.kafkaPods(pod -> !pod.nodeName().equals(client.nodeName())).isEmpty())
           .map(block -> Causes.of(
                   context, "blocked host network", block.policy().object().name())
               .withPods(List.of(client.name())));
@@ -202,13 +202,13 @@ record NetworkProblems(StatusContext context) {
       boolean isOurs =
           context.committed().isGenerated() && isCommitted(block.policy().object());
       return isOurs && block.direction().equals("ingress")
-          ? problem.withHelp(add + CommittedManifests.APPLY_EDIT)
+          ? problem.withHelp(add + CommittedManifests.APPLY_EDIT_ADVICE)
           : problem;
     });
   }
 
   /** Returns the committed Services whose selector matches a Kafka pod. */
-  private Stream<Service> services() {
+  private Stream<Service> kafkaServices() {
     ManifestModel bundle = context.committed().bundle();
     return bundle.kafkaWorkloads().stream()
         .flatMap(each -> bundle.servicesOf(each).stream())
@@ -216,8 +216,8 @@ record NetworkProblems(StatusContext context) {
   }
 
   /** Reports Services that are missing or cannot route connections to a Kafka pod. */
-  List<Problem> serviceProblems() {
-    return services()
+  List<Problem> diagnoseServices() {
+    return kafkaServices()
         .flatMap(each -> context.isMissing("Service", each.name())
             ? Stream.of(
                 new MissingObjectProblems(context).diagnoseMissingObject("Service", each.name()))
@@ -235,7 +235,7 @@ record NetworkProblems(StatusContext context) {
     return service.type().equals("LoadBalancer")
             && live.node().itemsAt("status", "loadBalancer", "ingress").isEmpty()
         ? Optional.of(Causes.of(context, "no external IP", live.name())
-            .withSeverity(context.isNew(live, 2) ? Severity.WARNING : Severity.ERROR))
+            .withSeverity(context.wasCreatedWithin(live, 2) ? Severity.WARNING : Severity.ERROR))
         : Optional.empty();
   }
 
@@ -254,12 +254,12 @@ record NetworkProblems(StatusContext context) {
     for (PodState pod : settled) {
       context
           .log(pod)
-          .matchesSince(context.time().minusSeconds(60), NO_CONNECTION)
+          .matchesSince(context.time().minusSeconds(60), CONNECTION_FAILURE_MESSAGE)
           // Ignore request timeouts if Kafka did not answer the status query either, because the
           // Kafka nodes may only be overloaded.
           .filter(
               line -> kafka.leader().isPresent() || !line.match().group(2).startsWith("request"))
-          .map(line -> context.committed().nameOf(Integer.parseInt(line.match().group(1))))
+          .map(line -> context.committed().podNameOf(Integer.parseInt(line.match().group(1))))
           .filter(
               target -> !target.equals(pod.name()) && PodState.names(settled).contains(target))
           .forEach(
@@ -267,13 +267,13 @@ record NetworkProblems(StatusContext context) {
     }
     int most = sources.values().stream().mapToInt(Set::size).max().orElse(0);
     sources.values().removeIf(each -> each.size() < most);
-    String targets = Phrase.of(List.copyOf(sources.keySet()));
+    String targets = NameLists.joinNames(List.copyOf(sources.keySet()));
     return sources.values().stream()
         .map(pods -> Causes.of(context, "unreachable", targets).withPods(List.copyOf(pods)))
         .reduce(Problem::merge);
   }
 
-  private Problem createBlockedTrafficProblem(Block block, String description) {
+  private Problem createBlockedTrafficProblem(PolicyDenial block, String description) {
     return Causes.of(
         context, "blocked", block.policy().object().name(), description, block.direction());
   }

@@ -45,7 +45,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
   /** Returns the matching unready pods, grouped by Kubernetes node. */
   private Map<String, List<String>> unreadyPodsByNode(Predicate<PodState> filter) {
     Map<String, List<String>> byNode = new TreeMap<>();
-    for (PodState pod : context.pods(each -> !each.isReady() && filter.test(each))) {
+    for (PodState pod : context.kafkaPods(each -> !each.isReady() && filter.test(each))) {
       String node = context.nodeOf(pod).orElse("");
       byNode.computeIfAbsent(node, key -> new ArrayList<>()).add(pod.name());
     }
@@ -57,13 +57,13 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
    * a failed node.
    */
   private List<Problem> diagnoseUnreachableNodes() {
-    List<PodState> pods = context.pods(pod -> kafka.unreachable().containsKey(pod.name()));
+    List<PodState> pods = context.kafkaPods(pod -> kafka.unreachable().containsKey(pod.name()));
     if (pods.isEmpty()) {
       return List.of();
     }
     List<String> nodes =
         pods.stream().map(PodState::nodeName).distinct().sorted().toList();
-    String subject = Placeholders.nodesWithVerb(nodes, "does", "do");
+    String subject = PlaceholderResolver.nodesWithVerb(nodes, "does", "do");
     return List.of(Causes.of(context, "unreachable node", subject)
         .withPods(PodState.names(pods))
         .withEvidence(pods.stream().map(pod -> kafka.unreachable().get(pod.name()))));
@@ -74,7 +74,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
     for (String pressure : List.of("DiskPressure", "MemoryPressure", "PIDPressure")) {
       List<String> nodes = context.nodes().nodesWithCondition(pressure);
       List<PodState> pods =
-          context.pods(pod -> context.nodeOf(pod).filter(nodes::contains).isPresent());
+          context.kafkaPods(pod -> context.nodeOf(pod).filter(nodes::contains).isPresent());
       List<PodState> evicted = pods.stream()
           .filter(pod -> pod.isEvicted() || pod.nodeName().isEmpty())
           .toList();
@@ -99,13 +99,13 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
    */
   private Problem diagnoseUnreadyNodes(List<String> names) {
     boolean isOne = names.size() == 1;
-    boolean isSilent = names.stream().noneMatch(context.nodes()::isReporting);
-    boolean isDeleted = context.pods().stream()
+    boolean isSilent = names.stream().noneMatch(context.nodes()::isUnreadyButReporting);
+    boolean isDeleted = context.kafkaPods().stream()
         .anyMatch(pod -> pod.isTerminating() && names.contains(pod.nodeName()));
     return Causes.of(
             context,
             isSilent ? "node down" : "node not ready",
-            Phrase.nounWithNames("Node", names) + (isOne ? " is" : " are"),
+            NameLists.nounWithNames("Node", names) + (isOne ? " is" : " are"),
             isOne ? "it" : "one of them",
             isDeleted ? ". Until then, deleted pods are stuck in Terminating" : "",
             isOne ? "it is" : "they are")

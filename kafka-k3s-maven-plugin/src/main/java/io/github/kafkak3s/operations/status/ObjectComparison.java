@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * but reports extra ConfigMap keys.
  */
 final class ObjectComparison {
-  private static final Set<String> PARTS = Set.of("spec", "data", "binaryData");
+  private static final Set<String> COMPARED_FIELDS = Set.of("spec", "data", "binaryData");
 
   /** The merge keys that identify list items. */
   private static final List<String> MERGE_KEYS =
@@ -46,18 +46,18 @@ final class ObjectComparison {
    *
    * @param catalogue the catalogue of Kafka settings, used to hide password values
    */
-  static List<FieldDifference> of(
+  static List<FieldDifference> findDifferences(
       K8sObject committed, YamlNode otherVersion, Optional<OptionCatalogue> catalogue) {
     ObjectComparison comparison = new ObjectComparison(committed, catalogue);
     for (YamlMap.Entry part : committed.node().entries()) {
-      if (PARTS.contains(part.name())) {
+      if (COMPARED_FIELDS.contains(part.name())) {
         comparison.compare(List.of(part.name()), part.value(), otherVersion.at(part.name()));
       }
     }
-    if (committed.is("ConfigMap") && otherVersion.at("data") instanceof YamlMap data) {
+    if (committed.hasKind("ConfigMap") && otherVersion.at("data") instanceof YamlMap data) {
       data.byName().keySet().stream()
           .filter(key -> committed.node().at("data", key) == null)
-          .forEach(key -> comparison.add(List.of(key), "there", ""));
+          .forEach(key -> comparison.addDifference(List.of(key), "there", ""));
     }
     return List.copyOf(comparison.found);
   }
@@ -74,7 +74,7 @@ final class ObjectComparison {
       compareLists(path, list.items(), live == null ? List.of() : live.itemsAt());
     } else if (expected instanceof YamlScalar scalar && !scalar.isNull()) {
       String value = live == null ? "" : live.textAt();
-      if (!isSame(scalar.text(), value)) {
+      if (!areValuesEqual(scalar.text(), value)) {
         compareTexts(path, scalar.text(), value);
       }
     }
@@ -89,17 +89,17 @@ final class ObjectComparison {
           if (liveItems.containsKey(name)) {
             compare(appendToPath(path, name), value, liveItems.get(name));
           } else {
-            add(appendToPath(path, name), "", "there");
+            addDifference(appendToPath(path, name), "", "there");
           }
         });
         liveItems.keySet().stream()
             .filter(name -> !expectedItems.containsKey(name))
-            .forEach(name -> add(appendToPath(path, name), "there", ""));
+            .forEach(name -> addDifference(appendToPath(path, name), "there", ""));
         return;
       }
     }
     if (expected.size() != live.size()) {
-      add(path, "", "");
+      addDifference(path, "", "");
       return;
     }
     for (int i = 0; i < expected.size(); i++) {
@@ -121,7 +121,7 @@ final class ObjectComparison {
   /**
    * Compares two values. The API server normalizes quantities, so {@code 1000m} equals {@code 1}.
    */
-  private static boolean isSame(String expected, String live) {
+  private static boolean areValuesEqual(String expected, String live) {
     if (expected.equals(live)) {
       return true;
     }
@@ -133,19 +133,19 @@ final class ObjectComparison {
   private void compareTexts(List<String> path, String expected, String live) {
     String key = path.get(path.size() - 1);
     if (path.get(0).equals("data") && key.endsWith(".properties")) {
-      compareOptions(
+      compareKafkaSettings(
           PropertiesText.parse(expected).toMap(), PropertiesText.parse(live).toMap());
       return;
     }
     boolean isShown = SHOWN_FIELDS.contains(key) || expected.matches("true|false|[0-9]{1,9}");
-    add(path, isShown ? live : "", isShown ? expected : "");
+    addDifference(path, isShown ? live : "", isShown ? expected : "");
   }
 
   /**
    * Compares two sets of Kafka settings. A difference is identified by the setting name alone,
    * without the file name, because the files of several Kafka nodes usually differ in the same way.
    */
-  private void compareOptions(Map<String, String> expected, Map<String, String> live) {
+  private void compareKafkaSettings(Map<String, String> expected, Map<String, String> live) {
     Set<String> options = new LinkedHashSet<>(expected.keySet());
     options.addAll(live.keySet());
     for (String option : options) {
@@ -156,15 +156,15 @@ final class ObjectComparison {
             .flatMap(all -> all.findBrokerProperty(option))
             .map(known -> !known.isPassword())
             .orElse(false);
-        add(List.of(option), isShown ? liveValue : "", isShown ? expectedValue : "");
+        addDifference(List.of(option), isShown ? liveValue : "", isShown ? expectedValue : "");
       }
     }
   }
 
-  private void add(List<String> path, String live, String expected) {
+  private void addDifference(List<String> path, String live, String expected) {
     List<String> steps = new ArrayList<>(path);
     steps.removeIf(step -> step.equals("spec") || step.equals("template"));
-    if (PARTS.contains(path.get(0)) && !path.get(0).equals("spec")) {
+    if (COMPARED_FIELDS.contains(path.get(0)) && !path.get(0).equals("spec")) {
       steps.remove(0);
     }
     found.add(new FieldDifference(

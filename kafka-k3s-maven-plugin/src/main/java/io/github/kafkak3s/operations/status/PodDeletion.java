@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 record PodDeletion(StatusContext context) {
   /** How long a pod that is neither failing nor serving is assumed to be starting normally. */
-  private static final int START_MINUTES = 5;
+  private static final int NORMAL_STARTUP_MINUTES = 5;
 
   /**
    * Returns the command that deletes the first pod that can be deleted safely, or the reason why no
@@ -45,8 +45,8 @@ record PodDeletion(StatusContext context) {
       return obstacle.get();
     }
     List<String> claims = context
-        .claimsOf(pod)
-        .filter(claim -> !PodState.isDeleted(claim))
+        .pvcsOf(pod)
+        .filter(claim -> !PodState.isBeingDeleted(claim))
         .map(K8sObject::name)
         .toList();
     String first = claims.isEmpty() ? "" : deletePvcsCommand(claims) + " --wait=false; ";
@@ -76,11 +76,11 @@ record PodDeletion(StatusContext context) {
   /** Returns instructions for a rolling restart. */
   String rollingRestartAdvice() {
     String restart = context.committed().isGenerated()
-        ? "set restart to a new value" + CommittedManifests.APPLY_EDIT
+        ? "set restart to a new value" + CommittedManifests.APPLY_EDIT_ADVICE
         : context.committed().kafkaWorkloads().stream()
             .map(each -> restartCommand(each.object()))
             .collect(Collectors.joining("; "));
-    return context.pods().stream()
+    return context.kafkaPods().stream()
         .filter(PodState::isReady)
         .flatMap(pod ->
             deletionImpact(pod).map(loss -> waitAdvice(pod, loss) + ". Later, " + restart).stream())
@@ -93,7 +93,7 @@ record PodDeletion(StatusContext context) {
    * uses a field manager whose changes Flux does not revert.
    */
   String restartCommand(K8sObject workload) {
-    boolean isFlux = GitOps.of(context.live()).filter(GitOps::isFlux).isPresent();
+    boolean isFlux = GitOpsOwner.detect(context.live()).filter(GitOpsOwner::isFlux).isPresent();
     return context.kubectlCommand("rollout restart " + workload.kind().toLowerCase(Locale.ROOT)
         + "/" + workload.name() + (isFlux ? " --field-manager=flux-client-side-apply" : ""));
   }
@@ -108,23 +108,23 @@ record PodDeletion(StatusContext context) {
         .mountedCertificate()
         .filter(each -> each.getNotAfter().toInstant().isAfter(context.time()))
         .isPresent();
-    if (context.pods().stream().allMatch(PodState::reloadsCertificates)) {
+    if (context.kafkaPods().stream().allMatch(PodState::reloadsCertificates)) {
       return (isRenewed ? "the Secret is renewed; wait" : "renew it")
           + CertificateProblems.NO_RESTART_HINT;
     }
     Instant end = expiry.orElse(Instant.MAX);
-    Instant renewed = context.pods(pod -> isBroker(pod) && pod.isServing()).stream()
+    Instant renewed = context.kafkaPods(pod -> isBroker(pod) && pod.isServing()).stream()
         .flatMap(pod -> pod.runningSince().stream())
         .filter(end::isBefore)
         .min(Comparator.naturalOrder())
         .orElse(Instant.MAX);
-    List<PodState> old = context.pods(pod -> pod.runningSince()
+    List<PodState> old = context.kafkaPods(pod -> pod.runningSince()
         .filter(start -> start.isBefore(isBroker(pod) ? end : renewed))
         .isPresent());
     return isRenewed
         ? "the Secret is renewed; " + simultaneousRestartAdvice(old)
         : "renew it, then "
-            + simultaneousRestartAdvice(old.isEmpty() ? context.pods(PodState::isServing) : old);
+            + simultaneousRestartAdvice(old.isEmpty() ? context.kafkaPods(PodState::isServing) : old);
   }
 
   /**
@@ -161,7 +161,7 @@ record PodDeletion(StatusContext context) {
         .flatMap(each -> context.live().podsOf(each).stream())
         .max(Comparator.comparing(PodState::ordinal))
         .filter(last -> last.isReady()
-            && problem.has(Trait.EDITS_MANIFESTS)
+            && problem.hasTrait(Trait.EDITS_MANIFESTS)
             && context.committed().isGenerated())
         .flatMap(last -> deletionImpact(last)
             .map(loss -> problem.withHelp(problem.help() + ". The rolling update stops "
@@ -183,9 +183,9 @@ record PodDeletion(StatusContext context) {
       return Optional.empty();
     }
     boolean isStarting = pod.runningContainer().isPresent()
-        ? !context.isOlderThan(pod.runningSince(), START_MINUTES)
-        : context.isNew(pod.object(), START_MINUTES);
-    boolean isWell = context.warnings(context.log(pod)).stream()
+        ? !context.isOlderThan(pod.runningSince(), NORMAL_STARTUP_MINUTES)
+        : context.wasCreatedWithin(pod.object(), NORMAL_STARTUP_MINUTES);
+    boolean isWell = context.relevantWarnings(context.log(pod)).stream()
         .allMatch(each -> KnownError.mayBeTransient("kafka", each));
     if (!pod.isServing() && isStarting && isWell) {
       return Optional.of("its startup begins again");
@@ -193,14 +193,14 @@ record PodDeletion(StatusContext context) {
     if (!pod.isServing()) {
       // The pod serves no clients, but its vote may be needed to keep the leader.
       return pod.runningContainer().isPresent() && context.hasLeader()
-          ? majorityLoss(pod)
+          ? describeQuorumLoss(pod)
           : Optional.empty();
     }
-    return majorityLoss(pod).or(() -> describeReplicaRisk(pod)).or(() -> replacementFailure(pod));
+    return describeQuorumLoss(pod).or(() -> describeReplicaRisk(pod)).or(() -> findReasonReplacementWouldFail(pod));
   }
 
-  private Optional<String> majorityLoss(PodState pod) {
-    Controllers controllers = context.controllers();
+  private Optional<String> describeQuorumLoss(PodState pod) {
+    ControllerPods controllers = context.controllers();
     int all = controllers.all().size();
     long others =
         controllers.ready().stream().filter(each -> !each.equals(pod.name())).count();
@@ -216,9 +216,9 @@ record PodDeletion(StatusContext context) {
             && !each.outOfSyncReplicas().isEmpty()
             && each.inSync().size() <= each.minIsr());
     if (!needed.isEmpty()) {
-      return Optional.of("too few replicas of " + Phrase.of(needed) + " are in sync");
+      return Optional.of("too few replicas of " + NameLists.joinNames(needed) + " are in sync");
     }
-    return context.pods().stream()
+    return context.kafkaPods().stream()
         .filter(other -> context.kafka().leader().isEmpty() && !other.isReady())
         .filter(other -> !other.equals(pod) && isBroker(other) && isBroker(pod))
         .findFirst()
@@ -229,7 +229,7 @@ record PodDeletion(StatusContext context) {
    * Returns why a pod's replacement would not become ready if the pod were deleted now, or empty if
    * no reason is known.
    */
-  private Optional<String> replacementFailure(PodState pod) {
+  private Optional<String> findReasonReplacementWouldFail(PodState pod) {
     if (context.kafka().hasTlsError()) {
       return Optional.of("its replacement would not start with the current Secret");
     }

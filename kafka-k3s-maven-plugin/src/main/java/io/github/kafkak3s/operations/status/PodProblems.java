@@ -17,14 +17,14 @@ record PodProblems(StatusContext context) {
     // Skip terminating pods unless they were evicted, because a deleted pod also enters the Failed
     // phase when Kafka exits on the signal.
     if (pod.phase().equals("Failed") && (!pod.isTerminating() || pod.isEvicted())) {
-      return withPod(pod, diagnoseStoppedPod(pod), "will be recreated");
+      return withAffectedPod(pod, diagnoseStoppedPod(pod), "will be recreated");
     }
     if (pod.nodeName().isEmpty()) {
-      return withPod(
+      return withAffectedPod(
           pod, new SchedulingProblems(context).diagnoseUnscheduledPod(pod), "cannot be scheduled");
     }
     if (pod.isTerminating()) {
-      return withPod(
+      return withAffectedPod(
           pod,
           diagnoseTerminatingPod(pod),
           willBeRecreated(pod)
@@ -32,7 +32,7 @@ record PodProblems(StatusContext context) {
               : "will not be replaced, as committed");
     }
     for (ContainerState container : pod.containers()) {
-      if (!container.isDone()) {
+      if (!container.isReadyOrCompleted()) {
         return diagnoseUnreadyPod(pod, container);
       }
     }
@@ -50,7 +50,7 @@ record PodProblems(StatusContext context) {
           || end.map(each -> each.reason().equals("OOMKilled")).orElse(false);
       if (!container.isInit() && end.isPresent() && isRecurring) {
         return diagnoseContainerFailure(pod, container, end.get())
-            .map(each -> withPod(
+            .map(each -> withAffectedPod(
                 pod,
                 each.withSeverity(Severity.WARNING),
                 "restarted for this reason, and may again"));
@@ -58,7 +58,7 @@ record PodProblems(StatusContext context) {
     }
     return new VolumeProblems(context)
         .diagnoseVolumes(pod)
-        .map(each -> withPod(pod, each, "will lose the disk at the next restart"));
+        .map(each -> withAffectedPod(pod, each, "will lose the disk at the next restart"));
   }
 
   /**
@@ -72,7 +72,7 @@ record PodProblems(StatusContext context) {
     }
     Problem problem = new ProcessProblems(context).diagnoseFailure(pod, container, termination);
     boolean isReplaced =
-        Stream.concat(problem.facts().quoted().stream(), problem.evidence().stream())
+        Stream.concat(problem.facts().quotedValues().stream(), problem.evidence().stream())
                 .anyMatch(FailureLog::isTlsError)
             && context.hasNewerCertificate(pod, termination);
     if (!problem.rule().equals(CertificateProblems.UNUSABLE_CERTIFICATE_RULE) && !isReplaced) {
@@ -96,19 +96,19 @@ record PodProblems(StatusContext context) {
         .withEvidence(termination.finishedAt().orElse(Instant.MIN), problem.cause()));
   }
 
-  private static Problem withPod(PodState pod, Problem problem, String effect) {
+  private static Problem withAffectedPod(PodState pod, Problem problem, String effect) {
     return problem.withPods(List.of(pod.name()), effect);
   }
 
   /** Returns whether the StatefulSet will recreate the pod. */
   private boolean willBeRecreated(PodState pod) {
-    return context.workloadOf(pod).flatMap(K8sObject::workload).stream()
+    return context.workloadOf(pod).flatMap(K8sObject::asWorkload).stream()
         .allMatch(
-            each -> pod.ordinal() < each.firstOrdinal() + LiveObjects.replicas(each.object()));
+            each -> pod.ordinal() < each.firstOrdinal() + LiveObjects.desiredReplicas(each.object()));
   }
 
   private Problem diagnoseTerminatingPod(PodState pod) {
-    return context.isOverdue(pod)
+    return context.isTerminationOverdue(pod)
         ? Causes.of(context, "stuck in Terminating", pod.nodeName())
         : Causes.of(context, "terminating");
   }
@@ -124,23 +124,23 @@ record PodProblems(StatusContext context) {
 
   private Problem diagnosePodSetup(PodState pod) {
     Problem problem = new StartProblems(context).diagnoseStartFailure(pod);
-    return withPod(pod, problem, problem.isError() ? CANNOT_START : "cannot run yet");
+    return withAffectedPod(pod, problem, problem.isError() ? CANNOT_START : "cannot run yet");
   }
 
   private Problem diagnoseUnreadyPod(PodState pod, ContainerState container) {
     StartProblems start = new StartProblems(context);
     Optional<Problem> image = start.diagnoseImagePull(pod, container);
     if (image.isPresent()) {
-      return withPod(pod, image.get(), CANNOT_START);
+      return withAffectedPod(pod, image.get(), CANNOT_START);
     }
     String waiting = container.waitingReason();
     Optional<Termination> failure = container.failure();
-    boolean isSetUp = container.isBeingSetUp();
+    boolean isSetUp = container.isAwaitingFirstStart();
     if (isSetUp && failure.isEmpty()) {
       return diagnosePodSetup(pod);
     }
     if (!isSetUp && !waiting.isEmpty() && !waiting.equals("CrashLoopBackOff")) {
-      return withPod(
+      return withAffectedPod(
           pod,
           start.diagnoseStartFailure(pod, container, container.waitingMessage()),
           CANNOT_START);
@@ -148,12 +148,12 @@ record PodProblems(StatusContext context) {
     Optional<Problem> failed =
         failure.flatMap(end -> diagnoseContainerFailure(pod, container, end));
     if (failed.isPresent()) {
-      return withPod(pod, failed.get(), "cannot run");
+      return withAffectedPod(pod, failed.get(), "cannot run");
     }
     if (!container.isInit()) {
       return diagnoseFailingReadiness(pod);
     }
-    return withPod(
+    return withAffectedPod(
         pod, diagnoseRunningInitContainer(pod, container), "cannot run before it has completed");
   }
 
@@ -165,7 +165,7 @@ record PodProblems(StatusContext context) {
     String last = context.log(pod, container, false).lastLine().orElse("").replaceFirst("\\.$", "");
     if (last.contains(" cannot form a new cluster")) {
       return new ErrorContext(context, pod, container.name())
-          .explain("kafka", last)
+          .matchKnownError("kafka", last)
           .orElseThrow();
     }
     String what = last.startsWith(pod.name() + " ")
@@ -179,13 +179,13 @@ record PodProblems(StatusContext context) {
 
   private Problem diagnoseFailingReadiness(PodState pod) {
     Problem problem = pod.containers().stream()
-        .filter(each -> !each.isInit() && !each.isDone())
+        .filter(each -> !each.isInit() && !each.isReadyOrCompleted())
         .findFirst()
         .map(container -> new ProcessProblems(context).diagnoseUnreadyContainer(pod, container))
         .orElseGet(() -> Problem.warning("All containers are ready, but the pod is not")
             .withEvidence(PodState.conditionMessage(pod.object(), "Ready").orElse("")));
     String but = problem.isInfo() ? "should not be stopped yet" : "cannot get in sync";
-    return withPod(
+    return withAffectedPod(
         pod,
         problem,
         pod.isServing() ? "can serve clients, but " + but : "cannot serve clients yet");

@@ -5,7 +5,7 @@ import io.github.kafkak3s.core.kafka.CertificateReload;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +69,7 @@ record PodState(K8sObject object, List<ContainerState> containers) {
 
   Optional<Instant> lastTransitionTime(String condition) {
     return condition(object, condition)
-        .flatMap(each -> Times.of(each.textAt("lastTransitionTime")));
+        .flatMap(each -> Timestamps.parse(each.textAt("lastTransitionTime")));
   }
 
   /** Returns an object's condition of the given type, such as {@code Ready}. */
@@ -111,7 +111,7 @@ record PodState(K8sObject object, List<ContainerState> containers) {
   boolean reloadsCertificates() {
     return object.node().itemsAt("spec", "containers").stream()
         .flatMap(container -> container.scalarsAt("args").stream())
-        .anyMatch(word -> word.text().endsWith("=" + CertificateReload.CLASS));
+        .anyMatch(word -> word.text().endsWith("=" + CertificateReload.ENGINE_FACTORY_CLASS));
   }
 
   boolean isEvicted() {
@@ -119,11 +119,11 @@ record PodState(K8sObject object, List<ContainerState> containers) {
   }
 
   boolean isTerminating() {
-    return isDeleted(object);
+    return isBeingDeleted(object);
   }
 
   /** Returns whether an object is Terminating, that is, has a deletion timestamp. */
-  static boolean isDeleted(K8sObject object) {
+  static boolean isBeingDeleted(K8sObject object) {
     return !object.node().textAt("metadata", "deletionTimestamp").isEmpty();
   }
 
@@ -169,11 +169,11 @@ record PodState(K8sObject object, List<ContainerState> containers) {
 
   /** Returns the names of the objects of a kind that the pod requires in order to start. */
   List<String> requiredObjects(String kind) {
-    return object.workload().stream()
-        .flatMap(pod -> Reference.of(pod).stream())
+    return object.asWorkload().stream()
+        .flatMap(pod -> ObjectReference.findAllIn(pod).stream())
         .filter(each -> each.kind().equals(kind) && !each.isOptional())
-        .filter(each -> each.use() != Reference.Use.IMAGE_PULL)
-        .map(Reference::name)
+        .filter(each -> each.purpose() != ObjectReference.ReferencePurpose.IMAGE_PULL)
+        .map(ObjectReference::name)
         .distinct()
         .toList();
   }

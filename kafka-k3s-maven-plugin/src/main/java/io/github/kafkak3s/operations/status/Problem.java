@@ -34,10 +34,10 @@ public record Problem(
   /**
    * The machine-readable part of a problem.
    *
-   * @param quoted the names, values and third-party messages that appear in the problem's cause
+   * @param quotedValues the names, values and third-party messages that appear in the problem's cause
    * @param drift the differences from the committed manifests that the problem already explains
    */
-  record Facts(Set<Trait> traits, List<String> quoted, List<FieldDifference> drift) {
+  record Facts(Set<Trait> traits, List<String> quotedValues, List<FieldDifference> drift) {
     static final Facts NONE = new Facts(Set.of(), List.of(), List.of());
   }
 
@@ -91,7 +91,7 @@ public record Problem(
   Problem withEvidence(Instant time, String message) {
     return time.equals(Instant.MIN) || message.isBlank()
         ? withEvidence(message)
-        : withEvidence(Times.format(time) + ": " + message.strip());
+        : withEvidence(Timestamps.format(time) + ": " + message.strip());
   }
 
   /**
@@ -121,26 +121,26 @@ public record Problem(
     return new Problem(severity, cause, pods, effect, evidence, help, id, facts);
   }
 
-  boolean has(Trait trait) {
+  boolean hasTrait(Trait trait) {
     return facts.traits().contains(trait);
   }
 
-  Problem with(Stream<Trait> additionalTraits) {
+  Problem withTraits(Stream<Trait> additionalTraits) {
     Set<Trait> traits =
         Stream.concat(facts.traits().stream(), additionalTraits).collect(Collectors.toSet());
-    return with(new Facts(traits, facts.quoted(), facts.drift()));
+    return withFacts(new Facts(traits, facts.quotedValues(), facts.drift()));
   }
 
-  Problem with(Trait trait) {
-    return with(Stream.of(trait));
+  Problem withTrait(Trait trait) {
+    return withTraits(Stream.of(trait));
   }
 
-  private Problem with(Facts newFacts) {
+  private Problem withFacts(Facts newFacts) {
     return new Problem(severity, cause, pods, effect, evidence, help, rule, newFacts);
   }
 
   Problem withQuotedValues(List<String> values) {
-    return with(new Facts(facts.traits(), values, facts.drift()));
+    return withFacts(new Facts(facts.traits(), values, facts.drift()));
   }
 
   /**
@@ -150,8 +150,8 @@ public record Problem(
    * @param field the path of the field; empty for an object that does not exist
    */
   Problem withExplainedDifference(String kind, String name, String field) {
-    return with(new Facts(
-        facts.traits(), facts.quoted(), List.of(new FieldDifference(kind, name, field, "", ""))));
+    return withFacts(new Facts(
+        facts.traits(), facts.quotedValues(), List.of(new FieldDifference(kind, name, field, "", ""))));
   }
 
   boolean explains(FieldDifference difference) {
@@ -175,11 +175,11 @@ public record Problem(
     return (isAsSevereAs(duplicate.severity) ? this : duplicate).withPods(all, effect);
   }
 
-  public List<String> lines() {
+  public List<String> formatLines() {
     List<String> lines = new ArrayList<>();
     lines.add(Texts.escapeInvisible(cause));
     if (!pods.isEmpty() && !effect.isEmpty()) {
-      lines.add("  happens: " + Texts.escapeInvisible(Phrase.of(pods) + " " + effect));
+      lines.add("  happens: " + Texts.escapeInvisible(NameLists.joinNames(pods) + " " + effect));
     }
     evidence.forEach(words -> lines.add("  seen: " + words));
     if (!help.isEmpty()) {

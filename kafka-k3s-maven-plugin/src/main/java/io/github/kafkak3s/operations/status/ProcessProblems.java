@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 /** Explains why a container's process has failed or is not ready. */
 record ProcessProblems(StatusContext context) {
   /** How long newly started Kafka nodes may take to connect to each other. */
-  private static final int CONNECT_MINUTES = 3;
+  private static final int PEER_CONNECT_MINUTES = 3;
 
-  static final String KILLED_BY_PROBE = "KK7001";
+  static final String KILLED_BY_PROBE_RULE = "KK7001";
 
-  private static final Pattern COPYING =
+  private static final Pattern CATCH_UP_PROGRESS_MESSAGE =
       Pattern.compile("\\S+ copies ([0-9]+ of [0-9]+ partitions)");
-  private static final Pattern NO_RESPONSE =
+  private static final Pattern NO_RESPONSE_MESSAGE =
       Pattern.compile("(?s)(?:does not respond(?: to kafka-topics\\.|:)|are unknown:)\\s*(.*)");
   private static final Pattern PROBE_TIMEOUT = Pattern.compile(
       "(?i)time(d )?out|deadline exceeded|does not respond to kafka-topics\\.\\s*$");
@@ -38,7 +38,7 @@ record ProcessProblems(StatusContext context) {
     FailureLog log = failureLog(pod, container);
     Optional<String> reason =
         log.findFailureReason().or(() -> new FailureLog(termination.message()).findFailureReason());
-    Optional<Problem> warning = context.warnings(log).stream()
+    Optional<Problem> warning = context.relevantWarnings(log).stream()
         .findFirst()
         .map(words -> diagnoseLoggedWarning(pod, container, words).withSeverity(Severity.ERROR));
     boolean isKilled = termination.exitCode() == 137 || termination.exitCode() == 143;
@@ -47,7 +47,7 @@ record ProcessProblems(StatusContext context) {
       // Prefer a logged warning as the cause, because a process that is waiting for its peers fails
       // its probe however long the probe timeout is.
       return warning
-          .map(cause -> context.lastProbe(pod).map(cause::withEvidence).orElse(cause))
+          .map(cause -> context.lastFailedProbe(pod).map(cause::withEvidence).orElse(cause))
           .orElseGet(() -> reason.map(probe.get()::withEvidence).orElse(probe.get()));
     }
     if (reason.isPresent() && FailureLog.isQuorumFailure(reason.get())) {
@@ -92,7 +92,7 @@ record ProcessProblems(StatusContext context) {
     String arguments = logArguments + pod.name() + (container.isEmpty() ? "" : " -c " + container);
     String unknown = mentionsKafkaSetting(pod, reason) ? "wrong setting" : "unknown error";
     return diagnoseMissingService(reason)
-        .or(() -> new ErrorContext(context, pod, container).explain("kafka", reason, text))
+        .or(() -> new ErrorContext(context, pod, container).matchKnownError("kafka", reason, text))
         .orElseGet(() -> Causes.of(context, unknown, text, arguments))
         .withEvidence(reason);
   }
@@ -103,7 +103,7 @@ record ProcessProblems(StatusContext context) {
             .matcher(reason)
             .results()
             .anyMatch(name ->
-                node.declared().catalogue().findBrokerProperty(name.group()).isPresent()));
+                node.declaredConfig().catalogue().findBrokerProperty(name.group()).isPresent()));
   }
 
   /** Reports a missing headless Service, without which pod host names do not resolve. */
@@ -131,7 +131,7 @@ record ProcessProblems(StatusContext context) {
         .findFirst()
         .map(message -> message.contains("startup") ? "startup" : "liveness")
         .map(probe -> Causes.of(context, "killed by a probe", container.name(), probe))
-        .map(problem -> context.lastProbe(pod).map(problem::withEvidence).orElse(problem));
+        .map(problem -> context.lastFailedProbe(pod).map(problem::withEvidence).orElse(problem));
   }
 
   /** Returns why a running container is not ready. */
@@ -143,8 +143,8 @@ record ProcessProblems(StatusContext context) {
     if (conflict.isPresent()) {
       return diagnoseFailure(pod, container, conflict.get());
     }
-    Optional<String> warning = context.warnings(log).stream()
-        .filter(each -> !KnownError.mayBeTransient("kafka", each) || isOverdue(pod, each))
+    Optional<String> warning = context.relevantWarnings(log).stream()
+        .filter(each -> !KnownError.mayBeTransient("kafka", each) || areNodeAndPeersPastStartup(pod, each))
         .findFirst();
     if (warning.isPresent()) {
       return diagnoseLoggedWarning(pod, container, warning.get()).withSeverity(Severity.ERROR);
@@ -157,7 +157,7 @@ record ProcessProblems(StatusContext context) {
     // Ignore probe failures from before Kafka started.
     Instant started = log.startTime().filter(start::isBefore).orElse(start);
     Optional<Event> last = context
-        .lastProbe(pod)
+        .lastFailedProbe(pod)
         .filter(probe -> probe.time().isAfter(started) && !probe.message().matches(".*:\\s*"));
     return last.map(probe -> diagnoseFailingProbe(pod, container, probe))
         .orElseGet(() -> Causes.of(context, "not probed", pod.name()));
@@ -167,7 +167,7 @@ record ProcessProblems(StatusContext context) {
    * Returns whether a Kafka node and the peers named in its warning have all had enough time to
    * start. Before that, connection failures are normal.
    */
-  private boolean isOverdue(PodState pod, String warning) {
+  private boolean areNodeAndPeersPastStartup(PodState pod, String warning) {
     List<String> all =
         context.committed().nodes().stream().map(KafkaNode::podName).toList();
     List<String> named =
@@ -178,7 +178,7 @@ record ProcessProblems(StatusContext context) {
 
   /** Returns the pods where Kafka has run long enough to connect to its peers. */
   List<PodState> podsPastStartup() {
-    return context.pods(pod -> context.isOlderThan(pod.runningSince(), CONNECT_MINUTES));
+    return context.kafkaPods(pod -> context.isOlderThan(pod.runningSince(), PEER_CONNECT_MINUTES));
   }
 
   /**
@@ -186,14 +186,14 @@ record ProcessProblems(StatusContext context) {
    * its output.
    */
   private Problem diagnoseFailingProbe(PodState pod, ContainerState container, Event probe) {
-    Matcher copying = COPYING.matcher(probe.message());
+    Matcher copying = CATCH_UP_PROGRESS_MESSAGE.matcher(probe.message());
     if (copying.find()) {
       return Causes.of(context, "out of sync", pod.name(), copying.group(1));
     }
     if (isProbeTimeout(probe)) {
       return Causes.of(context, "probe timeout").withEvidence(probe);
     }
-    Matcher silent = NO_RESPONSE.matcher(probe.message());
+    Matcher silent = NO_RESPONSE_MESSAGE.matcher(probe.message());
     return silent.find()
         ? explainLogMessage(
                 pod, container.name(), silent.group(1), "New clients cannot connect: ", "logs ")

@@ -17,15 +17,15 @@ record ProvisionProblems(StatusContext context) {
   }
 
   /** Returns whether the provisioner has applied the topics and users that it was started with. */
-  boolean hasApplied() {
+  boolean hasAppliedDesiredState() {
     return context.committed().provisioners().stream()
-        .allMatch(each -> Rollout.isDone(context.live(), each));
+        .allMatch(each -> RolloutWatcher.isProvisionerDone(context.live(), each));
   }
 
   /** Returns the commands that make the provisioner run again. */
   String rerunCommand() {
     return context.committed().provisioners().stream()
-        .map(each -> each.is("Job")
+        .map(each -> each.hasKind("Job")
             ? context.kubectlCommand("delete job " + each.name()) + "; "
                 + context.committed().applyCommand()
             : new PodDeletion(context).restartCommand(each))
@@ -33,7 +33,7 @@ record ProvisionProblems(StatusContext context) {
   }
 
   private Optional<Problem> diagnoseProvisioner(K8sObject live) {
-    return !live.is("Job")
+    return !live.hasKind("Job")
         ? diagnoseFailingDeployment(live)
         : PodState.isConditionTrue(live, "Complete")
             ? diagnoseRevertedJob(live)
@@ -47,8 +47,8 @@ record ProvisionProblems(StatusContext context) {
   private Optional<Problem> diagnoseFailingDeployment(K8sObject deployment) {
     for (PodState pod : context.live().podsOf(deployment)) {
       for (ContainerState each : pod.containers()) {
-        if (each.isInit() && !each.isDone() && each.failure().isPresent()) {
-          String reason = lastLine(pod, each).map(": "::concat).orElse("");
+        if (each.isInit() && !each.isReadyOrCompleted() && each.failure().isPresent()) {
+          String reason = findErrorMessage(pod, each).map(": "::concat).orElse("");
           return Optional.of(
               Causes.of(context, "provisioning fails", reason, deployment.name(), each.name())
                   .withPods(List.of(pod.name())));
@@ -63,7 +63,7 @@ record ProvisionProblems(StatusContext context) {
     Optional<String> reason = pods.stream()
         .flatMap(pod -> pod.containers().stream()
             .filter(each -> each.failure().isPresent())
-            .flatMap(each -> lastLine(pod, each).stream()))
+            .flatMap(each -> findErrorMessage(pod, each).stream()))
         .reduce((before, last) -> last);
     if (PodState.isConditionTrue(job, "Failed")) {
       return Optional.of(
@@ -80,7 +80,7 @@ record ProvisionProblems(StatusContext context) {
    * Returns the provisioner's error message. This is normally the last line of its log. While the
    * provisioner is retrying, it is the last line of the previous attempt's termination message.
    */
-  private Optional<String> lastLine(PodState pod, ContainerState container) {
+  private Optional<String> findErrorMessage(PodState pod, ContainerState container) {
     Optional<String> message =
         container.failure().flatMap(end -> new FailureLog(end.message()).lastLine());
     return message
@@ -98,22 +98,22 @@ record ProvisionProblems(StatusContext context) {
    */
   private Optional<Problem> diagnoseRevertedJob(K8sObject job) {
     String prefix = job.name().substring(0, job.name().lastIndexOf('-') + 1);
-    Optional<Instant> end = Times.of(job, "status", "completionTime");
+    Optional<Instant> end = Timestamps.parseField(job, "status", "completionTime");
     return context.live().ofKind("Job").stream()
         .filter(later -> context.committed().isGenerated()
             && !prefix.isEmpty()
             && later.name().startsWith(prefix)
-            && !configMaps(later).equals(configMaps(job))
+            && !mountedConfigMapNames(later).equals(mountedConfigMapNames(job))
             && end.isPresent()
-            && Times.of(later, "status", "startTime").map(end.get()::isBefore).orElse(false))
+            && Timestamps.parseField(later, "status", "startTime").map(end.get()::isBefore).orElse(false))
         .findFirst()
         .map(later -> Causes.of(context, "reverted Job", job.name(), later.name())
-            .withEvidence(job.name() + " completed " + Times.format(end) + ", " + later.name()
-                + " started " + Times.format(Times.of(later, "status", "startTime"))));
+            .withEvidence(job.name() + " completed " + Timestamps.format(end) + ", " + later.name()
+                + " started " + Timestamps.format(Timestamps.parseField(later, "status", "startTime"))));
   }
 
   /** Returns the ConfigMaps that a Job mounts. Their names end in a hash of the desired state. */
-  private static List<String> configMaps(K8sObject job) {
+  private static List<String> mountedConfigMapNames(K8sObject job) {
     return job.node().itemsAt("spec", "template", "spec", "volumes").stream()
         .map(volume -> volume.textAt("configMap", "name"))
         .filter(name -> !name.isEmpty())

@@ -20,7 +20,7 @@ record SchedulingProblems(StatusContext context) {
       return claim.get();
     }
     if (condition.isEmpty()) {
-      return Causes.of(context, context.isNew(pod.object(), 1) ? "new pod" : "no scheduler");
+      return Causes.of(context, context.wasCreatedWithin(pod.object(), 1) ? "new pod" : "no scheduler");
     }
     if (condition.get().textAt("reason").equals("SchedulingGated")) {
       return Causes.of(context, "scheduling gate").withEvidence(message);
@@ -31,9 +31,9 @@ record SchedulingProblems(StatusContext context) {
       return new VolumeProblems(context).diagnoseDeletedPvc(pod).withEvidence(nodes);
     }
     String reasons =
-        context.nodeOf(pod).map(node -> withoutOtherNodes(nodes, node)).orElse(nodes);
+        context.nodeOf(pod).map(node -> removeReasonsForOtherNodes(nodes, node)).orElse(nodes);
     return KnownError.match("node", reasons, context::placeholderValue)
-        .or(() -> new ErrorContext(context, pod, "").explain("scheduler", reasons))
+        .or(() -> new ErrorContext(context, pod, "").matchKnownError("scheduler", reasons))
         .orElseThrow()
         .withEvidence(nodes);
   }
@@ -42,7 +42,7 @@ record SchedulingProblems(StatusContext context) {
    * Removes from a scheduler message the reasons that do not apply to the Kubernetes node that
    * holds the pod's volume. Repairing any other node would not help the pod.
    */
-  private String withoutOtherNodes(String message, String node) {
+  private String removeReasonsForOtherNodes(String message, String node) {
     KubernetesNodes nodes = context.nodes();
     Map<String, Boolean> applies = Map.of(
         "unschedulable", nodes.cordonedNodeNames().contains(node),

@@ -21,7 +21,7 @@ record StaleRevisions(StatusContext context) {
         problems.add(
             Causes.of(context, "OnDelete", workload.displayName(), deletion.safeDeletionAdvice(old))
                 .withPods(PodState.names(old)));
-      } else if (!old.isEmpty() && hasPartition(workload)) {
+      } else if (!old.isEmpty() && hasRollingUpdatePartition(workload)) {
         problems.add(
             Causes.of(context, "partition", workload.displayName()).withPods(PodState.names(old)));
       }
@@ -29,7 +29,7 @@ record StaleRevisions(StatusContext context) {
     return problems;
   }
 
-  private static boolean hasPartition(K8sObject workload) {
+  private static boolean hasRollingUpdatePartition(K8sObject workload) {
     return !workload
         .node()
         .textAt("spec", "updateStrategy", "rollingUpdate", "partition")
@@ -43,14 +43,14 @@ record StaleRevisions(StatusContext context) {
   Problem withRevisionAdvice(PodState pod, Problem problem) {
     PodDeletion deletion = new PodDeletion(context);
     boolean isRepaired = context.workloadOf(pod).stream()
-        .filter(each -> pod.hasOldRevision(each) && !hasPartition(each))
+        .filter(each -> pod.hasOldRevision(each) && !hasRollingUpdatePartition(each))
         .anyMatch(each -> context.live().podsOf(each).stream()
             .allMatch(other -> other.hasOldRevision(each) || !other.isFailing()));
     if (!isRepaired || problem.isInfo() || pod.isTerminating()) {
       return deletion.withRolloutAdvice(pod, problem);
     }
     String delete = deletion.safeDeletionAdvice(List.of(pod));
-    return problem.has(Trait.OF_POD_TEMPLATE)
+    return problem.hasTrait(Trait.OF_POD_TEMPLATE)
         ? Causes.of(context, "old revision", delete)
             .withPods(problem.pods())
             .withEvidence(problem.cause())

@@ -12,16 +12,16 @@ import java.util.regex.Pattern;
  */
 record StartProblems(StatusContext context) {
   /** The event reasons that occur only after a pod's volumes and network are ready. */
-  private static final Set<String> PROGRESS = Set.of("Pulling", "Pulled", "Created", "Started");
+  private static final Set<String> PROGRESS_EVENT_REASONS = Set.of("Pulling", "Pulled", "Created", "Started");
 
-  private static final Set<String> FAILURES = Set.of(
+  private static final Set<String> SETUP_FAILURE_REASONS = Set.of(
       "FailedCreatePodSandBox",
       "NetworkNotReady",
       "FailedAttachVolume",
       "FailedMount",
       "FailedMapVolume");
 
-  private static final Set<String> IMAGE = Set.of(
+  private static final Set<String> IMAGE_ERROR_REASONS = Set.of(
       "InvalidImageName",
       "ErrImageNeverPull",
       "ErrImagePull",
@@ -41,11 +41,11 @@ record StartProblems(StatusContext context) {
   /** Returns why a pod has no running container yet. */
   Problem diagnoseStartFailure(PodState pod) {
     for (Event event : context.live().eventsOf(pod.object())) {
-      if (PROGRESS.contains(event.reason())) {
+      if (PROGRESS_EVENT_REASONS.contains(event.reason())) {
         Problem starting = createPodStartingProblem(pod, true);
         return event.reason().equals("Pulling") ? starting.withEvidence(event) : starting;
       }
-      if (FAILURES.contains(event.reason())
+      if (SETUP_FAILURE_REASONS.contains(event.reason())
           && !IGNORED_MESSAGES.matcher(event.message()).find()) {
         return diagnoseStartFailure(pod, "", event.reason() + ": " + event.message())
             .withEvidence(event);
@@ -61,14 +61,14 @@ record StartProblems(StatusContext context) {
 
   private Problem diagnoseStartFailure(PodState pod, String container, String message) {
     return new MissingObjectProblems(context)
-        .fromMessage(message, pod)
-        .or(() -> new ErrorContext(context, pod, container).explain("kubelet", message))
+        .diagnoseErrorMessage(message, pod)
+        .or(() -> new ErrorContext(context, pod, container).matchKnownError("kubelet", message))
         .orElseThrow();
   }
 
   /** Returns why a container is waiting for its image, or empty if it is not. */
   Optional<Problem> diagnoseImagePull(PodState pod, ContainerState container) {
-    if (!IMAGE.contains(container.waitingReason())) {
+    if (!IMAGE_ERROR_REASONS.contains(container.waitingReason())) {
       return Optional.empty();
     }
     ErrorContext subject = new ErrorContext(context, pod, container.name());
@@ -89,9 +89,9 @@ record StartProblems(StatusContext context) {
             .orElse(container.waitingMessage());
     String reason = secret.isPresent() ? secret.get().reason() : container.waitingReason();
     return subject
-        .explain("registry", reason + ": " + error.replace(subject.image(), ""))
+        .matchKnownError("registry", reason + ": " + error.replace(subject.image(), ""))
         .map(each -> subject.image().contains("/bitnami/") ? each.withRule("KK4013") : each)
-        .map(each -> each.withEvidence(error).with(Trait.OF_POD_TEMPLATE));
+        .map(each -> each.withEvidence(error).withTrait(Trait.OF_POD_TEMPLATE));
   }
 
   /**
@@ -112,7 +112,7 @@ record StartProblems(StatusContext context) {
     return Causes.of(
         context,
         "waits for a volume",
-        Phrase.nounWithNames("Secret", secrets),
+        NameLists.nounWithNames("Secret", secrets),
         String.join(" ", secrets));
   }
 

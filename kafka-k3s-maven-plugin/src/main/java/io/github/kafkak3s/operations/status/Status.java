@@ -36,40 +36,40 @@ public record Status(List<Problem> problems, String summary) {
    *     is known
    * @throws ClusterUnreachableException if the cluster does not respond
    */
-  public static Status of(
+  public static Status queryAndDiagnose(
       CommittedManifests committed, ClusterQueries queries, Consumer<String> lines)
       throws ClusterUnreachableException {
     Instant firstLine = Instant.now().plus(FIRST_LINE_DELAY);
-    StatusContext context = StatusContext.of(committed, queries, answers -> {
+    StatusContext context = StatusContext.queryCluster(committed, queries, answers -> {
       if (!Background.completesWithin(FIRST_LINE_DELAY, answers)) {
         lines.accept(committed.name() + ": waiting for the API server, at most "
             + Kubectl.TIMEOUT.toSeconds() + " s");
       }
     });
     // Compute the drift while the Kafka query is still running.
-    Differences differences = Differences.of(context);
+    ManifestDrift differences = ManifestDrift.of(context);
     boolean isEarly =
         Background.completesWithin(Duration.between(Instant.now(), firstLine), context.tools());
-    String source = queries.source();
-    long ready = context.pods(PodState::isReady).size();
+    String source = queries.describeSource();
+    long ready = context.kafkaPods(PodState::isReady).size();
     // Use the larger count as the total, because more pods can be ready than the committed
     // manifests declare if the API server rejected a scale-down.
     String replicas = ready + " of " + Math.max(ready, expectedPodCount(context)) + " pods ready";
     lines.accept(committed.name() + (source.isEmpty() ? "" : " in " + source) + ": "
-        + (isEarly ? Writes.of(context).text() + "; " : "") + replicas);
+        + (isEarly ? WriteAvailability.of(context).text() + "; " : "") + replicas);
     formatPodTable(context).forEach(lines);
     KafkaState kafka = context.kafka();
     if (!isEarly) {
-      lines.accept("  " + Writes.of(context).text());
+      lines.accept("  " + WriteAvailability.of(context).text());
     }
-    Moves moves = new Moves(committed, kafka);
+    PendingMoves moves = new PendingMoves(committed, kafka);
     formatClusterSummary(context, moves, differences).forEach(lines);
-    Backups backups = new Backups(context);
+    BackupStatus backups = new BackupStatus(context);
     backups.summaryLines().forEach(lines);
-    List<Problem> problems = new Diagnosis(context, differences, moves, backups).problems();
+    List<Problem> problems = new Diagnosis(context, differences, moves, backups).findProblems();
     if (!context.logs().timedOutPods().isEmpty()) {
       lines.accept(
-          "  not queried in time: the logs of " + Phrase.of(context.logs().timedOutPods()));
+          "  not queried in time: the logs of " + NameLists.joinNames(context.logs().timedOutPods()));
     }
     return new Status(
         problems,
@@ -85,23 +85,23 @@ public record Status(List<Problem> problems, String summary) {
   private static List<String> formatPodTable(StatusContext context) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("pod", "node", "role", "ready since", "restarts"));
-    for (PodState pod : context.pods()) {
+    for (PodState pod : context.kafkaPods()) {
       rows.add(List.of(
           pod.name(),
           pod.nodeName().isEmpty() ? "–" : pod.nodeName(),
           formatRoles(context.committed().node(pod.name())),
-          pod.isReady() ? Times.format(pod.readySince()) : "not ready",
+          pod.isReady() ? Timestamps.format(pod.readySince()) : "not ready",
           Integer.toString(pod.restarts())));
     }
     return formatTable(rows);
   }
 
   private static List<String> formatClusterSummary(
-      StatusContext context, Moves moves, Differences differences) {
+      StatusContext context, PendingMoves moves, ManifestDrift differences) {
     KafkaState kafka = context.kafka();
     List<String> lines = new ArrayList<>();
     if (kafka.leader().isPresent()) {
-      lines.add("  quorum: leader " + context.committed().nameOf(kafka.leader().getAsInt()) + ", "
+      lines.add("  quorum: leader " + context.committed().podNameOf(kafka.leader().getAsInt()) + ", "
           + kafka.voters() + (kafka.voters() == 1 ? " voter" : " voters"));
     }
     if (!kafka.notQueried().isEmpty()) {
@@ -119,7 +119,7 @@ public record Status(List<Problem> problems, String summary) {
       lines.add("  move: " + moves.describeProgress());
     }
     lines.addAll(formatTable(new BrokerTable(context.committed(), kafka, moves).rows()));
-    if (context.pods().size() > 1) {
+    if (context.kafkaPods().size() > 1) {
       context.dns().singleReplicaNotice().ifPresent(notice -> lines.add("  CoreDNS: " + notice));
     }
     int changes = differences.all().size();
@@ -130,7 +130,7 @@ public record Status(List<Problem> problems, String summary) {
         + context.committed().directory()
         + (differences.unknownKinds().isEmpty()
             ? ""
-            : "; not compared: " + Phrase.of(List.copyOf(differences.unknownKinds()))));
+            : "; not compared: " + NameLists.joinNames(List.copyOf(differences.unknownKinds()))));
     context.errors().forEach(words -> lines.add("  not queried: " + words));
     return lines;
   }

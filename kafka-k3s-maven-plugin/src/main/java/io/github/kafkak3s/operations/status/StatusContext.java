@@ -1,6 +1,6 @@
 package io.github.kafkak3s.operations.status;
 
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -41,7 +41,7 @@ record StatusContext(
     KubernetesNodes nodes,
     CoreDnsPods dns,
     CommittedManifests committed,
-    Logs logs,
+    ContainerLogCache logs,
     CompletableFuture<KafkaState> tools,
     CompletableFuture<QueryResult> certificate,
     ClusterQueries queries,
@@ -56,12 +56,12 @@ record StatusContext(
    *     with a future for their completion
    * @throws ClusterUnreachableException if the cluster does not respond
    */
-  static StatusContext of(
+  static StatusContext queryCluster(
       CommittedManifests committed,
       ClusterQueries queries,
       Consumer<CompletableFuture<?>> onQueriesStarted)
       throws ClusterUnreachableException {
-    CompletableFuture<KafkaState> tools = Background.run(new KafkaTools(committed, queries)::query);
+    CompletableFuture<KafkaState> tools = Background.run(new KafkaTools(committed, queries)::queryKafkaState);
     CompletableFuture<QueryResult> namespace = Background.run(queries::namespaceObjects);
     CompletableFuture<QueryResult> cluster = Background.run(queries::clusterObjects);
     CompletableFuture<QueryResult> dns = Background.run(queries::coreDnsPods);
@@ -70,11 +70,11 @@ record StatusContext(
         : CompletableFuture.completedFuture(QueryResult.failure(""));
     onQueriesStarted.accept(CompletableFuture.allOf(namespace, cluster, dns, certificates));
     QueryResult objects = namespace.join();
-    LiveObjects live = read(objects);
-    Logs logs = new Logs(queries);
+    LiveObjects live = parseNamespaceObjects(objects);
+    ContainerLogCache logs = new ContainerLogCache(queries);
     live.pods().stream()
         .filter(pod -> committed.owner(pod).isPresent())
-        .forEach(pod -> logs.prefetch(pod, committed.hasNode(pod.name())));
+        .forEach(pod -> logs.prefetch(pod, committed.isKafkaPod(pod.name())));
     LiveObjects others =
         LiveObjects.read("the answer for the nodes", cluster.join().text());
     return new StatusContext(
@@ -86,9 +86,9 @@ record StatusContext(
         committed,
         logs,
         tools,
-        certificate(committed, queries, live),
+        startCertificateQuery(committed, queries, live),
         queries,
-        queries.time().orElseGet(() -> newestTimestamp(live, others)),
+        queries.queryTime().orElseGet(() -> newestTimestamp(live, others)),
         objects.error(),
         Stream.of(objects, cluster.join(), certificates.join())
             .map(QueryResult::lastError)
@@ -97,21 +97,21 @@ record StatusContext(
             .toList());
   }
 
-  private static CompletableFuture<QueryResult> certificate(
+  private static CompletableFuture<QueryResult> startCertificateQuery(
       CommittedManifests committed, ClusterQueries queries, LiveObjects live) {
     return live.pods().stream()
         .filter(pod ->
             pod.isServing() && (pod.reloadsCertificates() || !committed.hasKind("Certificate")))
         .flatMap(pod -> committed.node(pod.name()).flatMap(ToolPod::of).stream())
-        .filter(pod -> pod.certificate().isPresent())
+        .filter(pod -> pod.certificateFile().isPresent())
         .findFirst()
         .map(pod ->
-            Background.run(() -> queries.certificate(pod, pod.certificate().orElseThrow())))
+            Background.run(() -> queries.certificate(pod, pod.certificateFile().orElseThrow())))
         .orElseGet(() -> CompletableFuture.completedFuture(QueryResult.failure("")));
   }
 
   /** Parses the objects of the namespace, and throws if the query failed. */
-  static LiveObjects read(QueryResult objects) throws ClusterUnreachableException {
+  static LiveObjects parseNamespaceObjects(QueryResult objects) throws ClusterUnreachableException {
     LiveObjects live = LiveObjects.read("the answer for the namespace", objects.text());
     if (objects.isEmpty() || live.all().isEmpty() && !objects.error().isEmpty()) {
       throw ClusterUnreachableException.of(objects);
@@ -128,7 +128,7 @@ record StatusContext(
                 .flatMap(object -> object.node().scalarsAt("status").stream())
                 .map(YamlScalar::text)
                 .filter(text -> text.endsWith("Z"))
-                .flatMap(text -> Times.of(text).stream())))
+                .flatMap(text -> Timestamps.parse(text).stream())))
         .max(Comparator.naturalOrder())
         .orElse(Instant.EPOCH);
   }
@@ -149,7 +149,7 @@ record StatusContext(
    * terminating.
    */
   boolean isStopped() {
-    return pods().stream().allMatch(PodState::isTerminating)
+    return kafkaPods().stream().allMatch(PodState::isTerminating)
         && committed.kafkaWorkloads().stream().allMatch(each -> Workload.isStopped(each.object()));
   }
 
@@ -175,8 +175,8 @@ record StatusContext(
     }
   }
 
-  Controllers controllers() {
-    return Controllers.of(committed, pods());
+  ControllerPods controllers() {
+    return ControllerPods.of(committed, kafkaPods());
   }
 
   /** Returns whether the quorum has a leader, according to Kafka or, failing that, the pod logs. */
@@ -184,7 +184,7 @@ record StatusContext(
     return kafka().leader().isPresent()
         || !kafka().isLeaderless()
             && controllers().mayHaveLeader()
-            && pods().stream().anyMatch(pod -> log(pod).isLeader());
+            && kafkaPods().stream().anyMatch(pod -> log(pod).isLeader());
   }
 
   /** Returns the reason why host names do not resolve, or empty if they resolve. */
@@ -192,16 +192,16 @@ record StatusContext(
     return dns.diagnoseDns(nodes, kafka(), this::placeholderValue);
   }
 
-  List<PodState> pods() {
+  List<PodState> kafkaPods() {
     return committed.selectKafkaPods(live.pods());
   }
 
-  List<PodState> pods(Predicate<PodState> filter) {
-    return pods().stream().filter(filter).toList();
+  List<PodState> kafkaPods(Predicate<PodState> filter) {
+    return kafkaPods().stream().filter(filter).toList();
   }
 
   List<String> podNames(Predicate<PodState> filter) {
-    return PodState.names(pods(filter));
+    return PodState.names(kafkaPods(filter));
   }
 
   Optional<K8sObject> workloadOf(PodState pod) {
@@ -211,7 +211,7 @@ record StatusContext(
   }
 
   /** Returns the existing PVCs of a pod. */
-  Stream<K8sObject> claimsOf(PodState pod) {
+  Stream<K8sObject> pvcsOf(PodState pod) {
     return pod.pvcNames().stream()
         .flatMap(name -> live.find("PersistentVolumeClaim", name).stream());
   }
@@ -224,7 +224,7 @@ record StatusContext(
   /** Returns the certificate chain that is mounted in a pod, followed by the trusted CAs. */
   List<X509Certificate> mountedCertificates() {
     try {
-      return Identity.parseCertificates(certificate.join().text());
+      return TlsIdentity.parseCertificates(certificate.join().text());
     } catch (GeneralSecurityException e) {
       return List.of();
     }
@@ -239,10 +239,10 @@ record StatusContext(
    * Returns whether a TLS error affects only Kafka's CLI tools. This happens if the tools read an
    * updated Secret that Kafka has rejected, while Kafka still uses its previous, valid certificate.
    */
-  boolean isToolsOnlyFailure() {
+  boolean isTlsErrorLimitedToCliTools() {
     return kafka().hasTlsError()
         && certificatesInUse().stream()
-            .anyMatch(each -> each.refusal().isPresent() && each.end().isAfter(time));
+            .anyMatch(each -> each.rejectionReason().isPresent() && each.notAfter().isAfter(time));
   }
 
   /**
@@ -252,10 +252,10 @@ record StatusContext(
    */
   boolean hasNewerCertificate(PodState pod, Termination failure) {
     List<CertificateInUse> all = certificatesInUse();
-    Instant created = Times.of(pod.object(), "metadata", "creationTimestamp").orElse(Instant.MIN);
+    Instant created = Timestamps.parseField(pod.object(), "metadata", "creationTimestamp").orElse(Instant.MIN);
     Instant failed = failure.startedAt().or(failure::finishedAt).orElse(time);
     return !kafka().hasTlsError()
-        && all.stream().allMatch(each -> each.refusal().isEmpty() && each.end().isAfter(time))
+        && all.stream().allMatch(each -> each.rejectionReason().isEmpty() && each.notAfter().isAfter(time))
         && all.stream()
             .anyMatch(each ->
                 each.since().isAfter(created) && each.propagationDeadline().isAfter(failed));
@@ -272,14 +272,14 @@ record StatusContext(
   }
 
   /** Returns whether an object was created within the given number of minutes. */
-  boolean isNew(K8sObject object, int minutes) {
-    Optional<Instant> created = Times.of(object, "metadata", "creationTimestamp");
+  boolean wasCreatedWithin(K8sObject object, int minutes) {
+    Optional<Instant> created = Timestamps.parseField(object, "metadata", "creationTimestamp");
     return created.isPresent() && !isOlderThan(created, minutes);
   }
 
   /** Returns the most recent start time of any Kafka process. */
-  Instant lastStart() {
-    return pods().stream()
+  Instant latestKafkaStartTime() {
+    return kafkaPods().stream()
         .flatMap(pod -> pod.runningSince().stream())
         .max(Comparator.naturalOrder())
         .orElse(Instant.EPOCH);
@@ -289,13 +289,13 @@ record StatusContext(
    * Returns the repeated warnings in a log. TLS warnings are ignored until all terminating pods are
    * gone, because their replacements use the current certificate.
    */
-  List<String> warnings(FailureLog log) {
-    boolean isReplacing = pods().stream()
+  List<String> relevantWarnings(FailureLog log) {
+    boolean isReplacing = kafkaPods().stream()
         .anyMatch(
-            pod -> pod.runningContainer().isPresent() && pod.isTerminating() && !isOverdue(pod));
+            pod -> pod.runningContainer().isPresent() && pod.isTerminating() && !isTerminationOverdue(pod));
     Instant loaded = certificatesInUse().stream()
         .map(CertificateInUse::propagationDeadline)
-        .reduce(lastStart(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+        .reduce(latestKafkaStartTime(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     return log.repeatedWarnings(isReplacing ? Instant.MAX : loaded);
   }
 
@@ -303,11 +303,11 @@ record StatusContext(
    * Returns whether a terminating pod should already be gone. Its deletion timestamp already
    * includes the grace period.
    */
-  boolean isOverdue(PodState pod) {
-    return isOlderThan(Times.of(pod.object(), "metadata", "deletionTimestamp"), 1);
+  boolean isTerminationOverdue(PodState pod) {
+    return isOlderThan(Timestamps.parseField(pod.object(), "metadata", "deletionTimestamp"), 1);
   }
 
-  Optional<Event> lastProbe(PodState pod) {
+  Optional<Event> lastFailedProbe(PodState pod) {
     return live.findLatestEvent(pod.object(), "Unhealthy");
   }
 
@@ -327,7 +327,7 @@ record StatusContext(
   Optional<String> nodeOf(PodState pod) {
     return !pod.nodeName().isEmpty()
         ? Optional.of(pod.nodeName())
-        : claimsOf(pod).flatMap(claim -> nodes.nodeOf(claim).stream()).findFirst();
+        : pvcsOf(pod).flatMap(claim -> nodes.nodeOfPvc(claim).stream()).findFirst();
   }
 
   /** Returns a kubectl command for Kafka's namespace. */
@@ -337,6 +337,6 @@ record StatusContext(
 
   /** Resolves a {@code {placeholder}} from {@code errors.yaml} that does not depend on a pod. */
   String placeholderValue(String placeholder) {
-    return new Placeholders(this).resolve(placeholder);
+    return new PlaceholderResolver(this).resolve(placeholder);
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * Reports topics that differ from their declaration in kafka.yaml, or that have lost their records.
  */
-record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups backups) {
+record TopicProblems(StatusContext context, Topics topics, PendingMoves moves, BackupStatus backups) {
   private static final Duration LOOKBACK = Duration.ofDays(1);
 
   /**
@@ -28,7 +28,7 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
           + "|] Follower (\\S+) starts .*Current leader is [0-9]");
 
   /** Returns the differences from the declared topics, errors first. */
-  List<Problem> differences() {
+  List<Problem> diagnoseDeclaredTopics() {
     if (!topics.isComplete()) {
       return List.of();
     }
@@ -36,16 +36,16 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
         topics.partitions().stream().collect(Collectors.groupingBy(Partition::topic));
     List<String> missing = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    for (DeclaredState.Topic topic : moves.declared().topics().values()) {
+    for (DeclaredState.Topic topic : moves.declaredState().topics().values()) {
       if (live.containsKey(topic.name())) {
-        compare(topic, live.get(topic.name())).ifPresent(problems::add);
+        compareWithLivePartitions(topic, live.get(topic.name())).ifPresent(problems::add);
       } else if (!topic.isAbsent()) {
         missing.add(topic.name());
       }
     }
     if (!missing.isEmpty()) {
       String subject =
-          Phrase.nounWithNames("topic", missing) + (missing.size() == 1 ? " does" : " do");
+          NameLists.nounWithNames("topic", missing) + (missing.size() == 1 ? " does" : " do");
       Problem problem = Causes.of(context, "missing topic", subject, provisionerRerunCommand());
       problems.add(
           0, backups.helpForMissingTopics(missing).map(problem::withHelp).orElse(problem));
@@ -55,9 +55,9 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
 
   /**
    * Compares a declared topic with its live partitions. Missing replicas are not reported here,
-   * because {@link Moves} reports them as pending moves.
+   * because {@link PendingMoves} reports them as pending moves.
    */
-  private Optional<Problem> compare(DeclaredState.Topic topic, List<Partition> partitions) {
+  private Optional<Problem> compareWithLivePartitions(DeclaredState.Topic topic, List<Partition> partitions) {
     String name = topic.name();
     if (topic.isAbsent()) {
       return Optional.of(Causes.of(context, "topic not deleted", name, provisionerRerunCommand()));
@@ -72,7 +72,7 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
         partitions.stream().mapToInt(each -> each.targetReplicas().size()).max().orElse(0);
     if (topic.factor() > 0
         && factor > topic.factor()
-        && !moves.declared().shrinking().contains(name)) {
+        && !moves.declaredState().shrinkingTopics().contains(name)) {
       return Optional.of(Causes.of(context, "more replicas", name, factor, topic.factor()));
     }
     return diagnoseConfigDrift(topic);
@@ -84,7 +84,7 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
         // Ignore min.insync.replicas during a move, because the provisioner lowers that setting
         // while a partition has too few replicas.
         .filter(each -> !(each.getKey().equals("min.insync.replicas") && moves.isPending()))
-        .filter(each -> !isSame(each.getValue(), live.getOrDefault(each.getKey(), "")))
+        .filter(each -> !areConfigValuesEqual(each.getValue(), live.getOrDefault(each.getKey(), "")))
         .findFirst()
         .map(each -> Causes.of(
             context,
@@ -100,7 +100,7 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
    * Returns whether a declared config value equals a live value. Kafka normalizes values, so
    * {@code 0.50} equals {@code 0.5}.
    */
-  private static boolean isSame(String declared, String live) {
+  private static boolean areConfigValuesEqual(String declared, String live) {
     try {
       return new BigDecimal(declared).compareTo(new BigDecimal(live)) == 0;
     } catch (NumberFormatException e) {
@@ -119,10 +119,10 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
    */
   List<Problem> diagnoseLostRecords() {
     List<Problem> problems = new ArrayList<>();
-    for (PodState pod : context.pods()) {
+    for (PodState pod : context.kafkaPods()) {
       List<String> emptied = findEmptiedPartitions(context.log(pod));
       if (!emptied.isEmpty()) {
-        problems.add(Causes.of(context, "lost records", pod.name(), Phrase.of(emptied)));
+        problems.add(Causes.of(context, "lost records", pod.name(), NameLists.joinNames(emptied)));
       }
     }
     return problems;
@@ -137,7 +137,7 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
     Set<String> created = new HashSet<>();
     Set<String> emptied = new TreeSet<>();
     log.matchesSince(context.time().minus(LOOKBACK), REPLICA_EVENT)
-        .map(FailureLog.Line::match)
+        .map(FailureLog.TimedMatch::match)
         .forEachOrdered(event -> {
           if (event.group(1) != null) {
             created.add(event.group(1));

@@ -25,29 +25,29 @@ record Topics(
    * The line that the inspect program prints if there are no topics, because empty output would
    * look like a failed query.
    */
-  private static final String NONE = "The cluster has no topics.";
+  private static final String NO_TOPICS_MESSAGE = "The cluster has no topics.";
 
-  private static final Pattern HEADER = Pattern.compile("Topic: (\\S+)\\s.*?Configs: ?(.*)");
+  private static final Pattern TOPIC_HEADER_LINE = Pattern.compile("Topic: (\\S+)\\s.*?Configs: ?(.*)");
 
-  private static final Pattern PARTITION = Pattern.compile(
+  private static final Pattern PARTITION_LINE = Pattern.compile(
       "\\s*Topic: (\\S+)\\s+Partition: ([0-9]+)\\s+Leader: (\\S+)(\\s+Replicas: .*)");
 
-  private static final Pattern BROKERS =
+  private static final Pattern BROKER_LIST_FIELD =
       Pattern.compile("\\s((?:Adding |Removing )?Replicas|Isr|Elr): ?([0-9,]*)");
 
   /**
    * Matches a comma that separates two config properties, but not a comma within a value such as
    * {@code compact,delete}.
    */
-  private static final Pattern CONFIG_START = Pattern.compile(",(?=[a-z][\\w.]*=)");
+  private static final Pattern CONFIG_SEPARATOR = Pattern.compile(",(?=[a-z][\\w.]*=)");
 
   /** Parses the output of {@code kafka-topics --describe}, ignoring all other lines. */
-  static Topics of(String text) {
+  static Topics parse(String text) {
     List<Partition> partitions = new ArrayList<>();
     Map<String, Map<String, String>> configs = new HashMap<>();
     for (String line : text.lines().toList()) {
-      Matcher partition = PARTITION.matcher(line);
-      Matcher header = HEADER.matcher(line);
+      Matcher partition = PARTITION_LINE.matcher(line);
+      Matcher header = TOPIC_HEADER_LINE.matcher(line);
       if (partition.matches()) {
         partitions.add(
             parsePartition(partition, configs.getOrDefault(partition.group(1), Map.of())));
@@ -55,16 +55,16 @@ record Topics(
         configs.put(
             header.group(1),
             DeclaredState.parseSettings(
-                List.of(CONFIG_START.split(header.group(2).strip()))));
+                List.of(CONFIG_SEPARATOR.split(header.group(2).strip()))));
       }
     }
     return new Topics(
-        !partitions.isEmpty() || text.contains(NONE), List.copyOf(partitions), configs);
+        !partitions.isEmpty() || text.contains(NO_TOPICS_MESSAGE), List.copyOf(partitions), configs);
   }
 
   private static Partition parsePartition(Matcher line, Map<String, String> config) {
     Map<String, List<Integer>> brokers = new HashMap<>();
-    BROKERS
+    BROKER_LIST_FIELD
         .matcher(line.group(4))
         .results()
         .forEach(field -> brokers.put(field.group(1), parseBrokerIds(field.group(2))));

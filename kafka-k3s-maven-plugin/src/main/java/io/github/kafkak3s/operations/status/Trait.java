@@ -24,7 +24,7 @@ enum Trait {
   REPLACES_DISK;
 
   /** Returns the traits that a placeholder implies, given its name without the argument. */
-  static Stream<Trait> ofPlaceholder(String name) {
+  static Stream<Trait> impliedByPlaceholder(String name) {
     return switch (name) {
       case "setting" -> Stream.of(EDITS_MANIFESTS, OF_POD_TEMPLATE, WRONG_SETTING);
       case "correct", "class" -> Stream.of(EDITS_MANIFESTS, OF_POD_TEMPLATE);

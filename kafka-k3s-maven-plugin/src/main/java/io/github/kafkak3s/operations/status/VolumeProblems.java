@@ -8,25 +8,25 @@ import java.util.stream.Stream;
 
 /** Explains why a PVC has no volume. */
 record VolumeProblems(StatusContext context) {
-  private static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
+  private static final String STORAGE_PROVISIONER_ANNOTATION = "volume.kubernetes.io/storage-provisioner";
 
   /** Returns the problem with the first unbound or deleted PVC of a pod, if there is such a PVC. */
   Optional<Problem> diagnoseVolumes(PodState pod) {
     return context
-        .claimsOf(pod)
-        .flatMap(claim -> diagnoseVolumes(pod, claim).stream())
+        .pvcsOf(pod)
+        .flatMap(claim -> diagnosePvc(pod, claim).stream())
         .findFirst();
   }
 
-  private Optional<Problem> diagnoseVolumes(PodState pod, K8sObject claim) {
+  private Optional<Problem> diagnosePvc(PodState pod, K8sObject claim) {
     String phase = claim.node().textAt("status", "phase");
     if (phase.equals("Lost")) {
       return Optional.of(Causes.of(context, "lost claim"));
     }
-    if (PodState.isDeleted(claim)) {
+    if (PodState.isBeingDeleted(claim)) {
       return Optional.of(diagnoseDeletedPvc(pod));
     }
-    return phase.equals("Pending") ? pending(claim) : Optional.empty();
+    return phase.equals("Pending") ? diagnosePendingPvc(claim) : Optional.empty();
   }
 
   Problem diagnoseDeletedPvc(PodState pod) {
@@ -38,12 +38,12 @@ record VolumeProblems(StatusContext context) {
    * reason.
    */
   private Optional<Event> findPendingPvcEvent(String storageClass, String... reasons) {
-    return pending(storageClass)
+    return pendingPvcs(storageClass)
         .flatMap(claim -> context.live().findLatestEvent(claim, reasons).stream())
         .findFirst();
   }
 
-  private Stream<K8sObject> pending(String storageClass) {
+  private Stream<K8sObject> pendingPvcs(String storageClass) {
     return context.live().ofKind("PersistentVolumeClaim").stream()
         .filter(each -> each.node().textAt("status", "phase").equals("Pending")
             && each.node().textAt("spec", "storageClassName").equals(storageClass));
@@ -54,8 +54,8 @@ record VolumeProblems(StatusContext context) {
    * PVCs, their pods, and the StatefulSets. Running pods are kept.
    */
   private String cleanupCommands(String storageClass) {
-    List<String> claims = pending(storageClass).map(K8sObject::name).toList();
-    List<PodState> pods = context.pods(pod -> pod.pvcNames().stream().anyMatch(claims::contains));
+    List<String> claims = pendingPvcs(storageClass).map(K8sObject::name).toList();
+    List<PodState> pods = context.kafkaPods(pod -> pod.pvcNames().stream().anyMatch(claims::contains));
     String workloads = pods.stream()
         .flatMap(pod -> context.workloadOf(pod).stream())
         .map(K8sObject::name)
@@ -69,7 +69,7 @@ record VolumeProblems(StatusContext context) {
         + new PodDeletion(context).deletePvcsCommand(claims);
   }
 
-  private Optional<Problem> pending(K8sObject claim) {
+  private Optional<Problem> diagnosePendingPvc(K8sObject claim) {
     String name = claim.node().textAt("spec", "storageClassName");
     List<String> classes = context.nodes().storageClasses();
     Optional<Event> failed = findPendingPvcEvent(name, "ProvisioningFailed", "FailedBinding");
@@ -77,7 +77,7 @@ record VolumeProblems(StatusContext context) {
     boolean isAbsent = message.contains("storageclass.storage.k8s.io \"" + name + "\" not found")
         || context.nodes().isKnown() && !name.isEmpty() && !classes.contains(name);
     if (isAbsent) {
-      String others = classes.isEmpty() ? "" : "; the cluster has " + Phrase.of(classes);
+      String others = classes.isEmpty() ? "" : "; the cluster has " + NameLists.joinNames(classes);
       return Optional.of(Causes.of(context, "unknown class", name, others, cleanupCommands(name))
           .withEvidence(message));
     }
@@ -94,13 +94,13 @@ record VolumeProblems(StatusContext context) {
     }
     Optional<Event> begun = findPendingPvcEvent(name, "Provisioning");
     Optional<Event> waiting = findPendingPvcEvent(name, "ExternalProvisioning");
-    String provisioner = claim.annotations().getOrDefault(PROVISIONER, "");
+    String provisioner = claim.annotations().getOrDefault(STORAGE_PROVISIONER_ANNOTATION, "");
     if (begun.isEmpty() && waiting.isEmpty() && provisioner.isEmpty()) {
       return Optional.empty();
     }
     if (begun.isPresent()
         ? !context.isOlderThan(begun.map(Event::time), 2)
-        : context.isNew(claim, 1)) {
+        : context.wasCreatedWithin(claim, 1)) {
       return Optional.of(Causes.of(context, "provisioning", name, log));
     }
     String who = (provisioner + " of storage class " + name).strip();

@@ -412,7 +412,7 @@ other ConfigMap:
   happens: may not start with it after a restart
   help: 'apply it again before you restart any pod: $2'
 
-# AuthorityProblems
+# CaProblems
 changed CA:
   warning: 'The CA of Kafka changed on $1: clients that trust only the previous CA cannot open connections'
   help: give the new CA to each client and restart it, even if it is still connected (docs/cert-manager.md,

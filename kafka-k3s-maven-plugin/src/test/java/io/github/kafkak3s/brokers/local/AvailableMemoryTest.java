@@ -22,7 +22,7 @@ class AvailableMemoryTest {
     Files.writeString(file, text);
   }
 
-  private long available() {
+  private long availableMib() {
     return new AvailableMemory(root).availableMib();
   }
 
@@ -37,7 +37,7 @@ class AvailableMemoryTest {
     writeFile("proc/meminfo", "MemTotal: 8000000 kB\nMemAvailable:    4096000 kB\n");
     writeFile("sys/fs/cgroup/memory.max", "max\n");
     writeFile("sys/fs/cgroup/memory.current", "1048576\n");
-    assertEquals(4_000, available());
+    assertEquals(4_000, availableMib());
   }
 
   @Test
@@ -46,7 +46,7 @@ class AvailableMemoryTest {
     writeFile("sys/fs/cgroup/memory.max", "1073741824\n");
     writeFile("sys/fs/cgroup/memory.current", "536870912\n");
     writeFile("sys/fs/cgroup/memory.stat", "anon 1\ninactive_file 104857600\nactive_file 1\n");
-    assertEquals(1_024 - 512 + 100, available());
+    assertEquals(1_024 - 512 + 100, availableMib());
   }
 
   @Test
@@ -57,7 +57,7 @@ class AvailableMemoryTest {
     writeFile("sys/fs/cgroup/ci.slice/memory.current", "104857600\n");
     writeFile("sys/fs/cgroup/ci.slice/job-1/memory.max", "max\n");
     writeFile("sys/fs/cgroup/ci.slice/job-1/memory.current", "1\n");
-    assertEquals(200, available());
+    assertEquals(200, availableMib());
   }
 
   @Test
@@ -67,7 +67,7 @@ class AvailableMemoryTest {
     writeFile("sys/fs/cgroup/memory/docker/1/memory.limit_in_bytes", "209715200\n");
     writeFile("sys/fs/cgroup/memory/docker/1/memory.usage_in_bytes", "104857600\n");
     writeFile("sys/fs/cgroup/memory/docker/1/memory.stat", "total_inactive_file 10485760\n");
-    assertEquals(110, available());
+    assertEquals(110, availableMib());
   }
 
   @Test

@@ -44,7 +44,7 @@ class ClassArchiveTest {
   }
 
   @BeforeEach
-  void prepare() throws Exception {
+  void createJarAndDirectories() throws Exception {
     jar = directory.resolve("program.jar");
     kept = directory.resolve("kept");
     scratch = Files.createDirectories(directory.resolve("scratch"));
@@ -67,7 +67,7 @@ class ClassArchiveTest {
   }
 
   /** Runs the program and returns the JVM's log line that shows where its class was loaded from. */
-  private String run(List<String> options) throws Exception {
+  private String runSampleProgram(List<String> options) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JavaCommand.LOW_FOOTPRINT_OPTIONS);
@@ -83,15 +83,15 @@ class ClassArchiveTest {
         .orElseThrow(() -> new AssertionError(said));
   }
 
-  private List<Path> files() throws Exception {
+  private List<Path> listArchiveFiles() throws Exception {
     try (Stream<Path> files = Files.list(kept)) {
       return files.sorted().toList();
     }
   }
 
-  private void record() throws Exception {
+  private void recordArchive() throws Exception {
     ClassArchive recording = archive(true);
-    run(recording.jvmOptionsForRecording());
+    runSampleProgram(recording.jvmOptionsForRecording());
     recording.saveRecordedArchive();
   }
 
@@ -108,12 +108,12 @@ class ClassArchiveTest {
     assertEquals(List.of(), first.jvmOptionsForLoading());
     List<String> recording = first.jvmOptionsForRecording();
     assertEquals(List.of(), first.jvmOptionsForRecording());
-    assertTrue(run(recording).contains("program.jar"));
+    assertTrue(runSampleProgram(recording).contains("program.jar"));
     first.saveRecordedArchive();
-    assertEquals(1, files().size());
+    assertEquals(1, listArchiveFiles().size());
     ClassArchive second = archive(true);
     assertEquals(List.of(), second.jvmOptionsForRecording());
-    assertTrue(run(second.jvmOptionsForLoading()).contains("shared objects file (top)"));
+    assertTrue(runSampleProgram(second.jvmOptionsForLoading()).contains("shared objects file (top)"));
   }
 
   @Test
@@ -125,7 +125,7 @@ class ClassArchiveTest {
 
   @Test
   void ignoresArchiveWhenJarsChange() throws Exception {
-    record();
+    recordArchive();
     Files.setLastModifiedTime(
         jar, FileTime.from(Instant.now().minus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.DAYS)));
     assertEquals(List.of(), archive(true).jvmOptionsForLoading());
@@ -134,16 +134,16 @@ class ClassArchiveTest {
 
   @Test
   void deletesTruncatedOrCorruptArchive() throws Exception {
-    record();
-    Path file = files().get(0);
+    recordArchive();
+    Path file = listArchiveFiles().get(0);
     byte[] bytes = Files.readAllBytes(file);
     Files.write(file, java.util.Arrays.copyOf(bytes, bytes.length / 2));
     assertEquals(List.of(), archive(true).jvmOptionsForLoading());
-    assertEquals(List.of(), files());
+    assertEquals(List.of(), listArchiveFiles());
     bytes[bytes.length / 2] ^= 1;
     Files.write(file, bytes);
     assertEquals(List.of(), archive(true).jvmOptionsForLoading());
-    assertEquals(List.of(), files());
+    assertEquals(List.of(), listArchiveFiles());
   }
 
   @Test
@@ -163,9 +163,9 @@ class ClassArchiveTest {
     Files.setLastModifiedTime(cut, FileTime.from(Instant.ofEpochSecond(1_000_000)));
     Path foreign = Files.writeString(kept.resolve("notes.txt"), "not ours");
     Path running = Files.writeString(kept.resolve("running.tmp"), "of another run");
-    record();
+    recordArchive();
     List<String> names =
-        files().stream().map(each -> each.getFileName().toString()).toList();
+        listArchiveFiles().stream().map(each -> each.getFileName().toString()).toList();
     assertEquals(6, names.size(), names::toString);
     assertTrue(names.containsAll(List.of("old-6.jsa", "old-7.jsa", "old-8.jsa")), names::toString);
     assertTrue(Files.exists(foreign));
@@ -175,7 +175,7 @@ class ClassArchiveTest {
   @Test
   void toleratesUnwritableArchiveDirectory() throws Exception {
     Files.writeString(kept, "a file where the directory should be");
-    record();
+    recordArchive();
     assertEquals(List.of(), archive(true).jvmOptionsForLoading());
     assertTrue(Files.isRegularFile(kept));
   }

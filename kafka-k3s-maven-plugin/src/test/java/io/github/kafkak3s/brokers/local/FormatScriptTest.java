@@ -37,7 +37,7 @@ class FormatScriptTest {
    * The last Kafka release for which the format script relies only on {@code format.policy} to
    * decide whether an empty controller disk may be formatted.
    */
-  private static final String POLICY_ONLY_RELEASE = "4.0.2";
+  private static final String LAST_RELEASE_WITHOUT_EMPTY_DISK_CHECK = "4.0.2";
 
   @TempDir
   Path directory;
@@ -58,7 +58,7 @@ class FormatScriptTest {
 
     /** Prepares the script, with {@code tool} as the stub for {@code kafka-storage}. */
     InitContainer(Shell shell, String caseName, String pod, String tool) throws IOException {
-      this(shell, caseName, POLICY_ONLY_RELEASE, pod, tool, "exit 9");
+      this(shell, caseName, LAST_RELEASE_WITHOUT_EMPTY_DISK_CHECK, pod, tool, "exit 9");
     }
 
     /**
@@ -75,7 +75,7 @@ class FormatScriptTest {
       this.pod = pod;
       Path place = Files.createDirectories(directory.resolve(pod));
       this.disks = place.resolve("disks");
-      YamlNode data = Manifest.of(LabBundles.bundle(caseName, release)).stream()
+      YamlNode data = Manifest.readAll(LabBundles.bundle(caseName, release)).stream()
           .filter(
               manifest -> !manifest.root().textAt("data", pod + ".properties").isEmpty())
           .map(manifest -> manifest.root().at("data"))
@@ -129,7 +129,7 @@ class FormatScriptTest {
       assertFalse(Files.exists(message));
     }
 
-    void assertRefuses(String policyText) throws Exception {
+    void assertRefusesToFormat(String policyText) throws Exception {
       Files.writeString(policy, policyText);
       String said = run();
       assertTrue(said.startsWith("1 " + pod + " has an empty metadata disk"), said);
@@ -143,10 +143,10 @@ class FormatScriptTest {
   void formatsAnEmptyControllerDiskOnlyUntilTheClusterHasFormed(Shell shell) throws Exception {
     InitContainer init = new InitContainer(shell, "three-combined", "kafka-1", "echo \"$@\"");
     init.assertFormats();
-    init.assertRefuses(BOOTSTRAP_DISABLED);
-    init.assertRefuses(BOOTSTRAP_DISABLED + "reformat=kafka-2\n");
-    init.assertRefuses(BOOTSTRAP_DISABLED + "reformat=kafka-10\n");
-    init.assertRefuses(BOOTSTRAP_DISABLED + "reformat=my-kafka-1\n");
+    init.assertRefusesToFormat(BOOTSTRAP_DISABLED);
+    init.assertRefusesToFormat(BOOTSTRAP_DISABLED + "reformat=kafka-2\n");
+    init.assertRefusesToFormat(BOOTSTRAP_DISABLED + "reformat=kafka-10\n");
+    init.assertRefusesToFormat(BOOTSTRAP_DISABLED + "reformat=my-kafka-1\n");
     Files.writeString(init.policy, BOOTSTRAP_DISABLED + "reformat=kafka-2\nreformat=kafka-1\n");
     init.assertFormats();
     Files.delete(init.policy);
@@ -253,7 +253,7 @@ class FormatScriptTest {
     InitContainer init = new InitContainer(shell, "three-combined", "kafka-1", "echo \"$@\"");
     Files.createDirectories(init.metaPropertiesFile("data").resolveSibling("orders-0"));
     Files.writeString(init.metaPropertiesFile("data"), "version=0\nbroker.id=1\n");
-    init.assertRefuses(BOOTSTRAP_DISABLED);
+    init.assertRefusesToFormat(BOOTSTRAP_DISABLED);
   }
 
   @ParameterizedTest
@@ -264,7 +264,7 @@ class FormatScriptTest {
     Files.writeString(broker.policy, BOOTSTRAP_DISABLED);
     broker.assertFormats();
     new InitContainer(shell, "dedicated-3-3", "orders-controllers-0", "echo \"$@\"")
-        .assertRefuses(BOOTSTRAP_DISABLED);
+        .assertRefusesToFormat(BOOTSTRAP_DISABLED);
   }
 
   /**
@@ -273,8 +273,8 @@ class FormatScriptTest {
    */
   @Test
   void storageToolFormatsOnlyEmptyDisks() throws Exception {
-    try (BareMachine machine = BareMachine.of(POLICY_ONLY_RELEASE, List.of("kafka-0"))) {
-      String tool = machine.command("-Xmx96m", "kafka.tools.StorageTool", List.of()).stream()
+    try (BareNodeEnvironment machine = BareNodeEnvironment.of(LAST_RELEASE_WITHOUT_EMPTY_DISK_CHECK, List.of("kafka-0"))) {
+      String tool = machine.buildCommandLine("-Xmx96m", "kafka.tools.StorageTool", List.of()).stream()
           .map(word -> "'" + word + "'")
           .collect(Collectors.joining(" ", "exec ", " \"$@\""));
       InitContainer init = new InitContainer(Shell.SYSTEM, "jbod", "kafka-0", tool);
@@ -287,7 +287,7 @@ class FormatScriptTest {
       Files.createDirectories(
           init.metaPropertiesFile("data-0").resolveSibling("__cluster_metadata-0"));
       Files.writeString(init.policy, BOOTSTRAP_DISABLED);
-      RunDirectory.delete(init.disks.resolve("data-1"));
+      RunDirectory.deleteRecursively(init.disks.resolve("data-1"));
       assertTrue(init.run().startsWith("0 "));
       assertTrue(Files.exists(init.metaPropertiesFile("data-1")), "a lost data disk is formatted");
       assertEquals(identity, Files.readString(init.metaPropertiesFile("data-0")));
@@ -299,8 +299,8 @@ class FormatScriptTest {
       assertTrue(said.startsWith("1 ") && said.contains("cluster.id"), said);
       assertEquals(identity, Files.readString(init.metaPropertiesFile("data-0")));
 
-      RunDirectory.delete(init.disks.resolve("data-0"));
-      init.assertRefuses(BOOTSTRAP_DISABLED);
+      RunDirectory.deleteRecursively(init.disks.resolve("data-0"));
+      init.assertRefusesToFormat(BOOTSTRAP_DISABLED);
     }
   }
 }

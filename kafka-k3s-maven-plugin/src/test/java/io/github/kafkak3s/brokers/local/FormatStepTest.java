@@ -61,12 +61,12 @@ class FormatStepTest {
       Path disk = plan.disks().get(0);
       assertFalse(plan.format().command().contains("/bin/sh"), "no script of a bundle is run");
 
-      assertEquals(Optional.empty(), format(plan, children, true));
+      assertEquals(Optional.empty(), runFormatStep(plan, children, true));
       assertTrue(Files.readString(disk.resolve("meta.properties")).contains("node.id=1"));
-      assertEquals(Optional.empty(), format(plan, children, false), "a disk that is formatted");
+      assertEquals(Optional.empty(), runFormatStep(plan, children, false), "a disk that is formatted");
 
-      pod.loseDisks();
-      String said = format(plan, children, false).orElseThrow();
+      pod.wipeDisks();
+      String said = runFormatStep(plan, children, false).orElseThrow();
       assertTrue(
           said.startsWith("kafka-1 has an empty disk, and the cluster has already formed"), said);
       assertTrue(said.contains("deploy/kafka-configmap.yaml:"), said);
@@ -91,7 +91,7 @@ class FormatStepTest {
       LocalBundles.startAndAwaitReady(cluster);
       LocalPod pod = cluster.pods().get(1);
       pod.kill();
-      pod.loseDisks();
+      pod.wipeDisks();
       assertEquals(Optional.empty(), pod.start());
       String log = Files.readString(pod.log());
       assertTrue(log.contains("kafka-1 formats its disk: the other controllers run"), log);
@@ -100,7 +100,7 @@ class FormatStepTest {
   }
 
   @Test
-  void skipsGuardForPodListedInReformat() throws Exception {
+  void allowsFormatOnlyForPodListedInReformat() throws Exception {
     try (LocalCluster cluster = prepareClusterWithPolicy("bootstrap=false\n    reformat=kafka-1")) {
       assertEquals(
           List.of("kafka-0", "kafka-2"),
@@ -111,7 +111,7 @@ class FormatStepTest {
     }
   }
 
-  private static Optional<String> format(
+  private static Optional<String> runFormatStep(
       PodPlan plan, ChildProcesses children, boolean isFirstFormat) throws Exception {
     return plan.format().run(children, plan.directory(), plan.disks(), plan.log(), isFirstFormat);
   }

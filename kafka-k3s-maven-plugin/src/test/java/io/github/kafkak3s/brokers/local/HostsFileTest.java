@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the hosts file matches the records that cluster DNS would serve. */
 class HostsFileTest {
-  private static List<String> lines(ManifestModel bundle) {
+  private static List<String> hostsFileLines(ManifestModel bundle) {
     KafkaCluster cluster = bundle.clusters().get(0);
     return new HostsFile(bundle, cluster)
         .sharedLines(cluster.nodes(), node -> "127.1.2." + node.index());
   }
 
-  private static String names(String name) {
+  private static String dnsNamesOf(String name) {
     return name + ".streaming.svc.cluster.local " + name + ".streaming.svc " + name + ".streaming "
         + name;
   }
@@ -31,31 +31,31 @@ class HostsFileTest {
   void resolvesServiceNamesAndHeadlessPodNames() {
     assertEquals(
         List.of(
-            "127.1.2.0 " + names("events-peers"),
-            "127.1.2.0 " + names("events-0.events-peers"),
-            "127.1.2.1 " + names("events-peers"),
-            "127.1.2.1 " + names("events-1.events-peers"),
-            "127.1.2.2 " + names("events-peers"),
-            "127.1.2.2 " + names("events-2.events-peers"),
-            "127.1.2.0 " + names("events"),
-            "127.1.2.1 " + names("events"),
-            "127.1.2.2 " + names("events")),
-        lines(LocalBundles.loadHandWritten("environment")));
+            "127.1.2.0 " + dnsNamesOf("events-peers"),
+            "127.1.2.0 " + dnsNamesOf("events-0.events-peers"),
+            "127.1.2.1 " + dnsNamesOf("events-peers"),
+            "127.1.2.1 " + dnsNamesOf("events-1.events-peers"),
+            "127.1.2.2 " + dnsNamesOf("events-peers"),
+            "127.1.2.2 " + dnsNamesOf("events-2.events-peers"),
+            "127.1.2.0 " + dnsNamesOf("events"),
+            "127.1.2.1 " + dnsNamesOf("events"),
+            "127.1.2.2 " + dnsNamesOf("events")),
+        hostsFileLines(LocalBundles.loadHandWritten("environment")));
   }
 
   @Test
   void omitsPodNamesWithoutPublishNotReadyAddresses(@TempDir Path directory) throws Exception {
     assertEquals(
         List.of(
-            "127.1.2.0 " + names("events"),
-            "127.1.2.1 " + names("events"),
-            "127.1.2.2 " + names("events")),
-        lines(LocalBundles.loadHandWritten(
+            "127.1.2.0 " + dnsNamesOf("events"),
+            "127.1.2.1 " + dnsNamesOf("events"),
+            "127.1.2.2 " + dnsNamesOf("events")),
+        hostsFileLines(LocalBundles.loadHandWritten(
             "environment", directory, "  publishNotReadyAddresses: true\n", "")));
   }
 
   @Test
-  void publishesPodThatBecomesReadyWithoutDns(@TempDir Path directory) throws Exception {
+  void includesPodNameIfReadinessDoesNotDependOnDns(@TempDir Path directory) throws Exception {
     String own = "events-0.events.default.svc.cluster.local";
     ManifestModel bundle = LocalBundles.loadWithChange(
         Map.of(
@@ -66,7 +66,7 @@ class HostsFileTest {
             .replace("  selector: {app: events}", "  clusterIP: None\n  selector: {app: events}")
             .replace(
                 "        env:", "        readinessProbe: {tcpSocket: {port: 9092}}\n        env:"));
-    assertTrue(lines(bundle).stream().anyMatch(line -> line.contains(" " + own + " ")));
+    assertTrue(hostsFileLines(bundle).stream().anyMatch(line -> line.contains(" " + own + " ")));
   }
 
   @Test
@@ -79,20 +79,20 @@ class HostsFileTest {
         text -> text.replace("//events:9092", "//events.shop.svc.cluster.local:9092"));
     assertEquals(
         List.of("127.1.2.0 events.shop.svc.cluster.local events.shop.svc events.shop events"),
-        lines(bundle));
+        hostsFileLines(bundle));
   }
 
   @Test
   void omitsPodNamesForNonGoverningService(@TempDir Path directory) throws Exception {
     assertEquals(
         List.of(
-            "127.1.2.0 " + names("events-peers"),
-            "127.1.2.1 " + names("events-peers"),
-            "127.1.2.2 " + names("events-peers"),
-            "127.1.2.0 " + names("events"),
-            "127.1.2.1 " + names("events"),
-            "127.1.2.2 " + names("events")),
-        lines(LocalBundles.loadHandWritten(
+            "127.1.2.0 " + dnsNamesOf("events-peers"),
+            "127.1.2.1 " + dnsNamesOf("events-peers"),
+            "127.1.2.2 " + dnsNamesOf("events-peers"),
+            "127.1.2.0 " + dnsNamesOf("events"),
+            "127.1.2.1 " + dnsNamesOf("events"),
+            "127.1.2.2 " + dnsNamesOf("events")),
+        hostsFileLines(LocalBundles.loadHandWritten(
             "environment", directory, "serviceName: events-peers", "serviceName: other")));
   }
 

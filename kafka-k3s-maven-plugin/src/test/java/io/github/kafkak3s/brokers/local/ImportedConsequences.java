@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 class ImportedConsequences {
-  private static final long SECONDS = 300;
+  private static final long TIMEOUT_SECONDS = 300;
 
   @TempDir
   Path directory;
@@ -48,7 +48,7 @@ class ImportedConsequences {
   }
 
   /** Returns the tested Kafka release with the same minor version as the given kafka.yaml. */
-  private static String release(Path file) throws IOException {
+  private static String testedReleaseFor(Path file) throws IOException {
     String version = "  version: ";
     String line = Files.readAllLines(file).stream()
         .filter(each -> each.startsWith(version))
@@ -69,18 +69,18 @@ class ImportedConsequences {
     Optional<Compilation> compilation = KafkaCompiler.compile(file.getParent(), file, findings);
     assertEquals(List.of(), findings.sorted());
     Bundle bundle = compilation.orElseThrow().bundles().get(0);
-    CaseFiles.replace(directory.resolve("deploy"), bundle.files());
+    CaseFiles.replaceContents(directory.resolve("deploy"), bundle.files());
     ManifestModel observed = LocalBundles.loadModel(directory.resolve("deploy"));
     try (LocalCluster cluster = LocalCluster.prepare(
         observed,
         observed.clusters().get(0),
-        LocalBundles.jars(release(file)),
+        LocalBundles.jars(testedReleaseFor(file)),
         new LocalSettings(
             directory.resolve("run"), Addressing.OWN_ADDRESSES, Optional.empty(), false))) {
       LocalBundles.startAndAwaitReady(cluster);
       Optional<Provisioner> provisioner = Provisioner.start(observed, cluster);
       if (provisioner.isPresent()) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (!provisioner.get().isDone() && System.nanoTime() < end) {
           Thread.sleep(100);
         }

@@ -68,7 +68,7 @@ class InSyncScriptTest {
         Files.createDirectories(place.resolve(kept));
       }
       setProcessStartTime(100);
-      stubTool("echo 'Error while executing topic command : no topics are known'; exit 1");
+      stubKafkaTopics("echo 'Error while executing topic command : no topics are known'; exit 1");
     }
 
     /** Creates the directories of three partition replicas, spread over two disks. */
@@ -85,14 +85,14 @@ class InSyncScriptTest {
           "1 (java) S 0 1 1 0 -1 4194560 9 8 7 6 5 4 3 2 20 0 80 0 %s 6 7".formatted(startTime));
     }
 
-    void stubTool(String script) throws IOException {
+    void stubKafkaTopics(String script) throws IOException {
       Path tool = Files.writeString(place.resolve("tool"), "#!/bin/sh\n" + script + "\n");
       assertTrue(tool.toFile().setExecutable(true));
     }
 
     void stubToolOutput(String lines) throws IOException {
       Path file = Files.writeString(place.resolve("lines"), lines);
-      stubTool("echo \"$@\" >'" + place.resolve("asked") + "'; cat '" + file + "'");
+      stubKafkaTopics("echo \"$@\" >'" + place.resolve("asked") + "'; cat '" + file + "'");
     }
 
     String toolArguments() throws IOException {
@@ -100,7 +100,7 @@ class InSyncScriptTest {
     }
 
     /** Runs the probe and returns its exit code followed by its output. */
-    String run() throws Exception {
+    String runProbe() throws Exception {
       String home = place.toString();
       String tool = "timeout 50 '" + place.resolve("tool") + "' --command-config x";
       Path script = Files.writeString(
@@ -118,14 +118,14 @@ class InSyncScriptTest {
 
   @ParameterizedTest
   @MethodSource("shells")
-  void countsOwnOutOfSyncReplicas(Shell shell) throws Exception {
+  void countsOnlyOutOfSyncReplicasOnThisBroker(Shell shell) throws Exception {
     Pod pod = new Pod(shell).withReplicas();
     for (String line : OUT_OF_SYNC_LINES) {
       pod.stubToolOutput(UNRELATED_PARTITIONS + line);
-      assertEquals("1 kafka-0 copies 1 of 3 partitions", pod.run(), line);
+      assertEquals("1 kafka-0 copies 1 of 3 partitions", pod.runProbe(), line);
     }
     pod.stubToolOutput(OUT_OF_SYNC_LINES.get(1) + UNRELATED_PARTITIONS + OUT_OF_SYNC_LINES.get(0));
-    assertEquals("1 kafka-0 copies 2 of 3 partitions", pod.run());
+    assertEquals("1 kafka-0 copies 2 of 3 partitions", pod.runProbe());
     assertEquals(
         "--command-config x --bootstrap-server kafka-0.kafka:9091 --describe"
             + " --under-replicated-partitions",
@@ -137,19 +137,19 @@ class InSyncScriptTest {
   void cachesSuccessUntilKafkaRestarts(Shell shell) throws Exception {
     Pod pod = new Pod(shell).withReplicas();
     pod.stubToolOutput(UNRELATED_PARTITIONS);
-    assertEquals("0", pod.run());
-    pod.stubTool("echo asked; exit 1");
-    assertEquals("0", pod.run());
+    assertEquals("0", pod.runProbe());
+    pod.stubKafkaTopics("echo asked; exit 1");
+    assertEquals("0", pod.runProbe());
     pod.setProcessStartTime(101);
-    assertEquals("1 kafka-0 does not respond to kafka-topics.", pod.run());
+    assertEquals("1 kafka-0 does not respond to kafka-topics.", pod.runProbe());
     pod.stubToolOutput("");
-    assertEquals("0", pod.run());
+    assertEquals("0", pod.runProbe());
   }
 
   @ParameterizedTest
   @MethodSource("shells")
   void passesWithoutQueryWhenBrokerHasNoReplicas(Shell shell) throws Exception {
-    assertEquals("0", new Pod(shell).run());
+    assertEquals("0", new Pod(shell).runProbe());
   }
 
   @ParameterizedTest
@@ -158,14 +158,14 @@ class InSyncScriptTest {
     assertEquals(
         "1 kafka-0 does not respond to kafka-topics."
             + " Error while executing topic command : no topics are known",
-        new Pod(shell).withReplicas().run());
+        new Pod(shell).withReplicas().runProbe());
   }
 
   @ParameterizedTest
   @MethodSource("shells")
   void failsWhenDiskIsUnreadable(Shell shell) throws Exception {
     Pod pod = new Pod(shell).withReplicas();
-    RunDirectory.delete(pod.place.resolve("data-1"));
-    assertTrue(pod.run().startsWith("1 ls: "), pod::toString);
+    RunDirectory.deleteRecursively(pod.place.resolve("data-1"));
+    assertTrue(pod.runProbe().startsWith("1 ls: "), pod::toString);
   }
 }

@@ -17,7 +17,7 @@ import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.files.Manifests;
+import io.github.kafkak3s.manifests.files.ManifestReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ public final class LocalBundles {
   public static ManifestModel loadHandWritten(String name) {
     try {
       Path directory = Jimfs.newFileSystem(Configuration.unix()).getPath("/" + name);
-      CaseFiles.replace(directory, GoodBundles.readFiles(name));
+      CaseFiles.replaceContents(directory, GoodBundles.readFiles(name));
       return loadModel(directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -68,14 +68,14 @@ public final class LocalBundles {
     Map<String, String> changed = new TreeMap<>(texts);
     changed.replaceAll((file, text) -> change.apply(text));
     assertNotEquals(texts, changed);
-    CaseFiles.replace(directory, changed);
+    CaseFiles.replaceContents(directory, changed);
     return loadModel(directory);
   }
 
   /** Loads the model of the only bundle in a directory tree. */
   public static ManifestModel loadModel(Path directory) {
     Findings findings = new Findings();
-    List<ManifestSet> sets = Manifests.read(directory, "deploy", findings);
+    List<ManifestSet> sets = ManifestReader.readBundles(directory, "deploy", findings);
     if (sets.size() != 1 || findings.hasErrors()) {
       throw new AssertionError(sets.size() + " bundles, " + findings.sorted());
     }
@@ -87,17 +87,17 @@ public final class LocalBundles {
     return new KafkaJars(
         KafkaReleases.find(release).orElseThrow(),
         Classpath.of("kafka-" + release).jars(),
-        Classpath.of(ParentWatch.class),
+        Classpath.locationOf(ParentWatch.class),
         Optional.empty());
   }
 
   /** Returns the jars for a release, plus the programs shipped in bundles and the test classes. */
-  public static KafkaJars jarsWithTests(String release) throws IOException {
+  public static KafkaJars kafkaJarsWithTestClasses(String release) throws IOException {
     KafkaJars jars = jars(release);
     List<Path> all = new ArrayList<>(jars.jars());
     all.add(Path.of("target/classes/io/github/kafkak3s/provision/provision.jar"));
     all.add(Path.of("target/classes/io/github/kafkak3s/node/node.jar"));
-    all.add(Classpath.of(LocalBundles.class));
+    all.add(Classpath.locationOf(LocalBundles.class));
     return new KafkaJars(jars.release(), all, jars.childClasses(), jars.archives());
   }
 

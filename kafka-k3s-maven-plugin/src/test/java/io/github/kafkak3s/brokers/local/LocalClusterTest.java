@@ -54,7 +54,7 @@ class LocalClusterTest {
                   + "kafka-1.kafka.kafka.svc.cluster.local:9092,"
                   + "kafka-2.kafka.kafka.svc.cluster.local:9092",
               "security.protocol=PLAINTEXT"),
-          Files.readAllLines(cluster.clientProperties("CLIENT")));
+          Files.readAllLines(cluster.writeClientProperties("CLIENT")));
     }
   }
 }

@@ -25,7 +25,7 @@ class LocalPodTest {
   @TempDir
   Path directory;
 
-  private PodPlan plan(FormatStep format, String script) throws Exception {
+  private PodPlan podPlanRunning(FormatStep format, String script) throws Exception {
     KafkaNode node = LocalBundles.loadHandWritten("environment").nodes().get(2);
     Path place = Files.createDirectories(directory.resolve("pod"));
     return new PodPlan(
@@ -43,7 +43,7 @@ class LocalPodTest {
         256);
   }
 
-  private static FormatStep step(String script) {
+  private static FormatStep formatStepRunning(String script) {
     return new FormatStep(
         List.of("/bin/sh", "-c", script), Map.of(), false, Optional.empty(), List.of(), List.of());
   }
@@ -65,14 +65,14 @@ class LocalPodTest {
         List.of(config));
   }
 
-  private interface Action {
-    void on(LocalPod pod) throws Exception;
+  private interface PodAction {
+    void accept(LocalPod pod) throws Exception;
   }
 
-  private void withPod(FormatStep format, String script, Action action) throws Exception {
-    PodPlan plan = plan(format, script);
+  private void withPod(FormatStep format, String script, PodAction action) throws Exception {
+    PodPlan plan = podPlanRunning(format, script);
     try (ChildProcesses children = new ChildProcesses()) {
-      action.on(new LocalPod(plan, children, disabledClassArchive()));
+      action.accept(new LocalPod(plan, children, disabledClassArchive()));
     }
   }
 
@@ -105,7 +105,7 @@ class LocalPodTest {
 
   @Test
   void doesNotStartWhenFormatStepFails() throws Exception {
-    withPod(step("echo not this disk; exit 1"), "echo started", pod -> {
+    withPod(formatStepRunning("echo not this disk; exit 1"), "echo started", pod -> {
       assertEquals(Optional.of("not this disk"), pod.start());
       assertEquals(State.DOWN, pod.state());
       assertEquals(List.of("not this disk"), Files.readAllLines(pod.log()));
@@ -130,7 +130,7 @@ class LocalPodTest {
       startAndKill(pod);
       assertEquals(1, countFormatCalls(pod), "the disk is unchanged");
 
-      pod.loseDisks();
+      pod.wipeDisks();
       startAndKill(pod);
       assertEquals(2, countFormatCalls(pod), "the disk is empty");
 
@@ -162,7 +162,7 @@ class LocalPodTest {
 
   @Test
   void repeatsFormatStepWhenDiskStaysUnformatted() throws Exception {
-    withPod(step("echo formats"), "exec sleep 600", pod -> {
+    withPod(formatStepRunning("echo formats"), "exec sleep 600", pod -> {
       startAndKill(pod);
       startAndKill(pod);
       assertEquals(2, countFormatCalls(pod));
@@ -177,7 +177,7 @@ class LocalPodTest {
       assertEquals(State.STARTING, pod.state());
       assertEquals(Optional.empty(), pod.exitCode());
       assertThrows(LocalException.class, pod::start);
-      assertThrows(IllegalStateException.class, pod::loseDisks);
+      assertThrows(IllegalStateException.class, pod::wipeDisks);
       pod.kill();
       assertEquals(State.DOWN, pod.state());
       assertEquals(Optional.of(128 + 9), pod.exitCode());
@@ -235,7 +235,7 @@ class LocalPodTest {
 
   @Test
   void rejectsStartAfterClose() throws Exception {
-    PodPlan plan = plan(FormatStep.NONE, "echo started");
+    PodPlan plan = podPlanRunning(FormatStep.NONE, "echo started");
     ChildProcesses children = new ChildProcesses();
     children.close();
     assertThrows(LocalException.class, new LocalPod(plan, children, disabledClassArchive())::start);

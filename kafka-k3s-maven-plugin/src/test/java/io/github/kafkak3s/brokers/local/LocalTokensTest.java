@@ -32,7 +32,7 @@ class LocalTokensTest {
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.jarsWithTests(LabBundles.RELEASE),
+        LocalBundles.kafkaJarsWithTestClasses(LabBundles.RELEASE),
         new LocalSettings(run, Addressing.OWN_PORTS, Optional.empty(), true))) {
       assertTrue(
           cluster.untestedParts().stream().noneMatch(each -> each.contains("OAUTHBEARER")),

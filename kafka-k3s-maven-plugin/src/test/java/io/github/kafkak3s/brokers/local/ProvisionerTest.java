@@ -79,12 +79,12 @@ class ProvisionerTest {
   private static void assertAclsEnforced(Path users) throws Exception {
     UserClient shop = UserClient.of(users.resolve("shop.properties"));
     UserClient billing = UserClient.of(users.resolve("billing.properties"));
-    assertEquals(UserClient.DONE, shop.write("orders.placed", "one"));
-    assertEquals(UserClient.DONE, shop.transact("orders.placed", "one", "shop-1"));
-    assertEquals("TopicAuthorizationException", shop.write("orders.audit", "three"));
-    assertEquals("ClusterAuthorizationException", billing.write("orders.placed", "four"));
-    assertEquals("one", billing.read("orders.placed", "billing"));
-    assertEquals("GroupAuthorizationException", billing.read("orders.placed", "shop"));
+    assertEquals(UserClient.SUCCESS, shop.produce("orders.placed", "one"));
+    assertEquals(UserClient.SUCCESS, shop.produceInTransaction("orders.placed", "one", "shop-1"));
+    assertEquals("TopicAuthorizationException", shop.produce("orders.audit", "three"));
+    assertEquals("ClusterAuthorizationException", billing.produce("orders.placed", "four"));
+    assertEquals("one", billing.consumeFirstRecord("orders.placed", "billing"));
+    assertEquals("GroupAuthorizationException", billing.consumeFirstRecord("orders.placed", "shop"));
     assertFalse(Files.exists(users.resolve("reports.properties")));
   }
 

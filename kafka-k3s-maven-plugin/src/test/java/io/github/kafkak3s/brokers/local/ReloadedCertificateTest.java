@@ -44,24 +44,24 @@ class ReloadedCertificateTest {
         LocalBundles.jars(release),
         new LocalSettings(directory, Addressing.OWN_PORTS, Optional.empty(), true))) {
       LocalBundles.startAndAwaitReady(cluster);
-      Path state = find("secrets.state");
+      Path state = findFile("secrets.state");
       assertTrue(Files.readString(state).contains("New connections use the certificate in "));
-      Path key = find("tls.key");
+      Path key = findFile("tls.key");
       String text = Files.readString(key);
       Files.writeString(key, "no key");
-      await(state, "is refused: tls.key is not a PKCS#8 key");
+      awaitTextInFile(state, "is refused: tls.key is not a PKCS#8 key");
       Files.writeString(key, text + "\n");
-      await(state, "New connections use the certificate in ");
+      awaitTextInFile(state, "New connections use the certificate in ");
     }
   }
 
-  private Path find(String name) throws IOException {
+  private Path findFile(String name) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       return files.filter(file -> file.endsWith(name)).findFirst().orElseThrow();
     }
   }
 
-  private static void await(Path file, String text) throws IOException, InterruptedException {
+  private static void awaitTextInFile(Path file, String text) throws IOException, InterruptedException {
     while (!Files.readString(file).contains(text)) {
       Thread.sleep(200);
     }

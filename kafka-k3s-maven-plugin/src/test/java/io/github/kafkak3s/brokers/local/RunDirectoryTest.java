@@ -32,7 +32,7 @@ class RunDirectoryTest {
   Path root;
 
   private String claimErrorMessage(Path directory) {
-    return assertThrows(LocalException.class, () -> RunDirectory.claim(directory))
+    return assertThrows(LocalException.class, () -> RunDirectory.acquire(directory))
         .getMessage();
   }
 
@@ -79,7 +79,7 @@ class RunDirectoryTest {
     Path outside = Files.writeString(root.resolve("outside"), "stays");
     Path directory = createLeftoverDirectory(HEADER, DEAD_OWNER_LINE);
     Files.createSymbolicLink(directory.resolve("link"), root);
-    try (RunDirectory claimed = RunDirectory.claim(directory)) {
+    try (RunDirectory claimed = RunDirectory.acquire(directory)) {
       assertEquals(directory.toAbsolutePath(), claimed.path());
       assertFalse(Files.exists(directory.resolve("pods")));
     }
@@ -88,11 +88,11 @@ class RunDirectoryTest {
 
   @Test
   void deletesLeftoversOfMultiClusterRun() throws Exception {
-    try (RunDirectory all = RunDirectory.claim(root.resolve("rehearsal"));
-        RunDirectory one = RunDirectory.claim(all.path().resolve("kafka-one"))) {
+    try (RunDirectory all = RunDirectory.acquire(root.resolve("rehearsal"));
+        RunDirectory one = RunDirectory.acquire(all.path().resolve("kafka-one"))) {
       Files.writeString(one.path().resolve("rehearsal.html"), "old");
     }
-    try (RunDirectory next = RunDirectory.claim(root.resolve("rehearsal"))) {
+    try (RunDirectory next = RunDirectory.acquire(root.resolve("rehearsal"))) {
       assertFalse(Files.exists(next.path().resolve("kafka-one")));
     }
   }
@@ -100,8 +100,8 @@ class RunDirectoryTest {
   @Test
   void keepsSubdirectoryOfRunningCluster() throws Exception {
     Path directory = root.resolve("rehearsal");
-    RunDirectory.claim(directory).close();
-    try (RunDirectory one = RunDirectory.claim(directory.resolve("kafka-one"))) {
+    RunDirectory.acquire(directory).close();
+    try (RunDirectory one = RunDirectory.acquire(directory.resolve("kafka-one"))) {
       Path file = Files.writeString(one.path().resolve("data"), "mine");
       String message = claimErrorMessage(directory);
       assertTrue(message.contains("uses the directory " + one.path()), message);
@@ -112,13 +112,13 @@ class RunDirectoryTest {
   @Test
   void directoryIsUsedByOneRunAtATime() throws Exception {
     Path directory = root.resolve("local");
-    try (RunDirectory first = RunDirectory.claim(directory)) {
+    try (RunDirectory first = RunDirectory.acquire(directory)) {
       Files.writeString(first.path().resolve("data"), "mine");
       String message = claimErrorMessage(directory);
       assertTrue(message.contains("process " + ProcessHandle.current().pid()), message);
       assertTrue(Files.exists(directory.resolve("data")));
     }
-    RunDirectory.claim(directory).close();
+    RunDirectory.acquire(directory).close();
     assertFalse(Files.exists(directory.resolve("data")));
   }
 
@@ -128,11 +128,11 @@ class RunDirectoryTest {
       disabledReason = "removes files that are open")
   void losesOwnershipWhenDirectoryIsDeleted() throws Exception {
     Path directory = root.resolve("target/local");
-    try (RunDirectory run = RunDirectory.claim(directory)) {
+    try (RunDirectory run = RunDirectory.acquire(directory)) {
       assertTrue(run.isOwned());
-      RunDirectory.delete(root.resolve("target"));
+      RunDirectory.deleteRecursively(root.resolve("target"));
       assertFalse(run.isOwned());
-      try (RunDirectory next = RunDirectory.claim(directory)) {
+      try (RunDirectory next = RunDirectory.acquire(directory)) {
         assertFalse(run.isOwned());
         assertTrue(next.isOwned());
       }
@@ -142,21 +142,21 @@ class RunDirectoryTest {
   @Test
   void releasesDirectoryWhenClosedByInterruptedThread() throws Exception {
     Path directory = root.resolve("local");
-    RunDirectory run = RunDirectory.claim(directory);
+    RunDirectory run = RunDirectory.acquire(directory);
     Thread.currentThread().interrupt();
     run.close();
     assertTrue(Thread.interrupted());
-    RunDirectory.claim(directory).close();
+    RunDirectory.acquire(directory).close();
   }
 
   @Test
-  void onlyOneConcurrentClaimSucceeds() throws Exception {
+  void onlyOneConcurrentRunAcquiresDirectory() throws Exception {
     for (int i = 0; i < 200; i++) {
       Path directory = root.resolve("run" + i);
       CyclicBarrier together = new CyclicBarrier(2);
       Callable<String> claim = () -> {
         together.await();
-        try (RunDirectory run = RunDirectory.claim(directory)) {
+        try (RunDirectory run = RunDirectory.acquire(directory)) {
           Files.writeString(run.path().resolve("data"), "mine");
           together.await();
           return "";

@@ -10,7 +10,7 @@ import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,12 +57,12 @@ class ThirdPartyPodsTest {
   /**
    * Asserts that every config property matches the manifests, except for reported local overrides.
    */
-  private static void assertOptions(LocalCluster cluster) throws Exception {
+  private static void assertConfigMatchesManifests(LocalCluster cluster) throws Exception {
     List<String> replaced =
         cluster.localChanges().stream().map(LocalChange::subject).toList();
     for (LocalPod pod : cluster.pods()) {
       Map<String, String> expected = new TreeMap<>();
-      for (NodeOption fact : pod.node().effective().all()) {
+      for (NodeProperty fact : pod.node().effectiveConfig().allProperties()) {
         if (!replaced.contains(fact.name())) {
           expected.put(fact.name(), fact.value().orElseThrow());
         }
@@ -82,7 +82,7 @@ class ThirdPartyPodsTest {
   void writesEnvironmentSettingsToPropertiesFile() throws Exception {
     try (LocalCluster cluster = prepare(LocalBundles.loadHandWritten("environment"))) {
       assertEquals(3, cluster.pods().size());
-      assertOptions(cluster);
+      assertConfigMatchesManifests(cluster);
       LocalPod pod = cluster.pods().get(1);
       assertEquals(
           Map.of("CLIENT", "events-1.events-peers.streaming.svc.cluster.local:9092"),
@@ -100,7 +100,7 @@ class ThirdPartyPodsTest {
   @Test
   void writesScriptSettingsToPropertiesFile() throws Exception {
     try (LocalCluster cluster = prepare(LocalBundles.loadHandWritten("script"))) {
-      assertOptions(cluster);
+      assertConfigMatchesManifests(cluster);
       FormatStep format = cluster.pods().get(2).plan().format();
       assertTrue(format.command().contains("kafka.tools.StorageTool"), format::toString);
       assertFalse(format.command().contains("/bin/sh"), "no third-party script is run");
@@ -152,7 +152,7 @@ class ThirdPartyPodsTest {
   }
 
   @Test
-  void initialControllersRequireOwnAddressesOrSingleNode() throws Exception {
+  void initialControllersRequirePerPodAddressesOrSingleNode() throws Exception {
     String controllers =
         "0@events-0.events-peers.streaming.svc.cluster.local:9093:" + "q3mBf0RzTkSVh7nXw2LdYA";
     ManifestModel bundle = LocalBundles.loadHandWritten(
@@ -443,7 +443,7 @@ class ThirdPartyPodsTest {
     "CONTROLLER://localhost:9093, 1@localhost:9093, true",
     "CONTROLLER://127.0.0.1:9093, 1@[::1]:9093, true"
   })
-  void resolvesLocalhostToOwnPod(String listener, String voter, boolean isPrivate)
+  void resolvesLocalhostToSamePod(String listener, String voter, boolean isPrivate)
       throws Exception {
     ManifestModel bundle = LocalBundles.loadWithChange(
         Map.of(

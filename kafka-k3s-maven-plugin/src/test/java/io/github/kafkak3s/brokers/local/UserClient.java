@@ -24,7 +24,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 public record UserClient(Properties options) {
   /** The result of an operation that succeeded. */
-  public static final String DONE = "done";
+  public static final String SUCCESS = "done";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -36,16 +36,16 @@ public record UserClient(Properties options) {
     return new UserClient(options);
   }
 
-  /** Produces a record. Returns {@link #DONE}, or the simple name of the resulting exception. */
-  public String write(String topic, String text) throws InterruptedException {
-    return write(topic, text, Map.of());
+  /** Produces a record. Returns {@link #SUCCESS}, or the simple name of the resulting exception. */
+  public String produce(String topic, String text) throws InterruptedException {
+    return produce(topic, text, Map.of());
   }
 
-  public String transact(String topic, String text, String id) throws InterruptedException {
-    return write(topic, text, Map.of("transactional.id", id));
+  public String produceInTransaction(String topic, String text, String id) throws InterruptedException {
+    return produce(topic, text, Map.of("transactional.id", id));
   }
 
-  private String write(String topic, String text, Map<String, String> overrides)
+  private String produce(String topic, String text, Map<String, String> overrides)
       throws InterruptedException {
     try (KafkaProducer<String, String> producer = new KafkaProducer<>(
         configWith(overrides), new StringSerializer(), new StringSerializer())) {
@@ -57,7 +57,7 @@ public record UserClient(Properties options) {
       if (!overrides.isEmpty()) {
         producer.commitTransaction();
       }
-      return DONE;
+      return SUCCESS;
     } catch (ExecutionException | KafkaException e) {
       return errorName(e);
     }
@@ -76,7 +76,7 @@ public record UserClient(Properties options) {
   }
 
   /** Consumes the first record of a topic in a group. Returns its value or the exception's name. */
-  public String read(String topic, String group) {
+  public String consumeFirstRecord(String topic, String group) {
     Properties all = configWith(Map.of("group.id", group, "auto.offset.reset", "earliest"));
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer())) {

@@ -43,18 +43,18 @@ class ClusterStartTest {
     });
   }
 
-  private StepActions.Result form() throws Exception {
+  private StepRunner.Result runStartStep() throws Exception {
     return new ClusterStart(fake.context).run();
   }
 
-  private void assertFailsWith(String text, StepActions.Result result) {
+  private void assertFailsWith(String text, StepRunner.Result result) {
     assertFalse(result.hasPassed());
     assertTrue(result.details().stream().anyMatch(line -> line.contains(text)), result::toString);
   }
 
   @Test
   void startsAllPodsAtOnceWithParallelPolicy() throws Exception {
-    StepActions.Result result = form();
+    StepRunner.Result result = runStartStep();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(List.of(), result.details());
     assertTrue(fake.events.containsAll(
@@ -63,7 +63,7 @@ class ClusterStartTest {
   }
 
   /** Makes broker 0 refuse connections until the given time, although it is registered. */
-  private void refuseUntil(long ms) {
+  private void refuseConnectionsUntil(long ms) {
     fake.stubResponse(
         "cluster",
         each -> List.of(
@@ -74,18 +74,18 @@ class ClusterStartTest {
 
   @Test
   void toleratesBriefConnectionRefusalAfterRegistration() throws Exception {
-    refuseUntil(6_000);
-    StepActions.Result result = form();
+    refuseConnectionsUntil(6_000);
+    StepRunner.Result result = runStartStep();
     assertTrue(result.hasPassed(), result::toString);
   }
 
   @Test
   void reportsUnreachableBroker() throws Exception {
-    refuseUntil(Long.MAX_VALUE);
+    refuseConnectionsUntil(Long.MAX_VALUE);
     assertFailsWith(
         "broker 0 cannot be reached at its advertised address kafka-0:9092: Connection"
             + " refused",
-        form());
+        runStartStep());
     assertTrue(fake.now() < 15_000);
   }
 
@@ -94,7 +94,7 @@ class ClusterStartTest {
     FakeCluster.FakePod pod = fake.pod("kafka-1");
     fake.scheduleAfter(1_000, () -> pod.crash(1));
     fake.scheduleAfter(12_000, () -> pod.crash(1));
-    StepActions.Result result = form();
+    StepRunner.Result result = runStartStep();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(
         List.of("kafka-1 starts at 0", "kafka-1 starts at 11000", "kafka-1 starts at 32000"),
@@ -107,7 +107,7 @@ class ClusterStartTest {
       pod.refusal = Optional.of("the metadata disk is empty");
     });
     stubClusterState("-1", List.of());
-    StepActions.Result result = form();
+    StepRunner.Result result = runStartStep();
     assertTrue(fake.now() < 10_000);
     assertFailsWith(
         "kafka-2 is not started, because its disk is not formatted: the metadata disk is empty",
@@ -125,7 +125,7 @@ class ClusterStartTest {
       }
     });
     stubClusterState("0", List.of("0", "1", "2"), "0", "1");
-    StepActions.Result result = form();
+    StepRunner.Result result = runStartStep();
     assertFailsWith("kafka-2 exited by itself", result);
     assertFailsWith("with exit code 1; ERROR Exiting Kafka due to fatal exception", result);
     assertFailsWith("brokers that are registered and ready: 0, 1; missing: 2", result);
@@ -135,7 +135,7 @@ class ClusterStartTest {
   void failsWhenVotersDifferFromControllers() throws Exception {
     stubClusterState("1", List.of("1"), "0", "1", "2");
     assertFailsWith(
-        "the quorum that node 1 leads has the voters 1, and the controllers are 0, 1, 2", form());
+        "the quorum that node 1 leads has the voters 1, and the controllers are 0, 1, 2", runStartStep());
   }
 
   @Test
@@ -144,7 +144,7 @@ class ClusterStartTest {
         "quorum",
         each -> List.of(List.of("0"), List.of("0", "90"), List.of("1", "89"), List.of("2", "-1")));
     assertFailsWith(
-        "node 0 leads the quorum, but these voters have never fetched from it: 2", form());
+        "node 0 leads the quorum, but these voters have never fetched from it: 2", runStartStep());
   }
 
   @Test
@@ -158,23 +158,23 @@ class ClusterStartTest {
     assertFailsWith(
         "broker 1 cannot be reached at its advertised address kafka-1.b:9092: its name is"
             + " not known",
-        form());
+        runStartStep());
   }
 
   @Test
-  void explainsKnownLogMessages() throws Exception {
+  void explainsRecognizedKafkaLogMessages() throws Exception {
     fake.pod("kafka-1").log = Files.writeString(
         directory.resolve("log"), "WARN unexpected error code INCONSISTENT_CLUSTER_ID in FETCH");
     fake.stubResponse(
         "quorum",
         each -> List.of(List.of("0"), List.of("0", "90"), List.of("1", "-1"), List.of("2", "80")));
-    assertFailsWith("kafka-1 runs; its disk is formatted for a different cluster id", form());
+    assertFailsWith("kafka-1 runs; its disk is formatted for a different cluster id", runStartStep());
   }
 
   @Test
   void stopsAtRehearsalTimeout() throws Exception {
     fake = new FakeCluster(LocalBundles.loadGolden("smallest").clusters().get(0), 20_000);
-    assertThrows(RehearsalTimeoutException.class, this::form);
+    assertThrows(RehearsalTimeoutException.class, this::runStartStep);
     assertTrue(fake.now() < 21_000);
   }
 }

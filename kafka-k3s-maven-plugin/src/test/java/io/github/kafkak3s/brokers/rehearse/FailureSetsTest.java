@@ -14,16 +14,16 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how sets of pods are chosen, killed and restarted. */
 class FailureSetsTest {
-  private static final Guarantees NONE = new Guarantees(List.of());
+  private static final Guarantees NO_GUARANTEES = new Guarantees(List.of());
 
   private FakeCluster fake;
-  private Expectation model;
+  private AvailabilityPredictor model;
 
-  private void start(String golden) throws Exception {
+  private void startFakeCluster(String golden) throws Exception {
     ManifestModel bundle = LocalBundles.loadGolden(golden);
     fake = new FakeCluster(bundle.clusters().get(0), 2_000_000);
     model =
-        new Expectation(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
+        new AvailabilityPredictor(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
     fake.stubResponse("control", each -> List.of(List.of("0", "1")));
     fake.context.supervisor().start(fake.context.pods());
     fake.context.await(10_000, () -> fake.context.supervisor().areReady(fake.context.pods()));
@@ -33,30 +33,30 @@ class FailureSetsTest {
 
   @BeforeEach
   void createThreeNodeCluster() throws Exception {
-    start("smallest");
+    startFakeCluster("smallest");
     fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
   }
 
-  private StepActions failures(Step step, List<List<String>> sets, List<String> next) {
-    LostDisks disks = new LostDisks(fake.context, model, NONE, false);
-    return new Failures(fake.context, step, model, NONE, disks, sets, next);
+  private StepRunner createKillStep(Step step, List<List<String>> sets, List<String> next) {
+    DiskLossSimulator disks = new DiskLossSimulator(fake.context, model, NO_GUARANTEES, false);
+    return new PodKillStep(fake.context, step, model, NO_GUARANTEES, disks, sets, next);
   }
 
-  private List<List<String>> sets(boolean omitSinglePods) {
-    return FailureSets.of(fake.context, model, List.of(), List.of(), omitSinglePods);
+  private List<List<String>> chooseFailureSets(boolean omitSinglePods) {
+    return FailureSets.choose(fake.context, model, List.of(), List.of(), omitSinglePods);
   }
 
   @Test
-  void choosesToleratedSetAndOneMorePod() {
-    assertEquals(List.of(List.of("kafka-0"), List.of("kafka-0", "kafka-1")), sets(false));
-    assertEquals(List.of(List.of("kafka-0", "kafka-1")), sets(true));
+  void choosesLargestToleratedAndSmallestBreakingSet() {
+    assertEquals(List.of(List.of("kafka-0"), List.of("kafka-0", "kafka-1")), chooseFailureSets(false));
+    assertEquals(List.of(List.of("kafka-0", "kafka-1")), chooseFailureSets(true));
   }
 
   @Test
   void addsBrokerToDedicatedControllersToStopWrites() throws Exception {
-    start("dedicated");
+    startFakeCluster("dedicated");
     fake.recorder.recordPartitionState("drill-0", 101, "101,100,102", "101,100,102", 0);
-    List<List<String>> sets = sets(true);
+    List<List<String>> sets = chooseFailureSets(true);
     assertEquals(List.of("orders-controllers-0", "orders-controllers-1"), sets.get(0));
     assertTrue(
         sets.contains(List.of("orders-brokers-0", "orders-controllers-0", "orders-controllers-1")),
@@ -68,9 +68,9 @@ class FailureSetsTest {
     fake.recorder.recordQuorumLeader(2, 0);
     fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
-    List<String> next = sets(true).get(0);
-    StepActions.Result result =
-        failures(Step.KILL, FailureSets.singlePodSets(fake.context, next), next).run();
+    List<String> next = chooseFailureSets(true).get(0);
+    StepRunner.Result result =
+        createKillStep(Step.KILL, FailureSets.singlePodSets(fake.context, next), next).run();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(
         List.of("kafka-2", "kafka-0", "kafka-1"),
@@ -95,8 +95,8 @@ class FailureSetsTest {
     fake.scheduleAfter(
         30_000, () -> fake.recorder.recordPartitionState("drill-0", 0, "2,0,1", "2,0,1", 30_000));
     fake.stubResponse("control", each -> null);
-    fake.context.sleepAndSupervise();
-    StepActions.Result result = failures(Step.LIMITS, sets(true), List.of()).run();
+    fake.context.sleepAndRestartFailedPods();
+    StepRunner.Result result = createKillStep(Step.LIMITS, chooseFailureSets(true), List.of()).run();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals("kafka-0 is killed", fake.events.get(0).substring(0, 17));
     assertEquals(3, fake.events.size());
@@ -111,7 +111,7 @@ class FailureSetsTest {
 
   @Test
   void killsControllersBeforeBroker() throws Exception {
-    start("dedicated");
+    startFakeCluster("dedicated");
     fake.recorder.recordPartitionState("drill-0", 101, "101,100,102", "101,100,102", 0);
     fake.scheduleEvery(100, () -> {
       if (fake.context.supervisor().areReady(List.of(fake.pod("orders-brokers-0")))) {
@@ -119,7 +119,7 @@ class FailureSetsTest {
       }
     });
     fake.stubResponse("control", each -> null);
-    failures(Step.LIMITS, sets(true), List.of()).run();
+    createKillStep(Step.LIMITS, chooseFailureSets(true), List.of()).run();
     List<String> killed = fake.events.stream()
         .filter(each -> each.contains("killed"))
         .map(each -> each.substring(0, each.indexOf(' ')))
@@ -132,9 +132,9 @@ class FailureSetsTest {
   @Test
   void reportsDisagreementAsPluginBug() throws Exception {
     fake.simulateTraffic("drill-0");
-    fake.context.sleepAndSupervise();
+    fake.context.sleepAndRestartFailedPods();
     List<String> details =
-        failures(Step.KILL, List.of(List.of("kafka-0")), List.of()).run().details();
+        createKillStep(Step.KILL, List.of(List.of("kafka-0")), List.of()).run().details();
     assertTrue(
         details
             .get(0)

@@ -204,7 +204,7 @@ final class FakeCluster {
     }
 
     @Override
-    public void loseDisks() {
+    public void wipeDisks() {
       events.add(name() + " has empty disks at " + now);
     }
 

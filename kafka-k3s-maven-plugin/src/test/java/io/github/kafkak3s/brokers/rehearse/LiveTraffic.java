@@ -11,9 +11,9 @@ import java.util.concurrent.CompletionException;
  */
 public final class LiveTraffic implements AutoCloseable {
   /**
-   * The main class of the process passed to {@link #of}. It takes a client config and a start time.
+   * The main class of the process passed to {@link #start}. It takes a client config and a start time.
    */
-  public static final String MAIN = "io.github.kafkak3s.brokers.local.child.RehearsalClient";
+  public static final String CLIENT_MAIN_CLASS = "io.github.kafkak3s.brokers.local.child.RehearsalClient";
 
   private static final String PARTITIONS = "3";
   private static final long TIMEOUT = 60_000;
@@ -24,29 +24,29 @@ public final class LiveTraffic implements AutoCloseable {
   private final ClientProcess client;
 
   private LiveTraffic(Process process, Path log, String topic) throws InterruptedException {
-    client = new ClientProcess(process, log, new ClientEvents(ledger, recorder));
-    ask("create", topic, PARTITIONS, "-1");
-    ask("traffic", topic + "=" + PARTITIONS);
+    client = new ClientProcess(process, log, new ClientEventParser(ledger, recorder));
+    sendAndAwaitResponse("create", topic, PARTITIONS, "-1");
+    sendAndAwaitResponse("traffic", topic + "=" + PARTITIONS);
     awaitWrites();
   }
 
   /**
-   * Creates a topic and starts producing and consuming, using a process that runs {@link #MAIN}.
+   * Creates a topic and starts producing and consuming, using a process that runs {@link #CLIENT_MAIN_CLASS}.
    */
-  public static LiveTraffic of(Process process, Path log, String topic)
+  public static LiveTraffic start(Process process, Path log, String topic)
       throws InterruptedException {
     return new LiveTraffic(process, log, topic);
   }
 
-  private List<List<String>> ask(String verb, String... arguments) {
+  private List<List<String>> sendAndAwaitResponse(String verb, String... arguments) {
     return client.sendRequest(TIMEOUT, verb, List.of(arguments)).join();
   }
 
   /** Waits until every partition has acknowledged a record sent after this call. */
   public void awaitWrites() throws InterruptedException {
-    if (!writesWithin(TIMEOUT)) {
+    if (!tryAwaitWrites(TIMEOUT)) {
       throw new AssertionError(
-          "no writes in time: " + recorder.replicas() + " " + ledger.lastFailure());
+          "no writes in time: " + recorder.replicasByPartition() + " " + ledger.lastSendError());
     }
   }
 
@@ -55,7 +55,7 @@ public final class LiveTraffic implements AutoCloseable {
    *
    * @return whether every partition acknowledged a record in time
    */
-  public boolean writesWithin(long millis) throws InterruptedException {
+  public boolean tryAwaitWrites(long millis) throws InterruptedException {
     long now = clock.now();
     while (ledger.partitionCount() == 0
         || !ledger.partitionsNotWrittenSince(now).isEmpty()) {
@@ -70,7 +70,7 @@ public final class LiveTraffic implements AutoCloseable {
   /**
    * Waits until all replicas are in sync and all controllers have caught up. The timeout is in ms.
    */
-  public void awaitSettled(long timeoutMillis) throws InterruptedException {
+  public void awaitReplicasAndVotersInSync(long timeoutMillis) throws InterruptedException {
     long now = clock.now();
     while (clock.now() < now + timeoutMillis
         && !(isInSync() && recorder.haveVotersCaughtUpSince(now))) {
@@ -79,7 +79,7 @@ public final class LiveTraffic implements AutoCloseable {
   }
 
   private boolean isInSync() {
-    return recorder.replicas().values().stream()
+    return recorder.replicasByPartition().values().stream()
         .allMatch(TimelineRecorder.Replicas::isFullyReplicated);
   }
 
@@ -91,15 +91,15 @@ public final class LiveTraffic implements AutoCloseable {
   /** Stops the producer, reads all records and returns the statistics. */
   public Traffic stopAndVerify() {
     try {
-      ask("stop");
-      for (List<String> row : ask("verify")) {
+      sendAndAwaitResponse("stop");
+      for (List<String> row : sendAndAwaitResponse("verify")) {
         ledger.recordFullRead(row.get(0), row.get(1));
       }
     } catch (CompletionException e) {
-      throw new AssertionError("the records cannot be read: " + ledger.lastFailure(), e);
+      throw new AssertionError("the records cannot be read: " + ledger.lastSendError(), e);
     }
     close();
-    return ledger.traffic(clock.now());
+    return ledger.trafficStatistics(clock.now());
   }
 
   @Override

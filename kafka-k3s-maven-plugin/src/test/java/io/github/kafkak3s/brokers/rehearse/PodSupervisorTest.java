@@ -14,7 +14,7 @@ class PodSupervisorTest {
   private FakeCluster.FakePod pod;
 
   @BeforeEach
-  void start() throws Exception {
+  void startFirstPod() throws Exception {
     fake = new FakeCluster(LocalBundles.loadGolden("smallest").clusters().get(0), 3_600_000);
     pod = fake.pod("kafka-0");
     fake.context.supervisor().start(List.of(pod));
@@ -24,7 +24,7 @@ class PodSupervisorTest {
     fake.context.await(ms, () -> false);
   }
 
-  private List<String> starts() {
+  private List<String> podStartEvents() {
     return fake.events.stream().filter(event -> event.contains("starts")).toList();
   }
 
@@ -40,7 +40,7 @@ class PodSupervisorTest {
             "kafka-0 starts at 5100",
             "kafka-0 starts at 10100",
             "kafka-0 starts at 15100"),
-        starts());
+        podStartEvents());
     assertEquals(List.of(137, 137, 137), fake.context.supervisor().exitCodes(pod));
   }
 
@@ -51,7 +51,7 @@ class PodSupervisorTest {
     advanceClock(700_000);
     assertEquals(
         List.of(0, 10_000, 30_000, 70_000, 150_000, 310_000, 610_000),
-        starts().stream()
+        podStartEvents().stream()
             .map(event -> event.replaceAll("\\D+\\d\\D+", ""))
             .map(at -> Integer.parseInt(at) / 1_000 * 1_000)
             .toList());
@@ -64,7 +64,7 @@ class PodSupervisorTest {
     advanceClock(5_000);
     fake.context.supervisor().terminate(pod);
     advanceClock(60_000);
-    assertEquals(List.of("kafka-0 starts at 0"), starts());
+    assertEquals(List.of("kafka-0 starts at 0"), podStartEvents());
     assertEquals(fake.context.pods(), fake.context.supervisor().stoppedPods());
   }
 }

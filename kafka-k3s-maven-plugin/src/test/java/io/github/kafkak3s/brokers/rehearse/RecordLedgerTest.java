@@ -2,7 +2,7 @@ package io.github.kafkak3s.brokers.rehearse;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.github.kafkak3s.brokers.rehearse.Timeline.Latency;
+import io.github.kafkak3s.brokers.rehearse.Timeline.LatencyBucket;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,10 +20,10 @@ class RecordLedgerTest {
     // The wait for this record is measured from the previous acknowledgement, not from its send
     // time, so it does not extend the longest gap.
     ledger.recordAcknowledgement("a-0", 2, 1_500, 4_001);
-    assertEquals(new RecordLedger.Gap("a-0", 1_000, 4_000), ledger.takeLongestGap(9_000));
+    assertEquals(new RecordLedger.AcknowledgementGap("a-0", 1_000, 4_000), ledger.takeLongestGap(9_000));
     assertEquals(0, ledger.takeLongestGap(9_000).length());
-    assertEquals(3_000, ledger.traffic(9_000).longestGap());
-    assertEquals(1_000, ledger.traffic(9_000).longestGapAt());
+    assertEquals(3_000, ledger.trafficStatistics(9_000).longestGap());
+    assertEquals(1_000, ledger.trafficStatistics(9_000).longestGapAt());
   }
 
   @Test
@@ -31,8 +31,8 @@ class RecordLedgerTest {
     ledger.recordSend("a-0", 0, 100);
     ledger.recordSend("a-1", 0, 50);
     ledger.recordFailure("a-1", 0, 120, "TimeoutException");
-    assertEquals(new RecordLedger.Gap("a-0", 100, 7_000), ledger.takeLongestGap(7_000));
-    assertEquals(1, ledger.traffic(7_000).failed());
+    assertEquals(new RecordLedger.AcknowledgementGap("a-0", 100, 7_000), ledger.takeLongestGap(7_000));
+    assertEquals(1, ledger.trafficStatistics(7_000).failed());
   }
 
   @Test
@@ -66,7 +66,7 @@ class RecordLedgerTest {
     ledger.recordFullRead("a-0", "0-1,3-3,5-5");
     ledger.recordFullRead("a-1", "");
     assertEquals(Map.of("a-0", 2, "a-1", 5), ledger.lostRecordsByPartition());
-    assertEquals(new Rehearsal.Traffic(12, 10, 0, 5, 7, 995, 5), ledger.traffic(1_000));
+    assertEquals(new Rehearsal.Traffic(12, 10, 0, 5, 7, 995, 5), ledger.trafficStatistics(1_000));
     ledger.recordFullRead("a-1", "0-5");
     assertEquals(Map.of("a-0", 2), ledger.lostRecordsByPartition());
   }
@@ -80,6 +80,6 @@ class RecordLedgerTest {
     ledger.recordAcknowledgement("a-0", 1, 10, 250);
     ledger.recordFailure("a-0", 2, 499, "");
     assertEquals(
-        List.of(new Latency(0, 1, 249, 0), new Latency(250, 1, 240, 1)), ledger.latencies());
+        List.of(new LatencyBucket(0, 1, 249, 0), new LatencyBucket(250, 1, 240, 1)), ledger.latencies());
   }
 }

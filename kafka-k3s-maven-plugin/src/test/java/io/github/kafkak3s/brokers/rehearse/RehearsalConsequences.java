@@ -14,7 +14,7 @@ import io.github.kafkak3s.brokers.rehearse.StepResult.Outcome;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.lab.LabBundles;
 import io.github.kafkak3s.lab.Reproduces;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +56,7 @@ class RehearsalConsequences {
       texts.replaceAll((file, text) -> text.replace(from, to));
     }
     Path copy = Path.of("target", "lab-bundles", "spoiled-" + name + "-" + release);
-    CaseFiles.replace(copy.toAbsolutePath(), texts);
+    CaseFiles.replaceContents(copy.toAbsolutePath(), texts);
     return LocalBundles.loadModel(copy.toAbsolutePath());
   }
 
@@ -85,7 +85,7 @@ class RehearsalConsequences {
     }
   }
 
-  private static void assertHolds(Rehearsal rehearsal) {
+  private static void assertRehearsalPasses(Rehearsal rehearsal) {
     assertEquals(Verdict.HOLDS, rehearsal.verdict(), () -> describe(rehearsal));
     assertEquals(
         List.of(),
@@ -105,15 +105,15 @@ class RehearsalConsequences {
     return text.toString();
   }
 
-  private static StepResult step(Rehearsal rehearsal, Step step) {
+  private static StepResult resultOfStep(Rehearsal rehearsal, Step step) {
     return rehearsal.steps().stream()
         .filter(each -> each.step() == step)
         .findFirst()
         .orElseThrow();
   }
 
-  private static void assertFails(Rehearsal rehearsal, Step step, String expectedMessage) {
-    StepResult result = step(rehearsal, step);
+  private static void assertStepFails(Rehearsal rehearsal, Step step, String expectedMessage) {
+    StepResult result = resultOfStep(rehearsal, step);
     assertEquals(Outcome.FAILED, result.outcome(), () -> describe(rehearsal));
     assertTrue(
         result.details().stream().anyMatch(line -> line.contains(expectedMessage)),
@@ -122,7 +122,7 @@ class RehearsalConsequences {
   }
 
   /** Asserts that a promise was broken during an event, and that the model predicted this. */
-  private static void assertStops(Rehearsal rehearsal, Promise promise, String event) {
+  private static void assertPromiseBrokenAsPredicted(Rehearsal rehearsal, Capability promise, String event) {
     List<Prediction> claims = rehearsal.predictions().stream()
         .filter(claim -> claim.promise() == promise && claim.event().contains(event))
         .toList();
@@ -138,19 +138,19 @@ class RehearsalConsequences {
   void passesWithThreeCombinedNodes(String release) throws Exception {
     Rehearsal rehearsal =
         rehearse(editedBundle("three-combined", release), release, RehearsalSettings.DEFAULT_STEPS);
-    assertHolds(rehearsal);
+    assertRehearsalPasses(rehearsal);
     assertEquals(
         List.of(Optional.of(true)),
-        lostDisks(rehearsal, 1).map(Prediction::observed).toList());
+        diskLossPredictions(rehearsal, 1).map(Prediction::observed).toList());
     assertEquals(
         List.of(Optional.empty()),
-        lostDisks(rehearsal, 3).map(Prediction::observed).toList());
+        diskLossPredictions(rehearsal, 3).map(Prediction::observed).toList());
   }
 
   /** Returns the predictions for losing the given number of disks together. */
-  private static Stream<Prediction> lostDisks(Rehearsal rehearsal, int count) {
+  private static Stream<Prediction> diskLossPredictions(Rehearsal rehearsal, int count) {
     return rehearsal.predictions().stream()
-        .filter(claim -> claim.promise() == Promise.DURABILITY
+        .filter(claim -> claim.promise() == Capability.DURABILITY
             && claim.downPods().size() == count
             && claim.event().contains(count == 1 ? "loses its disk" : "lose their disks"));
   }
@@ -163,8 +163,8 @@ class RehearsalConsequences {
         bundleWithBootstrapDisabled("three-combined", release),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.KILL, Step.VERIFY));
-    assertHolds(rehearsal);
-    Prediction claim = lostDisks(rehearsal, 1).findFirst().orElseThrow();
+    assertRehearsalPasses(rehearsal);
+    Prediction claim = diskLossPredictions(rehearsal, 1).findFirst().orElseThrow();
     assertEquals(Optional.of(true), claim.observed(), () -> describe(rehearsal));
     assertFalse(claim.measurement().contains("reformat"), claim::measurement);
   }
@@ -180,10 +180,10 @@ class RehearsalConsequences {
     assertEquals(Verdict.HOLDS, rehearsal.verdict(), () -> describe(rehearsal));
     assertEquals(
         List.of(Optional.of(true)),
-        lostDisks(rehearsal, 2).map(Prediction::observed).toList());
+        diskLossPredictions(rehearsal, 2).map(Prediction::observed).toList());
     assertEquals(
         List.of(Optional.of(false)),
-        lostDisks(rehearsal, 3).map(Prediction::observed).toList());
+        diskLossPredictions(rehearsal, 3).map(Prediction::observed).toList());
   }
 
   /**
@@ -195,8 +195,8 @@ class RehearsalConsequences {
       from = "4.3")
   void passesWithScaledUpCluster(String release) throws Exception {
     Path copy = Path.of("target", "lab-bundles", "grown-" + release).toAbsolutePath();
-    CaseFiles.replace(copy, CaseFiles.readFiles(GoldenBundles.compileScaledUpCluster()));
-    assertHolds(rehearse(
+    CaseFiles.replaceContents(copy, CaseFiles.readFiles(GoldenBundles.compileScaledUpCluster()));
+    assertRehearsalPasses(rehearse(
         LocalBundles.loadModel(copy),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.KILL, Step.VERIFY)));
@@ -216,7 +216,7 @@ class RehearsalConsequences {
             "    bootstrap=false"),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.DISKS));
-    assertStops(rehearsal, Promise.DURABILITY, "loses its disk");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.DURABILITY, "loses its disk");
     assertTrue(rehearsal.traffic().lost() > 0);
     assertTrue(rehearsal.traffic().lost() < rehearsal.traffic().acknowledged() / 2);
   }
@@ -227,19 +227,19 @@ class RehearsalConsequences {
   void passesWithDedicatedControllersAndBrokers(String release) throws Exception {
     Rehearsal rehearsal =
         rehearse(editedBundle("dedicated-3-3", release), release, RehearsalSettings.DEFAULT_STEPS);
-    assertHolds(rehearsal);
+    assertRehearsalPasses(rehearsal);
     // Accept any controller names, because which two controllers are killed depends on the current
     // leader.
     assertTrue(
         rehearsal.predictions().stream()
-            .anyMatch(claim -> claim.promise() == Promise.CONTROL
+            .anyMatch(claim -> claim.promise() == Capability.CONTROL
                 && claim.event().contains("orders-controllers-")
                 && claim.model().equals(Optional.of(false))
                 && claim.observed().equals(Optional.of(false))),
         () -> describe(rehearsal));
     // The update stops writes, because each zone's brokers are a separate workload and all
     // workloads are updated in parallel.
-    assertStops(rehearsal, Promise.WRITES, "an update of all workloads at once");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update of all workloads at once");
   }
 
   @Reproduces(
@@ -248,8 +248,8 @@ class RehearsalConsequences {
   void singleNodePausesWritesButLosesNoRecords(String release) throws Exception {
     Rehearsal rehearsal =
         rehearse(editedBundle("one-combined", release), release, RehearsalSettings.DEFAULT_STEPS);
-    assertHolds(rehearsal);
-    assertStops(rehearsal, Promise.WRITES, "an update");
+    assertRehearsalPasses(rehearsal);
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update");
   }
 
   @Reproduces(value = "KK3501", from = "4.3")
@@ -258,9 +258,9 @@ class RehearsalConsequences {
         editedBundle("three-combined", release, "min.insync.replicas=2", "min.insync.replicas=3"),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.KILL, Step.VERIFY));
-    assertFails(rehearsal, Step.ROLL, "writes stopped while kafka-2 was replaced");
-    assertStops(rehearsal, Promise.WRITES, "an update");
-    assertStops(rehearsal, Promise.WRITES, "is killed");
+    assertStepFails(rehearsal, Step.ROLL, "writes stopped while kafka-2 was replaced");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "is killed");
     assertEquals(0, rehearsal.traffic().lost());
   }
 
@@ -274,8 +274,8 @@ class RehearsalConsequences {
             "default.replication.factor=2"),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
-    assertFails(rehearsal, Step.ROLL, "writes stopped while");
-    assertStops(rehearsal, Promise.WRITES, "an update");
+    assertStepFails(rehearsal, Step.ROLL, "writes stopped while");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update");
   }
 
   @Reproduces(value = "KK3503", from = "4.3")
@@ -290,9 +290,9 @@ class RehearsalConsequences {
             "min.insync.replicas=1"),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
-    assertFails(rehearsal, Step.ROLL, "writes stopped while");
-    assertStops(rehearsal, Promise.WRITES, "an update");
-    assertStops(rehearsal, Promise.READS, "an update");
+    assertStepFails(rehearsal, Step.ROLL, "writes stopped while");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.READS, "an update");
   }
 
   @Reproduces(value = "KK3506", from = "4.1")
@@ -303,10 +303,10 @@ class RehearsalConsequences {
         "orders-controllers-configmap.yaml",
         (file, text) -> text.replace("    min.insync.replicas=2\n", ""));
     Path copy = Path.of("target", "lab-bundles", "brokers-alone-" + release).toAbsolutePath();
-    CaseFiles.replace(copy, texts);
+    CaseFiles.replaceContents(copy, texts);
     Rehearsal rehearsal =
         rehearse(LocalBundles.loadModel(copy), release, EnumSet.of(Step.FORM, Step.TOPICS));
-    assertFails(
+    assertStepFails(
         rehearsal,
         Step.TOPICS,
         "the brokers' files give a topic 3 replicas, min.insync.replicas 2, but it has 3"
@@ -320,9 +320,9 @@ class RehearsalConsequences {
         editedBundle("three-combined", release, "node.id=2\n", "node.id=1\n"),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS));
-    assertFails(rehearsal, Step.FORM, "kafka-1 and kafka-2 both have the node id 1");
-    assertFails(rehearsal, Step.FORM, "these voters have never fetched from it: 2");
-    assertEquals(Outcome.SKIPPED, step(rehearsal, Step.TOPICS).outcome());
+    assertStepFails(rehearsal, Step.FORM, "kafka-1 and kafka-2 both have the node id 1");
+    assertStepFails(rehearsal, Step.FORM, "these voters have never fetched from it: 2");
+    assertEquals(Outcome.SKIPPED, resultOfStep(rehearsal, Step.TOPICS).outcome());
   }
 
   @Reproduces(value = "KK2110", from = "4.3")
@@ -336,7 +336,7 @@ class RehearsalConsequences {
                 + "    # "),
         release,
         EnumSet.of(Step.FORM));
-    assertFails(rehearsal, Step.FORM, "the nodes do not agree on the voters");
+    assertStepFails(rehearsal, Step.FORM, "the nodes do not agree on the voters");
   }
 
   @Reproduces(value = "KK5002", from = "4.3")
@@ -349,7 +349,7 @@ class RehearsalConsequences {
             "CLIENT://kafka-2.nowhere.kafka.svc"),
         release,
         EnumSet.of(Step.FORM));
-    assertFails(
+    assertStepFails(
         rehearsal,
         Step.FORM,
         "broker 2 cannot be reached at its advertised address"
@@ -366,8 +366,8 @@ class RehearsalConsequences {
             "offsets.topic.replication.factor=3"),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.VERIFY));
-    assertFails(rehearsal, Step.TOPICS, "offsets.topic.replication.factor=3 of 1 broker");
-    assertFails(rehearsal, Step.TOPICS, "groups hang");
+    assertStepFails(rehearsal, Step.TOPICS, "offsets.topic.replication.factor=3 of 1 broker");
+    assertStepFails(rehearsal, Step.TOPICS, "groups hang");
   }
 
   @Reproduces(value = "KK2116", from = "4.3")
@@ -377,7 +377,7 @@ class RehearsalConsequences {
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.DISKS));
     assertEquals(Verdict.BROKEN, rehearsal.verdict(), () -> describe(rehearsal));
-    assertStops(rehearsal, Promise.DURABILITY, "come back first, with empty disks");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.DURABILITY, "come back first, with empty disks");
     assertTrue(rehearsal.traffic().lost() > 0);
   }
 
@@ -387,7 +387,7 @@ class RehearsalConsequences {
         bundleWithBootstrapDisabled("three-combined", release),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.DISKS));
-    StepResult disks = step(rehearsal, Step.DISKS);
+    StepResult disks = resultOfStep(rehearsal, Step.DISKS);
     assertEquals(Outcome.PASSED, disks.outcome(), () -> describe(rehearsal));
     assertTrue(
         disks.details().stream()
@@ -402,10 +402,10 @@ class RehearsalConsequences {
   void passesWithHandWrittenBundles(String name) throws Exception {
     Rehearsal rehearsal = rehearse(
         LocalBundles.loadHandWritten(name), HAND_WRITTEN_RELEASE, RehearsalSettings.DEFAULT_STEPS);
-    assertHolds(rehearsal);
+    assertRehearsalPasses(rehearsal);
     assertEquals(
         List.of(Optional.of(true)),
-        lostDisks(rehearsal, 1).map(Prediction::observed).toList());
+        diskLossPredictions(rehearsal, 1).map(Prediction::observed).toList());
   }
 
   @Test
@@ -417,8 +417,8 @@ class RehearsalConsequences {
             "KAFKA_MIN_INSYNC_REPLICAS\n          value: \"3\""),
         HAND_WRITTEN_RELEASE,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
-    assertFails(rehearsal, Step.ROLL, "writes stopped while events-2 was replaced");
-    assertStops(rehearsal, Promise.WRITES, "an update");
+    assertStepFails(rehearsal, Step.ROLL, "writes stopped while events-2 was replaced");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update");
     assertEquals(0, rehearsal.traffic().lost());
   }
 
@@ -435,11 +435,11 @@ class RehearsalConsequences {
                 + "3@events-2.events-peers.streaming.svc.cluster.local:9093"),
         HAND_WRITTEN_RELEASE,
         EnumSet.of(Step.FORM, Step.TOPICS));
-    assertFails(rehearsal, Step.FORM, "events-0 is not started, because its disk is not formatted");
-    assertFails(rehearsal, Step.FORM, "node id 0 must be included in the set of voters");
+    assertStepFails(rehearsal, Step.FORM, "events-0 is not started, because its disk is not formatted");
+    assertStepFails(rehearsal, Step.FORM, "node id 0 must be included in the set of voters");
     assertTrue(
-        step(rehearsal, Step.FORM).details().stream().noneMatch(line -> line.contains("\n")));
-    assertEquals(Outcome.SKIPPED, step(rehearsal, Step.TOPICS).outcome());
+        resultOfStep(rehearsal, Step.FORM).details().stream().noneMatch(line -> line.contains("\n")));
+    assertEquals(Outcome.SKIPPED, resultOfStep(rehearsal, Step.TOPICS).outcome());
   }
 
   @Test
@@ -451,14 +451,14 @@ class RehearsalConsequences {
             "default.replication.factor=1\n    min.insync.replicas=1"),
         HAND_WRITTEN_RELEASE,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
-    assertFails(rehearsal, Step.ROLL, "writes stopped while");
-    assertStops(rehearsal, Promise.READS, "an update");
+    assertStepFails(rehearsal, Step.ROLL, "writes stopped while");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.READS, "an update");
   }
 
   private static ManifestModel editedHandWrittenBundle(String name, String from, String to)
       throws Exception {
     Path copy = Path.of("target", "lab-bundles", "foreign-" + name).toAbsolutePath();
-    CaseFiles.replace(copy, new TreeMap<>());
+    CaseFiles.replaceContents(copy, new TreeMap<>());
     return LocalBundles.loadHandWritten(name, copy, from, to);
   }
 }

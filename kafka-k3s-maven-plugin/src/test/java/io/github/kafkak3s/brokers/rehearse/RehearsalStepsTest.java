@@ -7,7 +7,7 @@ import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Verdict;
 import io.github.kafkak3s.brokers.rehearse.StepResult.Outcome;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -25,7 +25,7 @@ class RehearsalStepsTest {
         new RehearsalSettings(EnumSet.of(steps[0], steps), Duration.ofMillis(limit));
     RehearsalRun drill = new RehearsalRun(
         fake.context,
-        new Expectation(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0)),
+        new AvailabilityPredictor(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0)),
         new Guarantees(List.of()),
         settings,
         Optional::empty);
@@ -33,7 +33,7 @@ class RehearsalStepsTest {
     return drill.buildResult(List.of(), List.of("the listener EXTERNAL"));
   }
 
-  private void start(long limit) throws Exception {
+  private void createFakeCluster(long limit) throws Exception {
     fake = new FakeCluster(LocalBundles.loadGolden("smallest").clusters().get(0), limit);
     fake.stubResponse(
         "quorum",
@@ -66,7 +66,7 @@ class RehearsalStepsTest {
 
   @Test
   void failsWhenAcknowledgedRecordsAreMissing() throws Exception {
-    start(500_000);
+    createFakeCluster(500_000);
     fake.stubResponse(
         "verify",
         each -> List.of(
@@ -93,7 +93,7 @@ class RehearsalStepsTest {
 
   @Test
   void skipsRemainingStepsWhenClusterDoesNotForm() throws Exception {
-    start(500_000);
+    createFakeCluster(500_000);
     fake.stubResponse("quorum", each -> List.of(List.of("-1")));
     Rehearsal rehearsal = rehearse(500_000, Step.TOPICS, Step.KILL, Step.VERIFY);
     assertEquals(
@@ -106,7 +106,7 @@ class RehearsalStepsTest {
 
   @Test
   void timeoutMakesVerdictUnfinished() throws Exception {
-    start(9_000);
+    createFakeCluster(9_000);
     Rehearsal rehearsal = rehearse(9_000, Step.TOPICS, Step.ROLL, Step.VERIFY);
     assertEquals(
         List.of(Outcome.PASSED, Outcome.PASSED, Outcome.UNFINISHED, Outcome.SKIPPED),
@@ -120,7 +120,7 @@ class RehearsalStepsTest {
 
   @Test
   void timeoutDuringStartupListsUnreadyPods() throws Exception {
-    start(1_000);
+    createFakeCluster(1_000);
     Rehearsal rehearsal = rehearse(1_000, Step.TOPICS, Step.ROLL);
     assertEquals(
         List.of(Outcome.UNFINISHED, Outcome.SKIPPED, Outcome.SKIPPED), outcomes(rehearsal));
@@ -131,10 +131,10 @@ class RehearsalStepsTest {
 
   @Test
   void failureTakesPrecedenceOverTimeout() throws Exception {
-    start(9_000);
+    createFakeCluster(9_000);
     Rehearsal cut = rehearse(9_000, Step.TOPICS, Step.ROLL, Step.VERIFY);
     Prediction broken = new Prediction(
-        Promise.WRITES,
+        Capability.WRITES,
         "kafka-0 is killed",
         List.of("kafka-0"),
         Optional.of("writes"),
@@ -157,7 +157,7 @@ class RehearsalStepsTest {
 
   @Test
   void skipsFurtherKillsWhenPodDoesNotRecover() throws Exception {
-    start(500_000);
+    createFakeCluster(500_000);
     fake.scheduleAfter(5_000, () -> fake.pod("kafka-0").boots = false);
     Rehearsal rehearsal = rehearse(500_000, Step.TOPICS, Step.KILL, Step.LIMITS);
     assertEquals(
@@ -169,7 +169,7 @@ class RehearsalStepsTest {
 
   @Test
   void failsStepWhenConsumerCrashes() throws Exception {
-    start(500_000);
+    createFakeCluster(500_000);
     fake.scheduleAfter(
         4_000, () -> fake.recorder.recordClientError("the drill-reader has ended: NotAuthorized"));
     Rehearsal rehearsal = rehearse(500_000, Step.TOPICS, Step.ROLL);

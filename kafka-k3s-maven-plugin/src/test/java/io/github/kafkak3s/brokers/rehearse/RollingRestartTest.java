@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,29 +20,29 @@ class RollingRestartTest {
   Path directory;
 
   private FakeCluster fake;
-  private Expectation model;
-  private LostDisks disks;
+  private AvailabilityPredictor model;
+  private DiskLossSimulator disks;
 
-  private void start(String golden) throws Exception {
-    start(LocalBundles.loadGolden(golden));
+  private void startFakeCluster(String golden) throws Exception {
+    startFakeCluster(LocalBundles.loadGolden(golden));
   }
 
-  private void start(ManifestModel bundle) throws Exception {
+  private void startFakeCluster(ManifestModel bundle) throws Exception {
     fake = new FakeCluster(bundle.clusters().get(0), 500_000);
     model =
-        new Expectation(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
+        new AvailabilityPredictor(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
     fake.stubResponse("control", each -> List.of(List.of("0", "1")));
     fake.context.supervisor().start(fake.context.pods());
     fake.context.await(10_000, () -> fake.context.supervisor().areReady(fake.context.pods()));
     fake.events.clear();
   }
 
-  private StepActions.Result roll() throws Exception {
-    disks = new LostDisks(fake.context, model, new Guarantees(List.of()), true);
+  private StepRunner.Result runRollingRestart() throws Exception {
+    disks = new DiskLossSimulator(fake.context, model, new Guarantees(List.of()), true);
     return new RollingRestart(fake.context, model, disks).run();
   }
 
-  private List<Prediction> predictionsFor(Promise promise) {
+  private List<Prediction> predictionsFor(Capability promise) {
     return fake.context.predictions().stream()
         .filter(each -> each.promise() == promise)
         .toList();
@@ -50,18 +50,18 @@ class RollingRestartTest {
 
   @Test
   void replacesPodsOneByOneFromHighestOrdinal() throws Exception {
-    start("smallest");
+    startFakeCluster("smallest");
     fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0", "drill-1"));
     fake.simulateTraffic("drill-0", "drill-1");
-    StepActions.Result result = roll();
+    StepRunner.Result result = runRollingRestart();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(
         List.of("kafka-2", "kafka-2", "kafka-1", "kafka-1", "kafka-0", "kafka-0"),
         fake.events.stream().map(each -> each.substring(0, 7)).toList());
-    Prediction writes = predictionsFor(Promise.WRITES).get(0);
+    Prediction writes = predictionsFor(Capability.WRITES).get(0);
     assertEquals(Optional.of(true), writes.observed());
     assertEquals(Optional.of(true), writes.model());
-    assertEquals(Optional.of(Guarantees.ROLLING_UPDATE), writes.guarantee());
+    assertEquals(Optional.of(Guarantees.WRITES_DURING_ROLLING_UPDATE), writes.guarantee());
     assertEquals(
         List.of("minReadySeconds", "readinessProbe.periodSeconds"),
         fake.context.localChanges().stream().map(each -> each.subject()).toList());
@@ -77,14 +77,14 @@ class RollingRestartTest {
 
   @Test
   void waitsForLaggingVoterBeforeNextPod() throws Exception {
-    start("smallest");
+    startFakeCluster("smallest");
     fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
     long late = 9_000;
     fake.scheduleEvery(
         100, () -> fake.votersCaughtUp = fake.now() >= timeOfEvent("kafka-2 is asked") + late);
     fake.events.add("kafka-2 is asked to end at " + fake.now());
-    assertTrue(roll().hasPassed());
+    assertTrue(runRollingRestart().hasPassed());
     assertTrue(
         timeOfEvent("kafka-1 is asked") >= timeOfEvent("kafka-2 is asked") + late,
         fake.events::toString);
@@ -96,10 +96,10 @@ class RollingRestartTest {
 
   @Test
   void updatesWorkloadsInParallel() throws Exception {
-    start("dedicated");
+    startFakeCluster("dedicated");
     fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
-    assertTrue(roll().hasPassed());
+    assertTrue(runRollingRestart().hasPassed());
     assertEquals(12, fake.events.size());
     String first = fake.events.get(0);
     assertEquals(
@@ -109,17 +109,17 @@ class RollingRestartTest {
 
   @Test
   void passesWithHintWhenConcurrentUpdatesStopWrites() throws Exception {
-    start("zones-and-disks");
+    startFakeCluster("zones-and-disks");
     fake.scheduleEvery(110, () -> {
       if (fake.pods.stream().allMatch(pod -> pod.state() == State.READY)) {
         fake.simulateTraffic("drill-0");
       }
     });
     fake.simulateTraffic("drill-0");
-    StepActions.Result result = roll();
+    StepRunner.Result result = runRollingRestart();
     assertTrue(result.hasPassed(), result::toString);
     assertTrue(result.details().get(0).contains("apply changes to one workload after the other"));
-    Prediction writes = predictionsFor(Promise.WRITES).get(0);
+    Prediction writes = predictionsFor(Capability.WRITES).get(0);
     assertEquals("an update of all workloads at once", writes.event());
     assertEquals(Optional.of(false), writes.observed());
     assertEquals(Optional.of(false), writes.model());
@@ -128,7 +128,7 @@ class RollingRestartTest {
 
   @Test
   void failsImplicitGuaranteeWhenWritesStop() throws Exception {
-    start("smallest");
+    startFakeCluster("smallest");
     // Simulate a partition whose only replica is on kafka-1: traffic succeeds only while that pod
     // is ready.
     fake.scheduleEvery(100, () -> {
@@ -137,10 +137,10 @@ class RollingRestartTest {
       }
     });
     fake.simulateTraffic("drill-0");
-    StepActions.Result result = roll();
+    StepRunner.Result result = runRollingRestart();
     assertFalse(result.hasPassed());
-    Prediction writes = predictionsFor(Promise.WRITES).get(0);
-    assertTrue(writes.isBroken());
+    Prediction writes = predictionsFor(Capability.WRITES).get(0);
+    assertTrue(writes.violatesGuarantee());
     assertTrue(writes.isDisagreement());
     assertTrue(
         writes
@@ -151,22 +151,22 @@ class RollingRestartTest {
 
   @Test
   void toleratesSlowPodStartup() throws Exception {
-    start("smallest");
+    startFakeCluster("smallest");
     fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
     fake.pod("kafka-2").boot = 120_000;
-    StepActions.Result result = roll();
+    StepRunner.Result result = runRollingRestart();
     assertTrue(result.hasPassed(), result::toString);
   }
 
   @Test
   void abortsWhenPodDoesNotBecomeReady() throws Exception {
-    start("smallest");
+    startFakeCluster("smallest");
     fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
     fake.pod("kafka-2").boots = false;
     fake.pod("kafka-2").errors = List.of("ERROR no space left");
-    StepActions.Result result = roll();
+    StepRunner.Result result = runRollingRestart();
     assertFalse(result.hasPassed());
     assertTrue(result.details().get(0).contains("kafka-2 is not ready"), result::toString);
     assertTrue(result.details().get(0).contains("ERROR no space left"));
@@ -175,14 +175,14 @@ class RollingRestartTest {
 
   @Test
   void emptiesEphemeralVolumesOnReplacement() throws Exception {
-    start(LocalBundles.loadHandWritten(
+    startFakeCluster(LocalBundles.loadHandWritten(
         "script",
         directory,
         "          name: events-start-1\n  volumeClaimTemplates:",
         "          name: events-start-1\n      - {name: data, emptyDir: {}}\n  formerTemplates:"));
     fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
-    assertTrue(roll().hasPassed());
+    assertTrue(runRollingRestart().hasPassed());
     assertEquals(
         List.of("events-2", "events-1", "events-0"),
         fake.events.stream()
@@ -195,10 +195,10 @@ class RollingRestartTest {
 
   @Test
   void keepsPersistentVolumesOnReplacement() throws Exception {
-    start(LocalBundles.loadHandWritten("script"));
+    startFakeCluster(LocalBundles.loadHandWritten("script"));
     fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
-    assertTrue(roll().hasPassed());
+    assertTrue(runRollingRestart().hasPassed());
     assertTrue(fake.events.stream().noneMatch(each -> each.contains("has empty disks")));
   }
 }

@@ -23,11 +23,11 @@ class TopicSetupTest {
   private FakeCluster fake;
 
   /** Starts a fake cluster that creates topics with the given replica count and minimum ISR. */
-  private void start(String golden, String replicas, String minIsr) throws Exception {
-    start(LocalBundles.loadGolden(golden), replicas, minIsr);
+  private void startFakeCluster(String golden, String replicas, String minIsr) throws Exception {
+    startFakeCluster(LocalBundles.loadGolden(golden), replicas, minIsr);
   }
 
-  private void start(ManifestModel bundle, String replicas, String minIsr) throws Exception {
+  private void startFakeCluster(ManifestModel bundle, String replicas, String minIsr) throws Exception {
     fake = new FakeCluster(bundle.clusters().get(0), 500_000);
     fake.context.supervisor().start(fake.context.pods());
     fake.stubResponse("create", arguments -> {
@@ -57,8 +57,8 @@ class TopicSetupTest {
 
   @Test
   void createsOneTopicWhenAllSettingsMatch() throws Exception {
-    start("smallest", "3", "2");
-    StepActions.Result result = new TopicSetup(fake.context).run();
+    startFakeCluster("smallest", "3", "2");
+    StepRunner.Result result = new TopicSetup(fake.context).run();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(List.of(List.of("drill", "3", "-1")), created);
     assertEquals(new RehearsalContext.Topic(3, 3, 2), fake.context.topics().get("drill"));
@@ -70,9 +70,9 @@ class TopicSetupTest {
   }
 
   @Test
-  void failsAndDisagreesOnUnexpectedMinIsr() throws Exception {
-    start("smallest", "3", "1");
-    StepActions.Result result = new TopicSetup(fake.context).run();
+  void failsAndReportsModelMismatchOnUnexpectedMinIsr() throws Exception {
+    startFakeCluster("smallest", "3", "1");
+    StepRunner.Result result = new TopicSetup(fake.context).run();
     assertFalse(result.hasPassed());
     assertTrue(
         result
@@ -83,7 +83,7 @@ class TopicSetupTest {
                     + " 3 replicas, min.insync.replicas 1 (DYNAMIC_DEFAULT_BROKER_CONFIG)"),
         result::toString);
     assertTrue(fake.context.predictions().stream().allMatch(Prediction::isDisagreement));
-    assertTrue(fake.context.predictions().stream().allMatch(Prediction::isBroken));
+    assertTrue(fake.context.predictions().stream().allMatch(Prediction::violatesGuarantee));
   }
 
   @Test
@@ -92,14 +92,14 @@ class TopicSetupTest {
         CaseFiles.readFiles(CaseFiles.groupDirectory("bundles").resolve("smallest/deploy"));
     texts.replaceAll((file, text) ->
         text.replace("offsets.topic.replication.factor=3", "offsets.topic.replication.factor=2"));
-    CaseFiles.replace(directory, texts);
-    start(LocalBundles.loadModel(directory), "3", "2");
+    CaseFiles.replaceContents(directory, texts);
+    startFakeCluster(LocalBundles.loadModel(directory), "3", "2");
     fake.stubResponse("create", arguments -> {
       created.add(arguments);
       boolean isDefault = arguments.get(2).equals("-1");
       return List.of(List.of("3", isDefault ? "3" : arguments.get(2), "2", "any"));
     });
-    StepActions.Result result = new TopicSetup(fake.context).run();
+    StepRunner.Result result = new TopicSetup(fake.context).run();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(
         List.of(
@@ -114,11 +114,11 @@ class TopicSetupTest {
 
   @Test
   void reportsHangingConsumerGroups() throws Exception {
-    start("smallest", "3", "2");
+    startFakeCluster("smallest", "3", "2");
     fake.stubResponse("group", each -> {
       throw new IllegalStateException("TimeoutException: Timeout expired");
     });
-    StepActions.Result result = new TopicSetup(fake.context).run();
+    StepRunner.Result result = new TopicSetup(fake.context).run();
     assertEquals(
         List.of("consumer groups hang: no offset could be committed in 45.0 s:"
             + " TimeoutException: Timeout expired"),
@@ -127,14 +127,14 @@ class TopicSetupTest {
 
   @Test
   void reportsPartitionsWithoutAcknowledgements() throws Exception {
-    start("smallest", "3", "2");
+    startFakeCluster("smallest", "3", "2");
     fake.stubResponse("traffic", each -> {
       fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0", "drill-1"));
       fake.ledger.recordSend("drill-2", 0, fake.now());
       fake.ledger.recordProbeRead("drill-2", fake.now() + 50_000);
       return List.of();
     });
-    StepActions.Result result = new TopicSetup(fake.context).run();
+    StepRunner.Result result = new TopicSetup(fake.context).run();
     assertEquals(
         List.of("with all pods running, in 45.1 s these partitions acknowledged nothing: drill-2;"
             + " these could not be read: none"),
@@ -143,12 +143,12 @@ class TopicSetupTest {
 
   @Test
   void skipsTrafficWhenTopicCreationFails() throws Exception {
-    start("smallest", "3", "2");
+    startFakeCluster("smallest", "3", "2");
     fake.stubResponse("create", each -> {
       throw new IllegalStateException(
           "InvalidReplicationFactorException: Unable to replicate the partition 3 time(s)");
     });
-    StepActions.Result result = new TopicSetup(fake.context).run();
+    StepRunner.Result result = new TopicSetup(fake.context).run();
     assertFalse(result.hasPassed());
     assertEquals("no topic could be created", result.summary());
     assertEquals(0, fake.ledger.partitionCount());

@@ -41,7 +41,7 @@ class ChromiumTest {
   }
 
   /** Opens a page, asserts that the browser console stays empty and returns Chromium's output. */
-  private String run(Path page, String... options) throws IOException, InterruptedException {
+  private String openInChromium(Path page, String... options) throws IOException, InterruptedException {
     Path out = directory.resolve("out");
     Path log = directory.resolve("log");
     List<String> command = new ArrayList<>(List.of(
@@ -82,7 +82,7 @@ class ChromiumTest {
   void positionsTimelineSpansWithoutConsoleErrors() throws Exception {
     // Measure the span from 24.4 s to 34.1 s on the 94.86 s timeline in a browser, because its
     // position is computed by the style sheet.
-    String page = RehearsalPage.write(Rehearsals.failedRehearsal())
+    String page = RehearsalHtmlReport.write(Rehearsals.failedRehearsal())
         .replace("default-src 'none'", "script-src 'unsafe-inline'")
         .replace("</body>", """
             <p id="place"></p><script>
@@ -91,7 +91,7 @@ class ChromiumTest {
             place.textContent = Math.round(100 * (bar.left - track.left) / track.width) + ' '
                 + Math.round(100 * bar.width / track.width);
             </script></body>""");
-    String dom = run(Files.writeString(directory.resolve("page.html"), page), "--dump-dom");
+    String dom = openInChromium(Files.writeString(directory.resolve("page.html"), page), "--dump-dom");
     assertTrue(dom.contains("<p id=\"place\">26 10</p>"), dom.substring(dom.length() - 400));
   }
 }

@@ -10,7 +10,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.LinePatch;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal;
 import io.github.kafkak3s.core.diagnostics.Texts;
@@ -36,9 +36,9 @@ import org.junit.jupiter.api.TestFactory;
  */
 class RehearsalReportsTest {
   private static final Path EXPECTED = CaseFiles.groupDirectory("rehearse/report");
-  private static final String PAGE = "target/kafka-k3s/rehearsal/rehearsal.html";
+  private static final String HTML_REPORT_PATH = "target/kafka-k3s/rehearsal/rehearsal.html";
 
-  private static Map<String, Rehearsal> all() {
+  private static Map<String, Rehearsal> sampleRehearsalsByName() {
     return new TreeMap<>(Map.of(
         "holds", Rehearsals.passingRehearsal(),
         "broken", Rehearsals.failedRehearsal(),
@@ -52,20 +52,20 @@ class RehearsalReportsTest {
 
   private static Map<String, String> renderReports(String name, Rehearsal rehearsal) {
     return new TreeMap<>(Map.of(
-        name + "/console.txt", console(rehearsal),
+        name + "/console.txt", renderConsoleOutput(rehearsal),
         name + "/report.json", RehearsalJson.write(rehearsal),
-        name + "/page.html", RehearsalPage.write(rehearsal)));
+        name + "/page.html", RehearsalHtmlReport.write(rehearsal)));
   }
 
-  private static String console(Rehearsal rehearsal) {
-    return RehearsalTable.lines(rehearsal, PAGE).stream()
+  private static String renderConsoleOutput(Rehearsal rehearsal) {
+    return RehearsalConsoleReport.renderLines(rehearsal, HTML_REPORT_PATH).stream()
         .map(line -> (line.isError() ? "[ERROR] " : "[INFO] ") + line.text() + "\n")
         .collect(Collectors.joining());
   }
 
   /** Keeps only the first three of the hundreds of latency buckets. */
   private static String truncateLatencies(String text) {
-    return Golden.compactJson(
+    return GoldenFiles.compactJson(
         text.replaceAll("(\"latencies\": \\[(?:\\s*\\{[^}]*},){3})(?:\\s*\\{[^}]*},?)*+", "$1 …"));
   }
 
@@ -73,27 +73,27 @@ class RehearsalReportsTest {
   void matchesGoldenFiles() throws IOException {
     SortedMap<String, String> all = new TreeMap<>();
     for (String name : List.of("holds", "broken", "unformed", "unfinished")) {
-      all.putAll(renderReports(name, all().get(name)));
+      all.putAll(renderReports(name, sampleRehearsalsByName().get(name)));
     }
-    // Skip the HTML report, which RehearsalPageTest covers.
+    // Skip the HTML report, which RehearsalHtmlReportTest covers.
     all.keySet().removeIf(name -> name.endsWith(".html"));
     all.replaceAll((name, text) -> name.endsWith(".json") ? truncateLatencies(text) : text);
     SortedMap<String, String> broken = new TreeMap<>(all.subMap("broken", "broken~"));
-    Golden.check(EXPECTED.resolve("others.patch"), LinePatch.of(broken, all));
+    GoldenFiles.assertFileMatches(EXPECTED.resolve("others.patch"), LinePatch.diff(broken, all));
     for (Map.Entry<String, String> file : broken.entrySet()) {
-      Golden.check(EXPECTED.resolve(file.getKey()), file.getValue());
+      GoldenFiles.assertFileMatches(EXPECTED.resolve(file.getKey()), file.getValue());
     }
   }
 
   @TestFactory
-  Stream<DynamicTest> isDeterministicAcrossLocales() {
+  Stream<DynamicTest> reportsAreIdenticalAcrossLocales() {
     Locale before = Locale.getDefault();
-    return all().entrySet().stream()
+    return sampleRehearsalsByName().entrySet().stream()
         .map(each -> dynamicTest(each.getKey(), () -> {
           Map<String, String> texts = renderReports(each.getKey(), each.getValue());
           try {
             Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-            assertEquals(texts, renderReports(each.getKey(), all().get(each.getKey())));
+            assertEquals(texts, renderReports(each.getKey(), sampleRehearsalsByName().get(each.getKey())));
           } finally {
             Locale.setDefault(before);
           }
@@ -103,7 +103,7 @@ class RehearsalReportsTest {
   @TestFactory
   Stream<DynamicTest> jsonMatchesSchema() throws IOException {
     Schema schema = schema();
-    return all().entrySet().stream()
+    return sampleRehearsalsByName().entrySet().stream()
         .filter(each -> !each.getKey().equals("nasty")) // This case has invalid negative times.
         .map(each -> dynamicTest(each.getKey(), () -> {
           String text = RehearsalJson.write(each.getValue());
@@ -130,12 +130,12 @@ class RehearsalReportsTest {
   private static Schema schema() throws IOException {
     return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
         .getSchema(
-            Files.readString(CaseFiles.repository().resolve("docs/rehearsal-report.schema.json")),
+            Files.readString(CaseFiles.repositoryRoot().resolve("docs/rehearsal-report.schema.json")),
             InputFormat.JSON);
   }
 
   @TestFactory
-  Stream<DynamicTest> canBeWrittenAsUtf8AndHidesSecrets() {
+  Stream<DynamicTest> reportsAreValidUtf8AndHideSecrets() {
     return renderReports("nasty", Rehearsals.rehearsalWithHostileText()).entrySet().stream()
         .map(file -> dynamicTest(file.getKey(), () -> {
           String text = file.getValue();
@@ -146,9 +146,9 @@ class RehearsalReportsTest {
 
   @Test
   void consoleOutputHasNoControlOrBidiCharacters() {
-    all()
+    sampleRehearsalsByName()
         .values()
-        .forEach(rehearsal -> RehearsalTable.lines(rehearsal, PAGE).forEach(line -> {
+        .forEach(rehearsal -> RehearsalConsoleReport.renderLines(rehearsal, HTML_REPORT_PATH).forEach(line -> {
           assertEquals(Texts.escapeInvisible(line.text()), line.text());
           assertFalse(line.text().isBlank(), "empty line");
         }));
@@ -156,7 +156,7 @@ class RehearsalReportsTest {
 
   @Test
   void consoleReportsDisagreementAsPluginBugWithIssueUrl() {
-    String text = console(Rehearsals.rehearsalWithDisagreement());
+    String text = renderConsoleOutput(Rehearsals.rehearsalWithDisagreement());
     assertTrue(
         text.startsWith(
             "[ERROR] rehearsal of kafka/kafka on Kafka 4.3.1 (3 pods, 94.9 s): DISAGREES\n"),
@@ -169,8 +169,8 @@ class RehearsalReportsTest {
 
   @Test
   void logsOnlyFailuresAsErrors() {
-    assertFalse(console(Rehearsals.passingRehearsal()).contains("[ERROR]"));
-    List<String> errors = console(Rehearsals.failedRehearsal())
+    assertFalse(renderConsoleOutput(Rehearsals.passingRehearsal()).contains("[ERROR]"));
+    List<String> errors = renderConsoleOutput(Rehearsals.failedRehearsal())
         .lines()
         .filter(line -> line.startsWith("[ERROR]"))
         .toList();

@@ -13,12 +13,12 @@ import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
 import io.github.kafkak3s.brokers.rehearse.Step;
 import io.github.kafkak3s.brokers.rehearse.StepResult;
 import io.github.kafkak3s.brokers.rehearse.Timeline;
-import io.github.kafkak3s.brokers.rehearse.Timeline.Latency;
-import io.github.kafkak3s.brokers.rehearse.Timeline.Leader;
-import io.github.kafkak3s.brokers.rehearse.Timeline.Mark;
-import io.github.kafkak3s.brokers.rehearse.Timeline.Partition;
+import io.github.kafkak3s.brokers.rehearse.Timeline.LatencyBucket;
+import io.github.kafkak3s.brokers.rehearse.Timeline.LeaderChange;
+import io.github.kafkak3s.brokers.rehearse.Timeline.ActionMarker;
+import io.github.kafkak3s.brokers.rehearse.Timeline.PartitionChange;
 import io.github.kafkak3s.brokers.rehearse.Timeline.Span;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class Rehearsals {
           + " \u2028 שלום é 😀 \n]]> --> ";
 
   private static final List<String> THREE_PODS = List.of("kafka-0", "kafka-1", "kafka-2");
-  private static final Optional<String> ONE_NODE = Optional.of("writes: 1 node failure");
+  private static final Optional<String> ONE_NODE_FAILURE_GUARANTEE = Optional.of("writes: 1 node failure");
 
   private Rehearsals() {}
 
@@ -149,10 +149,10 @@ public final class Rehearsals {
     claims.set(
         1,
         prediction(
-            Promise.WRITES,
+            Capability.WRITES,
             "kafka-0 is killed",
             List.of("kafka-0"),
-            ONE_NODE,
+            ONE_NODE_FAILURE_GUARANTEE,
             true,
             false,
             "nothing acknowledged on orders-0 in 9.8 s, then kafka-0 came back"));
@@ -176,7 +176,7 @@ public final class Rehearsals {
     claims.set(
         4,
         prediction(
-            Promise.WRITES,
+            Capability.WRITES,
             "kafka-1 and kafka-2 are killed, kafka-0 being away",
             List.of("kafka-1", "kafka-2"),
             Optional.empty(),
@@ -256,7 +256,7 @@ public final class Rehearsals {
             new StepResult(Step.KILL, 800, 700, SKIPPED, wide, List.of())),
         List.of(
             new Prediction(
-                Promise.READS,
+                Capability.READS,
                 HOSTILE_TEXT,
                 List.of(HOSTILE_TEXT),
                 Optional.of(HOSTILE_TEXT),
@@ -264,7 +264,7 @@ public final class Rehearsals {
                 Optional.of(false),
                 wide),
             new Prediction(
-                Promise.DURABILITY,
+                Capability.DURABILITY,
                 wide,
                 List.of(),
                 Optional.empty(),
@@ -277,13 +277,13 @@ public final class Rehearsals {
                 new Span(HOSTILE_TEXT, 900, 100, "ready"),
                 new Span(wide, 0, 800, HOSTILE_TEXT),
                 new Span("nobody", 0, 900, "ready")),
-            List.of(new Leader(0, HOSTILE_TEXT), new Leader(400, "")),
+            List.of(new LeaderChange(0, HOSTILE_TEXT), new LeaderChange(400, "")),
             List.of(
-                new Partition(700, HOSTILE_TEXT, "", List.of()),
-                new Partition(0, HOSTILE_TEXT, HOSTILE_TEXT, List.of(HOSTILE_TEXT)),
-                new Partition(0, wide, wide, List.of(wide))),
-            List.of(new Latency(0, 0, 0, 0), new Latency(0, 3, Long.MAX_VALUE, 2)),
-            List.of(new Mark(-5, HOSTILE_TEXT), new Mark(100, wide))),
+                new PartitionChange(700, HOSTILE_TEXT, "", List.of()),
+                new PartitionChange(0, HOSTILE_TEXT, HOSTILE_TEXT, List.of(HOSTILE_TEXT)),
+                new PartitionChange(0, wide, wide, List.of(wide))),
+            List.of(new LatencyBucket(0, 0, 0, 0), new LatencyBucket(0, 3, Long.MAX_VALUE, 2)),
+            List.of(new ActionMarker(-5, HOSTILE_TEXT), new ActionMarker(100, wide))),
         List.of(
             new LocalChange(List.of(HOSTILE_TEXT), HOSTILE_TEXT, HOSTILE_TEXT, wide, HOSTILE_TEXT),
             new LocalChange(
@@ -304,8 +304,8 @@ public final class Rehearsals {
         IntStream.range(0, 12).mapToObj(i -> "kafka-orders-europe-" + i).toList();
     List<PodInfo> pods = new ArrayList<>();
     List<Span> spans = new ArrayList<>();
-    List<Mark> marks = new ArrayList<>();
-    List<Partition> partitions = new ArrayList<>();
+    List<ActionMarker> marks = new ArrayList<>();
+    List<PartitionChange> partitions = new ArrayList<>();
     List<Prediction> claims = new ArrayList<>();
     List<LocalChange> replacements = new ArrayList<>();
     List<String> events = new ArrayList<>(List.of("a roll"));
@@ -319,8 +319,8 @@ public final class Rehearsals {
       spans.add(new Span(name, from, from + 12_000, "down"));
       spans.add(new Span(name, from + 12_000, from + 16_000, "starting"));
       spans.add(new Span(name, from + 16_000, end, "ready"));
-      marks.add(new Mark(from, name + " is killed"));
-      marks.add(new Mark(from + 12_000, name + " is started"));
+      marks.add(new ActionMarker(from, name + " is killed"));
+      marks.add(new ActionMarker(from + 12_000, name + " is started"));
       for (String what : List.of("listeners", "log.dirs", "controller.quorum.voters")) {
         replacements.add(new LocalChange(
             List.of(name), what, "PLAINTEXT://:9092,CONTROLLER://:9093", "127.0.0.1", "one host"));
@@ -334,18 +334,18 @@ public final class Rehearsals {
       for (long at = 8000 + partition; at < end; at += 10_000) {
         boolean isWhole = at / 10_000 % 2 == 0;
         boolean isLed = at / 10_000 % 7 > 0;
-        partitions.add(new Partition(
+        partitions.add(new PartitionChange(
             at, name, isLed ? all.get(0) : "", isWhole ? all : all.subList(0, isLed ? 2 : 0)));
       }
     }
-    for (Promise promise : Promise.values()) {
+    for (Capability promise : Capability.values()) {
       events.forEach(event -> claims.add(prediction(
-          promise, event, List.of(), ONE_NODE, true, true, "first acknowledgement after 9.4 s")));
+          promise, event, List.of(), ONE_NODE_FAILURE_GUARANTEE, true, true, "first acknowledgement after 9.4 s")));
     }
-    List<Latency> latencies = new ArrayList<>();
+    List<LatencyBucket> latencies = new ArrayList<>();
     for (long at = 8000; at < end; at += 250) {
       latencies.add(
-          new Latency(at, 40 + (int) (at / 250 % 17), 3 + at * 7919 % 97, at % 9000 == 0 ? 1 : 0));
+          new LatencyBucket(at, 40 + (int) (at / 250 % 17), 3 + at * 7919 % 97, at % 9000 == 0 ? 1 : 0));
     }
     List<StepResult> steps = List.of(
         new StepResult(Step.FORM, 0, 8000, PASSED, "12 pods ready", List.of()),
@@ -360,7 +360,7 @@ public final class Rehearsals {
         steps,
         claims,
         new Traffic(120_066, 120_000, 66, 120_000, 0, 9400, 61_000),
-        new Timeline(spans, List.of(new Leader(5000, names.get(3))), partitions, latencies, marks),
+        new Timeline(spans, List.of(new LeaderChange(5000, names.get(3))), partitions, latencies, marks),
         replacements,
         List.of());
   }
@@ -377,11 +377,11 @@ public final class Rehearsals {
   private static List<Prediction> predictions() {
     List<Prediction> claims = new ArrayList<>();
     List<String> two = List.of("kafka-1", "kafka-2");
-    for (Promise promise : List.of(Promise.WRITES, Promise.READS, Promise.CONTROL)) {
-      Optional<String> guarantee = promise == Promise.CONTROL
+    for (Capability promise : List.of(Capability.WRITES, Capability.READS, Capability.CONTROL)) {
+      Optional<String> guarantee = promise == Capability.CONTROL
           ? Optional.empty()
           : Optional.of(promise.displayName() + ": 1 node failure");
-      boolean isWrites = promise == Promise.WRITES;
+      boolean isWrites = promise == Capability.WRITES;
       claims.add(prediction(
           promise,
           "a roll",
@@ -391,7 +391,7 @@ public final class Rehearsals {
           true,
           isWrites
               ? "longest wait 412 ms"
-              : promise == Promise.READS ? "read on" : "made in 0.1 s"));
+              : promise == Capability.READS ? "read on" : "made in 0.1 s"));
       for (String pod : THREE_PODS) {
         claims.add(prediction(
             promise,
@@ -402,7 +402,7 @@ public final class Rehearsals {
             true,
             isWrites
                 ? "first acknowledgement after 9.1 s"
-                : promise == Promise.READS ? "first record after 9.2 s" : "made after 2.3 s"));
+                : promise == Capability.READS ? "first record after 9.2 s" : "made after 2.3 s"));
       }
       claims.add(prediction(
           promise,
@@ -413,12 +413,12 @@ public final class Rehearsals {
           false,
           isWrites
               ? "nothing acknowledged in 18.0 s; 6 records given up"
-              : promise == Promise.READS ? "nothing read in 18.0 s" : "not made in 18.0 s"));
+              : promise == Capability.READS ? "nothing read in 18.0 s" : "not made in 18.0 s"));
     }
     claims.add(
         8,
         new Prediction(
-            Promise.DURABILITY,
+            Capability.DURABILITY,
             "kafka-1 loses its disk",
             List.of("kafka-1"),
             Optional.of("durability: 1 node failure"),
@@ -429,7 +429,7 @@ public final class Rehearsals {
   }
 
   private static Prediction prediction(
-      Promise promise,
+      Capability promise,
       String event,
       List<String> downPods,
       Optional<String> guarantee,
@@ -451,14 +451,14 @@ public final class Rehearsals {
     addPodSpans(spans, "kafka-0", 3900, "S18100-19900-22800 K24400-34100-37300");
     addPodSpans(spans, "kafka-1", 4000, "S12200-14100-17000 K38100-47400-50900 K69000-86000-89800");
     addPodSpans(spans, "kafka-2", 3800, "S6100-8200-11100 K51700-60800-63900 K69000-87000-91500");
-    List<Leader> leaders = List.of(
-        new Leader(0, ""),
-        new Leader(2700, "kafka-0"),
-        new Leader(18_300, "kafka-2"),
-        new Leader(51_700, ""),
-        new Leader(53_900, "kafka-1"),
-        new Leader(69_000, ""),
-        new Leader(89_000, "kafka-0"));
+    List<LeaderChange> leaders = List.of(
+        new LeaderChange(0, ""),
+        new LeaderChange(2700, "kafka-0"),
+        new LeaderChange(18_300, "kafka-2"),
+        new LeaderChange(51_700, ""),
+        new LeaderChange(53_900, "kafka-1"),
+        new LeaderChange(69_000, ""),
+        new LeaderChange(89_000, "kafka-0"));
     return new Timeline(spans, leaders, partitions(), latencies(), marks());
   }
 
@@ -483,42 +483,42 @@ public final class Rehearsals {
     spans.add(new Span(pod, ready, 94_860, "ready"));
   }
 
-  private static List<Partition> partitions() {
-    List<Partition> changes = new ArrayList<>();
+  private static List<PartitionChange> partitions() {
+    List<PartitionChange> changes = new ArrayList<>();
     for (int partition = 0; partition < 4; partition++) {
       String name = partition < 3 ? "orders-" + partition : "audit-0";
       String first = THREE_PODS.get(partition % 3);
       String second = THREE_PODS.get((partition + 1) % 3);
       String third = THREE_PODS.get((partition + 2) % 3);
-      changes.add(new Partition(4700, name, first, List.of(first, second, third)));
-      changes.add(new Partition(
+      changes.add(new PartitionChange(4700, name, first, List.of(first, second, third)));
+      changes.add(new PartitionChange(
           6300, name, first.equals("kafka-2") ? second : first, List.of("kafka-0", "kafka-1")));
-      changes.add(new Partition(11_500, name, first, THREE_PODS));
-      changes.add(new Partition(
+      changes.add(new PartitionChange(11_500, name, first, THREE_PODS));
+      changes.add(new PartitionChange(
           12_400, name, first.equals("kafka-1") ? second : first, List.of("kafka-0", "kafka-2")));
-      changes.add(new Partition(17_500, name, first, THREE_PODS));
-      changes.add(new Partition(
+      changes.add(new PartitionChange(17_500, name, first, THREE_PODS));
+      changes.add(new PartitionChange(
           18_300, name, first.equals("kafka-0") ? second : first, List.of("kafka-1", "kafka-2")));
-      changes.add(new Partition(23_300, name, first, THREE_PODS));
-      changes.add(new Partition(
+      changes.add(new PartitionChange(23_300, name, first, THREE_PODS));
+      changes.add(new PartitionChange(
           33_500, name, first.equals("kafka-0") ? second : first, List.of("kafka-1", "kafka-2")));
-      changes.add(new Partition(37_900, name, first, THREE_PODS));
-      changes.add(new Partition(
+      changes.add(new PartitionChange(37_900, name, first, THREE_PODS));
+      changes.add(new PartitionChange(
           47_200, name, first.equals("kafka-1") ? second : first, List.of("kafka-0", "kafka-2")));
-      changes.add(new Partition(51_300, name, first, THREE_PODS));
-      changes.add(new Partition(
+      changes.add(new PartitionChange(51_300, name, first, THREE_PODS));
+      changes.add(new PartitionChange(
           60_700, name, first.equals("kafka-2") ? second : first, List.of("kafka-0", "kafka-1")));
-      changes.add(new Partition(64_100, name, first, THREE_PODS));
+      changes.add(new PartitionChange(64_100, name, first, THREE_PODS));
       boolean isLed = first.equals("kafka-0");
       changes.add(
-          new Partition(71_000, name, isLed ? first : "", isLed ? List.of("kafka-0") : List.of()));
-      changes.add(new Partition(90_000, name, "kafka-0", List.of("kafka-0", "kafka-1")));
-      changes.add(new Partition(91_800, name, first, THREE_PODS));
+          new PartitionChange(71_000, name, isLed ? first : "", isLed ? List.of("kafka-0") : List.of()));
+      changes.add(new PartitionChange(90_000, name, "kafka-0", List.of("kafka-0", "kafka-1")));
+      changes.add(new PartitionChange(91_800, name, first, THREE_PODS));
     }
     return changes;
   }
 
-  private static List<Latency> latencies() {
+  private static List<LatencyBucket> latencies() {
     long[][] stalls = {
       {6200, 6510},
       {12_300, 12_712},
@@ -528,7 +528,7 @@ public final class Rehearsals {
       {51_700, 60_780},
       {69_060, 90_300}
     };
-    List<Latency> buckets = new ArrayList<>();
+    List<LatencyBucket> buckets = new ArrayList<>();
     for (long at = 5000; at < 94_500; at += 250) {
       int count = 45 + (int) (at / 250 * 31 % 11);
       long worst = 4 + at / 250 * 37 % 23;
@@ -543,31 +543,31 @@ public final class Rehearsals {
           worst = longest;
         }
       }
-      buckets.add(new Latency(at, count, count == 0 ? 0 : worst, failed));
+      buckets.add(new LatencyBucket(at, count, count == 0 ? 0 : worst, failed));
     }
     return buckets;
   }
 
-  private static List<Mark> marks() {
+  private static List<ActionMarker> marks() {
     return List.of(
-        new Mark(0, "form"),
-        new Mark(5720, "roll"),
-        new Mark(6100, "kafka-2 is stopped"),
-        new Mark(8200, "kafka-2 is started"),
-        new Mark(12_200, "kafka-1 is stopped"),
-        new Mark(14_100, "kafka-1 is started"),
-        new Mark(18_100, "kafka-0 is stopped"),
-        new Mark(19_900, "kafka-0 is started"),
-        new Mark(24_400, "kafka-0 is killed"),
-        new Mark(34_100, "kafka-0 is started"),
-        new Mark(38_100, "kafka-1 is killed"),
-        new Mark(47_400, "kafka-1 is started"),
-        new Mark(51_700, "kafka-2, which leads, is killed"),
-        new Mark(60_800, "kafka-2 is started"),
-        new Mark(69_000, "kafka-1 and kafka-2 are killed"),
-        new Mark(86_000, "kafka-1 is started"),
-        new Mark(87_000, "kafka-2 is started"),
-        new Mark(92_400, "every record is read"));
+        new ActionMarker(0, "form"),
+        new ActionMarker(5720, "roll"),
+        new ActionMarker(6100, "kafka-2 is stopped"),
+        new ActionMarker(8200, "kafka-2 is started"),
+        new ActionMarker(12_200, "kafka-1 is stopped"),
+        new ActionMarker(14_100, "kafka-1 is started"),
+        new ActionMarker(18_100, "kafka-0 is stopped"),
+        new ActionMarker(19_900, "kafka-0 is started"),
+        new ActionMarker(24_400, "kafka-0 is killed"),
+        new ActionMarker(34_100, "kafka-0 is started"),
+        new ActionMarker(38_100, "kafka-1 is killed"),
+        new ActionMarker(47_400, "kafka-1 is started"),
+        new ActionMarker(51_700, "kafka-2, which leads, is killed"),
+        new ActionMarker(60_800, "kafka-2 is started"),
+        new ActionMarker(69_000, "kafka-1 and kafka-2 are killed"),
+        new ActionMarker(86_000, "kafka-1 is started"),
+        new ActionMarker(87_000, "kafka-2 is started"),
+        new ActionMarker(92_400, "every record is read"));
   }
 
   private static List<LocalChange> localChanges() {

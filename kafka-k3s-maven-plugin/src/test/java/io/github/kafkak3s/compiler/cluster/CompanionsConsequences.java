@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Classpath;
-import io.github.kafkak3s.PageFiles;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.DocumentationExamples;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabBundles;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.Manifest;
@@ -63,7 +63,7 @@ class CompanionsConsequences {
      * Returns the kafka.yaml entry for the test user with the given number. The entry has the given
      * fields, plus a deny rule for the operation that this ACL allows.
      */
-    String userYamlDenyingThisAcl(String spec, int number) {
+    String userYamlWithDenyRule(String spec, int number) {
       String name = pattern.replace("app0", "app" + number);
       return userYaml(
           number,
@@ -74,11 +74,11 @@ class CompanionsConsequences {
   }
 
   /** An application that connects as a given Kafka user. */
-  private interface Program {
-    Process start(EmittedCluster cluster, String user) throws Exception;
+  private interface ClientApplication {
+    Process start(GeneratedCluster cluster, String user) throws Exception;
 
     /** Gives the application some input and returns whether it has produced output. */
-    boolean feedInputAndCheckOutput(EmittedCluster cluster, String user) throws Exception;
+    boolean feedInputAndCheckOutput(GeneratedCluster cluster, String user) throws Exception;
   }
 
   @Test
@@ -86,7 +86,7 @@ class CompanionsConsequences {
     List<Path> jars = new ArrayList<>(Classpath.of("companions").jars());
     String path = jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     String source = applyReplacements(
-        PageFiles.ofEcosystemTools().get("Totals.java"),
+        DocumentationExamples.readEcosystemExamples().get("Totals.java"),
         "Path.of(\"/etc/kafka-client/client.properties\")",
         "Path.of(args[1])",
         "APPLICATION_ID_CONFIG, \"totals\")",
@@ -103,18 +103,18 @@ class CompanionsConsequences {
     jars.add(directory);
     assertNeedsExactlyGeneratedAcls(
         "streams: %s, reads: [orders], writes: [totals]",
-        new Program() {
+        new ClientApplication() {
           @Override
-          public Process start(EmittedCluster cluster, String user) throws Exception {
-            String client = cluster.client("kafka-user-" + user).toString();
+          public Process start(GeneratedCluster cluster, String user) throws Exception {
+            String client = cluster.clientConfigFromSecret("kafka-user-" + user).toString();
             String state = directory.resolve(user).toString();
-            return cluster.launch(jars, "Totals", List.of(user, client, state), logFileOf(user));
+            return cluster.launchProgram(jars, "Totals", List.of(user, client, state), logFileOf(user));
           }
 
           @Override
-          public boolean feedInputAndCheckOutput(EmittedCluster cluster, String user)
+          public boolean feedInputAndCheckOutput(GeneratedCluster cluster, String user)
               throws Exception {
-            LabClient ops = cluster.connectAs(cluster.client("kafka-user-ops"));
+            LabClient ops = cluster.connectWithConfig(cluster.clientConfigFromSecret("kafka-user-ops"));
             ops.setTimeoutSeconds(1);
             ops.produce("orders", 1);
             return ops.consume("totals", "ops", 1) == 1;
@@ -130,16 +130,16 @@ class CompanionsConsequences {
         .findFirst()
         .orElseThrow();
     jars.remove(plugin);
-    Manifest config = Manifest.of(LabBundles.ecosystemToolsBundle()).stream()
+    Manifest config = Manifest.readAll(LabBundles.ecosystemToolsBundle()).stream()
         .filter(manifest -> manifest.hasKind("ConfigMap"))
         .filter(manifest -> manifest.root().textAt("metadata", "name").equals("connect"))
         .findFirst()
         .orElseThrow();
     assertNeedsExactlyGeneratedAcls(
         "connect: %s, reads: [totals], writes: [totals]",
-        new Program() {
+        new ClientApplication() {
           @Override
-          public Process start(EmittedCluster cluster, String user) throws Exception {
+          public Process start(GeneratedCluster cluster, String user) throws Exception {
             Path own = Files.createDirectories(directory.resolve(user));
             String worker = applyReplacements(
                 config.root().textAt("data", "connect.properties"),
@@ -155,7 +155,7 @@ class CompanionsConsequences {
                 "/etc/connect/connect.properties",
                 own.resolve("connect.properties").toString(),
                 "/etc/kafka-client",
-                cluster.client("kafka-user-" + user).getParent().toString(),
+                cluster.clientConfigFromSecret("kafka-user-" + user).getParent().toString(),
                 "/tmp/connect.properties",
                 own.resolve("worker.properties").toString(),
                 "exec /opt/kafka/bin/connect-distributed.sh",
@@ -164,7 +164,7 @@ class CompanionsConsequences {
             bash.environment().put("POD_IP", brokerAddress(cluster));
             assertEquals(0, bash.start().waitFor());
             Files.writeString(own.resolve("source.txt"), "a line of " + user + "\n");
-            return cluster.launch(
+            return cluster.launchProgram(
                 jars,
                 "org.apache.kafka.connect.cli.ConnectDistributed",
                 List.of(own.resolve("worker.properties").toString()),
@@ -172,7 +172,7 @@ class CompanionsConsequences {
           }
 
           @Override
-          public boolean feedInputAndCheckOutput(EmittedCluster cluster, String user)
+          public boolean feedInputAndCheckOutput(GeneratedCluster cluster, String user)
               throws Exception {
             Path own = directory.resolve(user);
             Path sink = own.resolve("sink.txt");
@@ -186,7 +186,7 @@ class CompanionsConsequences {
   }
 
   /** Tries to create a connector. Failures are ignored, because the worker may not be ready yet. */
-  private static void tryCreateConnector(EmittedCluster cluster, String name, String config)
+  private static void tryCreateConnector(GeneratedCluster cluster, String name, String config)
       throws Exception {
     URI uri = URI.create("http://" + brokerAddress(cluster) + ":8083/connectors");
     HttpRequest request = HttpRequest.newBuilder(uri)
@@ -202,7 +202,7 @@ class CompanionsConsequences {
     }
   }
 
-  private static String brokerAddress(EmittedCluster cluster) {
+  private static String brokerAddress(GeneratedCluster cluster) {
     return cluster.node("kafka-0").address();
   }
 
@@ -210,18 +210,18 @@ class CompanionsConsequences {
     return directory.resolve(user + ".log");
   }
 
-  private void assertNeedsExactlyGeneratedAcls(String fields, Program program) throws Exception {
-    try (EmittedCluster cluster =
-        EmittedCluster.of(LabBundles.RELEASE, KAFKA_YAML + userYaml(0, fields))) {
+  private void assertNeedsExactlyGeneratedAcls(String fields, ClientApplication program) throws Exception {
+    try (GeneratedCluster cluster =
+        GeneratedCluster.of(LabBundles.RELEASE, KAFKA_YAML + userYaml(0, fields))) {
       List<Acl> acls = readGeneratedAcls(cluster);
       assertTrue(acls.size() > 5, acls::toString);
       StringBuilder users = new StringBuilder(userYaml(0, fields));
       for (int i = 0; i < acls.size(); i++) {
-        users.append(acls.get(i).userYamlDenyingThisAcl(fields, i + 1));
+        users.append(acls.get(i).userYamlWithDenyRule(fields, i + 1));
       }
-      cluster.change(KAFKA_YAML + users);
-      cluster.boot();
-      cluster.provision();
+      cluster.switchKafkaYaml(KAFKA_YAML + users);
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
       runUntilWorkingOrDenied(cluster, program, "app0", "");
       for (int i = 0; i < acls.size(); i++) {
         runUntilWorkingOrDenied(
@@ -238,7 +238,7 @@ class CompanionsConsequences {
    * until the broker denies that operation instead.
    */
   private void runUntilWorkingOrDenied(
-      EmittedCluster cluster, Program program, String user, String operation) throws Exception {
+      GeneratedCluster cluster, ClientApplication program, String user, String operation) throws Exception {
     Process process = program.start(cluster, user);
     try {
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
@@ -262,7 +262,7 @@ class CompanionsConsequences {
    * Returns the operations that the broker has denied to a user. DESCRIBE_CONFIGS is ignored,
    * because Connect attempts it but does not need it.
    */
-  private static Set<String> deniedOperations(EmittedCluster cluster, String user)
+  private static Set<String> deniedOperations(GeneratedCluster cluster, String user)
       throws IOException {
     Matcher denial = Pattern.compile("User:" + user + " is Denied operation = (\\w+)")
         .matcher(cluster.node("kafka-0").log());
@@ -274,8 +274,8 @@ class CompanionsConsequences {
     return operations;
   }
 
-  private static List<Acl> readGeneratedAcls(EmittedCluster cluster) {
-    return cluster.objects("ConfigMap").stream()
+  private static List<Acl> readGeneratedAcls(GeneratedCluster cluster) {
+    return cluster.objectsOfKind("ConfigMap").stream()
         .flatMap(map -> map.textAt("data", "cluster.state").lines())
         .filter(line -> line.startsWith("allow app0 "))
         .map(line -> line.split(" "))

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.PageFiles;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.DocumentationExamples;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabBundles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,13 +28,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests the migration between two clusters that docs/migrating.md describes, using the files and
- * all {@code kubectl} commands from that page. {@link #run} simulates each command with local
+ * all {@code kubectl} commands from that page. {@link #simulateKubectl} simulates each command with local
  * processes.
  */
 class MigrationConsequences {
-  private static final Path PAGE = CaseFiles.repository().resolve("docs/migrating.md");
+  private static final Path MIGRATION_GUIDE = CaseFiles.repositoryRoot().resolve("docs/migrating.md");
   private static final String KUBECTL = "kubectl -n kafka ";
-  private static final String CAUGHT_UP = "caught up: 4 partitions";
+  private static final String CAUGHT_UP_MESSAGE = "caught up: 4 partitions";
 
   /**
    * The kafka.yaml of the source cluster. The user {@code mirror} has exactly the permissions that
@@ -68,7 +68,7 @@ class MigrationConsequences {
 
   @Test
   void migrationSkipsNoRecordAndCopiesNoAbortedRecord() throws Exception {
-    Map<String, String> files = PageFiles.of(PAGE);
+    Map<String, String> files = DocumentationExamples.readExampleFiles(MIGRATION_GUIDE);
     String kafkaYaml = files
         .get("kafka.yaml")
         .replace("replicas: 3", "replicas: 1")
@@ -77,22 +77,22 @@ class MigrationConsequences {
     // stalls on a large record.
     String tooStrict = kafkaYaml.replace(", config: {max.message.bytes: 4194304}", "");
     assertNotEquals(kafkaYaml, tooStrict);
-    try (EmittedCluster old = EmittedCluster.of(LabBundles.RELEASE, SOURCE_KAFKA_YAML);
-        EmittedCluster fresh = EmittedCluster.of(LabBundles.RELEASE, tooStrict)) {
+    try (GeneratedCluster old = GeneratedCluster.of(LabBundles.RELEASE, SOURCE_KAFKA_YAML);
+        GeneratedCluster fresh = GeneratedCluster.of(LabBundles.RELEASE, tooStrict)) {
       Files.write(
           hostsFileOf(fresh), Files.readAllLines(hostsFileOf(old)), StandardOpenOption.APPEND);
-      for (EmittedCluster cluster : List.of(old, fresh)) {
-        cluster.boot();
-        cluster.provision();
+      for (GeneratedCluster cluster : List.of(old, fresh)) {
+        cluster.formatAndStartAll();
+        cluster.runProvisioner();
       }
-      oldProperties = old.client("old-user-mirror");
-      secrets.put("kafka-user-mirror", fresh.client("kafka-user-mirror"));
+      oldProperties = old.clientConfigFromSecret("old-user-mirror");
+      secrets.put("kafka-user-mirror", fresh.clientConfigFromSecret("kafka-user-mirror"));
       mirror = new MirrorPod(fresh.machine(), files.get("apps/mirror.yaml"));
       Set<String> committed = new TreeSet<>(runClient(old, "old-user-shop", "produce", "before"));
 
       Deque<String> start = readKubectlCommands("Start copying");
-      run(start.remove());
-      awaitCommandOutput(start.remove(), output -> output.contains(CAUGHT_UP));
+      simulateKubectl(start.remove());
+      awaitCommandOutput(start.remove(), output -> output.contains(CAUGHT_UP_MESSAGE));
       assertTrue(mirror.isReady());
       Set<String> billed = new TreeSet<>(runClient(old, "old-user-shop", "consume", "billing"));
 
@@ -102,9 +102,9 @@ class MigrationConsequences {
       awaitCommandOutput(stalled.remove(), log -> log.contains("RecordTooLargeException"));
       assertFalse(mirror.isReady());
       assertTrue(mirror.isRunning());
-      fresh.change(kafkaYaml);
-      fresh.provision();
-      run(stalled.remove());
+      fresh.switchKafkaYaml(kafkaYaml);
+      fresh.runProvisioner();
+      simulateKubectl(stalled.remove());
       committed.addAll(runClient(old, "old-user-shop", "produce", "last"));
 
       Deque<String> cutOver = readKubectlCommands("Cut over");
@@ -112,9 +112,9 @@ class MigrationConsequences {
           cutOver.remove(), output -> output.contains("shop") && !output.contains("Ongoing"));
       billed.addAll(runClient(old, "old-user-shop", "consume", "billing"));
       awaitCommandOutput(cutOver.remove(), MigrationConsequences::showsNoLag);
-      awaitCommandOutput(cutOver.remove(), output -> output.contains(CAUGHT_UP));
+      awaitCommandOutput(cutOver.remove(), output -> output.contains(CAUGHT_UP_MESSAGE));
       awaitCommandOutput(cutOver.remove(), MigrationConsequences::showsNoLag);
-      run(cutOver.remove());
+      simulateKubectl(cutOver.remove());
       assertTrue(start.isEmpty() && stalled.isEmpty() && cutOver.isEmpty());
 
       List<String> copied = runClient(fresh, "kafka-user-audit", "consume", "audit");
@@ -129,7 +129,7 @@ class MigrationConsequences {
     }
   }
 
-  private static Path hostsFileOf(EmittedCluster cluster) {
+  private static Path hostsFileOf(GeneratedCluster cluster) {
     return cluster.machine().directory().resolve("hosts");
   }
 
@@ -138,7 +138,7 @@ class MigrationConsequences {
    * docs/migrating.md.
    */
   private static Deque<String> readKubectlCommands(String heading) throws IOException {
-    return new ArrayDeque<>(Files.readAllLines(PAGE).stream()
+    return new ArrayDeque<>(Files.readAllLines(MIGRATION_GUIDE).stream()
         .dropWhile(line -> !line.equals("## " + heading))
         .skip(1)
         .takeWhile(line -> !line.startsWith("## "))
@@ -148,7 +148,7 @@ class MigrationConsequences {
         .toList());
   }
 
-  private String run(String command) throws IOException, InterruptedException {
+  private String simulateKubectl(String command) throws IOException, InterruptedException {
     String exec = "exec deployment/mirror -- ";
     if (command.startsWith(exec)) {
       Properties old = new Properties();
@@ -178,7 +178,7 @@ class MigrationConsequences {
   /** Repeats a command until its output satisfies the predicate. */
   private void awaitCommandOutput(String command, Predicate<String> expected) throws Exception {
     long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(4);
-    for (String output = run(command); !expected.test(output); output = run(command)) {
+    for (String output = simulateKubectl(command); !expected.test(output); output = simulateKubectl(command)) {
       assertTrue(
           System.nanoTime() < end && mirror.isRunning(), command + "\n" + output + mirror.log());
       Thread.sleep(2_000);
@@ -195,14 +195,14 @@ class MigrationConsequences {
   }
 
   /** Runs a {@link MigrationClient} and returns the records that it committed or read. */
-  private static List<String> runClient(EmittedCluster cluster, String secret, String... action)
+  private static List<String> runClient(GeneratedCluster cluster, String secret, String... action)
       throws IOException, InterruptedException {
-    List<String> arguments = new ArrayList<>(List.of(cluster.client(secret).toString()));
+    List<String> arguments = new ArrayList<>(List.of(cluster.clientConfigFromSecret(secret).toString()));
     arguments.addAll(List.of(action));
     Path directory = cluster.machine().directory();
     Path log = Files.createTempFile(directory, "client", ".log");
     List<String> command =
-        cluster.machine().command("-Xmx96m", MigrationClient.class.getName(), arguments);
+        cluster.machine().buildCommandLine("-Xmx96m", MigrationClient.class.getName(), arguments);
     Process process = cluster.machine().launch(command, directory, Map.of(), log);
     assertTrue(
         process.waitFor(3, TimeUnit.MINUTES) && process.exitValue() == 0, Files.readString(log));

@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.PageFiles;
+import io.github.kafkak3s.DocumentationExamples;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.io.IOException;
@@ -32,7 +32,7 @@ class MirrorMakerAclsTest {
         expected.add(operation + " topic " + topic + ".internal");
       }
     }
-    CaseFiles.replace(directory, PageFiles.of(CaseFiles.repository().resolve("docs/migrating.md")));
+    CaseFiles.replaceContents(directory, DocumentationExamples.readExampleFiles(CaseFiles.repositoryRoot().resolve("docs/migrating.md")));
     Set<String> granted = KafkaCompiler.compile(
             directory, directory.resolve("kafka.yaml"), new Findings())
         .orElseThrow()

@@ -3,11 +3,11 @@ package io.github.kafkak3s.compiler.cluster;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Classpath;
-import io.github.kafkak3s.brokers.local.BareMachine;
+import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.brokers.local.child.ParentWatch;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.files.Manifests;
+import io.github.kafkak3s.manifests.files.ManifestReader;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -29,13 +29,13 @@ import java.util.stream.Collectors;
  * {@code /opt/kafka/bin}.
  */
 final class MirrorPod {
-  private static final Map<String, String> TOOLS = Map.of(
+  private static final Map<String, String> TOOL_CLASSES_BY_SCRIPT = Map.of(
       "connect-mirror-maker.sh", "org.apache.kafka.connect.mirror.MirrorMaker",
       "kafka-jmx.sh", "org.apache.kafka.tools.JmxTool",
       "kafka-transactions.sh", "org.apache.kafka.tools.TransactionsCommand",
       "kafka-consumer-groups.sh", "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand");
 
-  private final BareMachine machine;
+  private final BareNodeEnvironment machine;
   private final ManifestSet manifests;
   private final Workload deployment;
   private final Container container;
@@ -44,9 +44,9 @@ final class MirrorPod {
   private Process process;
   private Path log;
 
-  MirrorPod(BareMachine machine, String manifest) throws IOException {
+  MirrorPod(BareNodeEnvironment machine, String manifest) throws IOException {
     this.machine = machine;
-    this.manifests = Manifests.parse("", Map.of("mirror.yaml", manifest), new Findings());
+    this.manifests = ManifestReader.parse("", Map.of("mirror.yaml", manifest), new Findings());
     this.deployment = manifests.workloads().get(0);
     this.container = deployment.containers().get(0);
     this.root = machine.directory().resolve("mirror");
@@ -54,16 +54,16 @@ final class MirrorPod {
       this.jmxPort = free.getLocalPort();
     }
     Files.createDirectories(root.resolve("tmp"));
-    installTools();
+    writeToolStubs();
   }
 
-  private void installTools() throws IOException {
+  private void writeToolStubs() throws IOException {
     List<Path> jars = new ArrayList<>(Classpath.of("companions").jars());
-    jars.add(Classpath.of(ParentWatch.class));
+    jars.add(Classpath.locationOf(ParentWatch.class));
     String mirrorPath =
         jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-    for (Map.Entry<String, String> tool : TOOLS.entrySet()) {
-      List<String> java = new ArrayList<>(machine.command("-Xmx256m", tool.getValue(), List.of()));
+    for (Map.Entry<String, String> tool : TOOL_CLASSES_BY_SCRIPT.entrySet()) {
+      List<String> java = new ArrayList<>(machine.buildCommandLine("-Xmx256m", tool.getValue(), List.of()));
       if (tool.getKey().startsWith("connect")) {
         // Add MirrorMaker's class path as a second -cp option; the JVM uses the last one.
         java.addAll(java.indexOf(ParentWatch.class.getName()), List.of("-cp", mirrorPath));
@@ -71,7 +71,7 @@ final class MirrorPod {
       java.replaceAll(word -> "'" + word + "'");
       java.add(1, "$KAFKA_JMX_OPTS");
       String script = "#!/bin/sh\nexec " + String.join(" ", java) + " \"$@\"\n";
-      assertTrue(write("/opt/kafka/bin/" + tool.getKey(), script).toFile().setExecutable(true));
+      assertTrue(writeContainerFile("/opt/kafka/bin/" + tool.getKey(), script).toFile().setExecutable(true));
     }
   }
 
@@ -85,13 +85,13 @@ final class MirrorPod {
       var volume = deployment.volume(mount.volume()).orElseThrow();
       if (volume.at("secret") != null) {
         Path config = secrets.get(volume.textAt("secret", "secretName"));
-        write(mount.path() + "/client.properties", Files.readString(config));
+        writeContainerFile(mount.path() + "/client.properties", Files.readString(config));
       } else {
         K8sObject map =
             manifests.find("ConfigMap", "", volume.textAt("configMap", "name")).orElseThrow();
         for (Map.Entry<String, String> file :
             K8sObject.toStringMap(map.node().at("data")).entrySet()) {
-          write(mount.path() + "/" + file.getKey(), toLocalPathsAndPort(file.getValue()));
+          writeContainerFile(mount.path() + "/" + file.getKey(), toLocalPathsAndPort(file.getValue()));
         }
       }
     }
@@ -134,7 +134,7 @@ final class MirrorPod {
         .replaceAll("(?<=[:=])9999\\b", Integer.toString(jmxPort));
   }
 
-  private Path write(String path, String text) throws IOException {
+  private Path writeContainerFile(String path, String text) throws IOException {
     Path file = Path.of(root + path);
     Files.createDirectories(file.getParent());
     return Files.writeString(file, text);

@@ -16,7 +16,7 @@ import java.util.Optional;
 final class Clusters {
   private static final OptionCatalogues CATALOGUES = new OptionCatalogues();
 
-  private static final String SMALLEST = """
+  private static final String MINIMAL_KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: kafka, namespace: kafka}
@@ -29,23 +29,23 @@ final class Clusters {
   private Clusters() {}
 
   /** Returns the minimal cluster. */
-  static Cluster smallest() {
-    return smallest("{}");
+  static Cluster minimalCluster() {
+    return minimalCluster("{}");
   }
 
   /** Returns the minimal cluster with overrides such as {@code spec: {restart: now}}. */
-  static Cluster smallest(String changes) {
-    return resolve(SMALLEST, changes).orElseThrow();
+  static Cluster minimalCluster(String changes) {
+    return resolveWithOverrides(MINIMAL_KAFKA_YAML, changes).orElseThrow();
   }
 
   /** Returns the minimal cluster with overrides, or empty if the result is invalid. */
   static Optional<Cluster> tryResolveMinimalCluster(String changes) {
-    return resolve(SMALLEST, changes);
+    return resolveWithOverrides(MINIMAL_KAFKA_YAML, changes);
   }
 
   /** Returns a cluster with three dedicated controllers and a broker pool, with overrides. */
   static Cluster withDedicatedControllers(int brokers, String changes) {
-    return resolve("""
+    return resolveWithOverrides("""
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
         metadata: {name: orders, namespace: kafka}
@@ -57,7 +57,7 @@ final class Clusters {
         """.formatted(brokers), changes).orElseThrow();
   }
 
-  private static Optional<Cluster> resolve(String base, String changes) {
+  private static Optional<Cluster> resolveWithOverrides(String base, String changes) {
     String text =
         YamlWriter.write(applyMergePatch(Trees.parseYaml(base), Trees.parseYaml(changes)));
     Findings findings = new Findings();

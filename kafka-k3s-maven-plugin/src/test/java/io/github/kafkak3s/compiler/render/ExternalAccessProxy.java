@@ -2,7 +2,7 @@ package io.github.kafkak3s.compiler.render;
 
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lab.BareNode;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -27,10 +27,10 @@ final class ExternalAccessProxy implements AutoCloseable {
   /**
    * The port of Traefik's {@code websecure} entry point. K3s uses 443, which would require root.
    */
-  static final int WEB_SECURE = 8443;
+  static final int TRAEFIK_WEBSECURE_PORT = 8443;
 
   private static final String ADDRESS = "127.201.0.1";
-  private static final String POD = "statefulset.kubernetes.io/pod-name";
+  private static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
 
   /** The maximum size of the first TLS record, including its header. */
   private static final int MAX_CLIENT_HELLO_BYTES = (1 << 14) + 5;
@@ -41,7 +41,7 @@ final class ExternalAccessProxy implements AutoCloseable {
    */
   private static final int SESSION_ID_OFFSET = 5 + 4 + 2 + 32;
 
-  private final EmittedCluster cluster;
+  private final GeneratedCluster cluster;
   private final Map<String, Integer> ports = new HashMap<>();
   private final Map<String, Target> services = new HashMap<>();
   private final List<ServerSocket> serverSockets = new ArrayList<>();
@@ -55,32 +55,32 @@ final class ExternalAccessProxy implements AutoCloseable {
   }
 
   /** Opens the external ports of a cluster. */
-  ExternalAccessProxy(EmittedCluster cluster) throws IOException {
+  ExternalAccessProxy(GeneratedCluster cluster) throws IOException {
     this.cluster = cluster;
-    for (YamlNode set : cluster.objects("StatefulSet")) {
+    for (YamlNode set : cluster.objectsOfKind("StatefulSet")) {
       YamlNode container = set.itemsAt("spec", "template", "spec", "containers").get(0);
       for (YamlNode port : container.itemsAt("ports")) {
         ports.put(port.textAt("name"), Integer.parseInt(port.textAt("containerPort")));
       }
     }
-    for (YamlNode service : cluster.objects("Service")) {
+    for (YamlNode service : cluster.objectsOfKind("Service")) {
       for (YamlNode port : service.itemsAt("spec", "ports")) {
         Target target = new Target(podsSelectedBy(service), ports.get(port.textAt("targetPort")));
         services.put(service.textAt("metadata", "name") + ":" + port.textAt("port"), target);
         switch (service.textAt("spec", "type")) {
-          case "NodePort" -> open(port.textAt("nodePort"), greeting -> target);
-          case "LoadBalancer" -> open(port.textAt("port"), greeting -> target);
+          case "NodePort" -> listenOnPort(port.textAt("nodePort"), greeting -> target);
+          case "LoadBalancer" -> listenOnPort(port.textAt("port"), greeting -> target);
           default -> {
             // Other Service types are not reachable externally.
           }
         }
       }
     }
-    for (YamlNode routes : cluster.objects("IngressRouteTCP")) {
+    for (YamlNode routes : cluster.objectsOfKind("IngressRouteTCP")) {
       if (routes.textAt("spec", "entryPoints", "0").equals("websecure")
           && routes.textAt("spec", "tls", "passthrough").equals("true")) {
-        open(
-            Integer.toString(WEB_SECURE),
+        listenOnPort(
+            Integer.toString(TRAEFIK_WEBSECURE_PORT),
             greeting -> findRouteTarget(routes, sniHostName(greeting)));
       }
     }
@@ -88,8 +88,8 @@ final class ExternalAccessProxy implements AutoCloseable {
 
   /** Returns the pod that a Service selects by name, or all pods if it has no pod name selector. */
   private Collection<BareNode> podsSelectedBy(YamlNode service) {
-    String pod = service.textAt("spec", "selector", POD);
-    return pod.isEmpty() ? cluster.pods().values() : List.of(cluster.node(pod));
+    String pod = service.textAt("spec", "selector", POD_NAME_LABEL);
+    return pod.isEmpty() ? cluster.nodesByPodName().values() : List.of(cluster.node(pod));
   }
 
   private Target findRouteTarget(YamlNode routes, String name) throws IOException {
@@ -126,14 +126,14 @@ final class ExternalAccessProxy implements AutoCloseable {
     return List.of(ADDRESS + " " + String.join(" ", names));
   }
 
-  private void open(String port, Router router) throws IOException {
+  private void listenOnPort(String port, Router router) throws IOException {
     ServerSocket door =
         new ServerSocket(Integer.parseInt(port), 50, InetAddress.getByName(ADDRESS));
     serverSockets.add(door);
-    start(() -> {
+    runInBackground(() -> {
       while (true) {
         Socket client = door.accept();
-        start(() -> forward(client, router));
+        runInBackground(() -> forward(client, router));
       }
     });
   }
@@ -145,8 +145,8 @@ final class ExternalAccessProxy implements AutoCloseable {
       Target target = router.selectTarget(in);
       in.reset();
       try (Socket broker = connect(target)) {
-        start(() -> copy(in, client, broker));
-        copy(broker.getInputStream(), broker, client);
+        runInBackground(() -> pipeAndClose(in, client, broker));
+        pipeAndClose(broker.getInputStream(), broker, client);
       }
     }
   }
@@ -164,7 +164,7 @@ final class ExternalAccessProxy implements AutoCloseable {
     throw refusal;
   }
 
-  private static void copy(InputStream in, Socket from, Socket to) throws IOException {
+  private static void pipeAndClose(InputStream in, Socket from, Socket to) throws IOException {
     try (from;
         to) {
       OutputStream out = to.getOutputStream();
@@ -172,11 +172,11 @@ final class ExternalAccessProxy implements AutoCloseable {
     }
   }
 
-  private interface Work {
+  private interface IoTask {
     void run() throws IOException;
   }
 
-  private static void start(Work work) {
+  private static void runInBackground(IoTask work) {
     Thread thread = new Thread(
         () -> {
           try {

@@ -52,6 +52,6 @@ class ImageListTest {
         Trees.parseYaml("{kind: Pod, spec: {containers: [{name: x}, {image: ' '}], volumes: []}}");
     assertEquals(
         List.of("docker.io/library/busybox:latest", "docker.io/z/init:1", "quay.io/models/x:2"),
-        ImageList.of(List.of(list, pod)));
+        ImageList.collectFrom(List.of(list, pod)));
   }
 }

@@ -47,7 +47,7 @@ class JsonLogTest {
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.jarsWithTests(release),
+        LocalBundles.kafkaJarsWithTestClasses(release),
         new LocalSettings(run, Addressing.OWN_PORTS, Optional.empty(), true))) {
       LocalBundles.startAndAwaitReady(cluster);
       LocalPod pod = cluster.pods().get(0);
@@ -58,7 +58,7 @@ class JsonLogTest {
       for (String event : events) {
         Findings faults = new Findings();
         YamlNode read =
-            YamlReader.readOne("log", event, YamlLimits.MANIFESTS, faults).orElseThrow();
+            YamlReader.readSingleDocument("log", event, YamlLimits.MANIFESTS, faults).orElseThrow();
         assertEquals(List.of(), faults.sorted());
         String text = JsonLog.toText(event);
         assertTrue(text.matches("(?s)\\[[0-9-]{10} [0-9:,]{12}] [A-Z]+ .*"), text);

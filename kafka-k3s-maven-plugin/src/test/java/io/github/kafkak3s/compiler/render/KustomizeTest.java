@@ -17,25 +17,25 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests that {@code kubectl kustomize} outputs exactly the objects in a bundle's files. */
 class KustomizeTest {
   @BeforeEach
-  void needsKubectl() {
+  void assumeKubectlIsInstalled() {
     assumeTrue(Kustomize.isAvailable(), "kubectl is not installed");
   }
 
   @ParameterizedTest
   @MethodSource("io.github.kafkak3s.lab.LabBundles#everyBundle")
   void buildsBundleUnchanged(Path bundle) throws Exception {
-    Kustomize.assertBuildsItsFiles(bundle);
+    Kustomize.assertBuildOutputMatchesFiles(bundle);
   }
 
   @Test
   void detectsChangedObjectsAndWarnings(@TempDir Path directory) throws Exception {
-    for (Manifest manifest : Manifest.of(LabBundles.bundle("one-combined"))) {
+    for (Manifest manifest : Manifest.readAll(LabBundles.bundle("one-combined"))) {
       Files.writeString(directory.resolve(manifest.path().getFileName()), manifest.text());
     }
     Path kustomization = directory.resolve("kustomization.yaml");
     Files.writeString(kustomization, "namespace: other\nresources: [kafka-service.yaml]\n");
-    assertThrows(AssertionError.class, () -> Kustomize.assertBuildsItsFiles(directory));
+    assertThrows(AssertionError.class, () -> Kustomize.assertBuildOutputMatchesFiles(directory));
     Files.writeString(kustomization, "commonLabels: {a: b}\nresources: [kafka-service.yaml]\n");
-    assertThrows(AssertionError.class, () -> Kustomize.assertBuildsItsFiles(directory));
+    assertThrows(AssertionError.class, () -> Kustomize.assertBuildOutputMatchesFiles(directory));
   }
 }

@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.render;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,11 +28,11 @@ class MetricNamesTest {
       Path.of("src/main/resources/io/github/kafkak3s/compiler/render/metrics");
   private static final Pattern METRIC = Pattern.compile(
       "(\\b(?:kafka_(?!cluster\\b)|tlscheck_)\\w+)(\\{kafka_cluster=\\\\?\"@cluster@\\\\?\"[,}])?");
-  private static final Pattern LABELS = Pattern.compile("(?:by|on) \\(([a-z, ]+)\\)");
+  private static final Pattern GROUPING_LABELS = Pattern.compile("(?:by|on) \\(([a-z, ]+)\\)");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
 
   /** Compares an exporter's metric and label names with the golden file, or updates that file. */
-  static void check(String version, String exporterOutput) throws IOException {
+  static void assertMatchesRecordedMetrics(String version, String exporterOutput) throws IOException {
     Set<String> metrics = exporterOutput
         .lines()
         .filter(line -> !line.startsWith("#"))
@@ -44,7 +44,7 @@ class MetricNamesTest {
                 .sorted()
                 .toList())
         .collect(Collectors.toCollection(TreeSet::new));
-    Golden.check(EXPORTED_METRICS, "# " + version + "\n" + String.join("\n", metrics) + "\n");
+    GoldenFiles.assertFileMatches(EXPORTED_METRICS, "# " + version + "\n" + String.join("\n", metrics) + "\n");
   }
 
   @ParameterizedTest
@@ -55,17 +55,17 @@ class MetricNamesTest {
     List<MatchResult> metrics = METRIC.matcher(text).results().toList();
     assertFalse(metrics.isEmpty());
     for (MatchResult metric : metrics) {
-      assertEquals(metric.group(1) + " [", wordIfExported(told, metric.group(1) + " ["));
+      assertEquals(metric.group(1) + " [", nameIfExported(told, metric.group(1) + " ["));
       assertFalse(metric.group(2) == null, () -> metric.group() + " of every cluster");
     }
-    for (MatchResult labels : LABELS.matcher(text).results().toList()) {
+    for (MatchResult labels : GROUPING_LABELS.matcher(text).results().toList()) {
       for (String label : labels.group(1).split(", ")) {
-        assertEquals(label, wordIfExported(told, label));
+        assertEquals(label, nameIfExported(told, label));
       }
     }
   }
 
-  private static String wordIfExported(String exportedMetrics, String word) {
+  private static String nameIfExported(String exportedMetrics, String word) {
     return exportedMetrics.contains(word) ? word : "";
   }
 }

@@ -47,7 +47,7 @@ class MetricsConsequences {
    */
   private static final int UNREAD_RECORDS = 13;
 
-  private static final String BROKERS = "kafka_brokers == ";
+  private static final String BROKER_COUNT_QUERY_PREFIX = "kafka_brokers == ";
 
   @TempDir
   Path directory;
@@ -67,7 +67,7 @@ class MetricsConsequences {
   }
 
   private interface Scenario {
-    void run(LocalCluster cluster, MetricsLab lab) throws Exception;
+    void run(LocalCluster cluster, MonitoringFixture lab) throws Exception;
   }
 
   @Reproduces({})
@@ -75,7 +75,7 @@ class MetricsConsequences {
     runMonitoredScenario(
         release,
         true,
-        (cluster, lab) -> MetricNamesTest.check(MetricsLab.exporterVersion(), lab.scrape()));
+        (cluster, lab) -> MetricNamesTest.assertMatchesRecordedMetrics(MonitoringFixture.exporterVersion(), lab.scrape()));
   }
 
   @Reproduces({})
@@ -89,12 +89,12 @@ class MetricsConsequences {
       assertFalse(fired.contains("\"value\""), fired);
       lab.beginFailure("a group reads no more");
       for (int record = 0; record < UNREAD_RECORDS; record++) {
-        assertEquals(UserClient.DONE, client(cluster, "shop").write("placed", "unread"));
+        assertEquals(UserClient.SUCCESS, createUserClient(cluster, "shop").produce("placed", "unread"));
       }
       lab.awaitAlert("KafkaGroupFallsBehind");
       LocalPod last = cluster.pods().get(cluster.pods().size() - 1);
       createUnreplicatedTopic(cluster, last.id());
-      lab.await("kafka_partition_replicas{topic=\"single\"}");
+      lab.awaitQueryResult("kafka_partition_replicas{topic=\"single\"}");
       lab.beginFailure("a broker is killed");
       last.kill();
       lab.awaitAlert("KafkaPartitionWithoutLeader");
@@ -113,7 +113,7 @@ class MetricsConsequences {
   private void runMonitoredScenario(String release, boolean isSingleNode, Scenario scenario)
       throws Exception {
     assumeTrue(
-        Files.isExecutable(MetricsLab.PROGRAMS.resolve("prometheus")),
+        Files.isExecutable(MonitoringFixture.BINARIES_DIRECTORY.resolve("prometheus")),
         "-Dkafka-k3s.metrics names no directory with otelcol-contrib and prometheus");
     Path files = LabBundles.bundle("metrics", release);
     ManifestModel bundle = LocalBundles.loadModel(files);
@@ -124,18 +124,18 @@ class MetricsConsequences {
         new LocalSettings(
             directory.resolve("run"), Addressing.OWN_PORTS, Optional.empty(), isSingleNode))) {
       LocalBundles.startAndAwaitReady(cluster);
-      provision(bundle, cluster);
-      assertEquals(UserClient.DONE, client(cluster, "shop").write("placed", "one"));
-      assertEquals("one", client(cluster, "billing").read("placed", "billing"));
-      try (MetricsLab lab = new MetricsLab(cluster, files, directory)) {
-        lab.await(BROKERS + cluster.pods().size());
-        lab.await("kafka_consumer_group_lag_sum == 0");
+      runProvisioner(bundle, cluster);
+      assertEquals(UserClient.SUCCESS, createUserClient(cluster, "shop").produce("placed", "one"));
+      assertEquals("one", createUserClient(cluster, "billing").consumeFirstRecord("placed", "billing"));
+      try (MonitoringFixture lab = new MonitoringFixture(cluster, files, directory)) {
+        lab.awaitQueryResult(BROKER_COUNT_QUERY_PREFIX + cluster.pods().size());
+        lab.awaitQueryResult("kafka_consumer_group_lag_sum == 0");
         scenario.run(cluster, lab);
       }
     }
   }
 
-  private static void provision(ManifestModel bundle, LocalCluster cluster) throws Exception {
+  private static void runProvisioner(ManifestModel bundle, LocalCluster cluster) throws Exception {
     Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
     while (!provisioner.isDone()) {
       Thread.sleep(100);
@@ -143,13 +143,13 @@ class MetricsConsequences {
     provisioner.stopAndGetChanges();
   }
 
-  private static UserClient client(LocalCluster cluster, String user) throws Exception {
+  private static UserClient createUserClient(LocalCluster cluster, String user) throws Exception {
     return UserClient.of(cluster.userConfigDirectory().orElseThrow().resolve(user + ".properties"));
   }
 
   /** Creates a topic whose only replica is on the given broker. */
   private static void createUnreplicatedTopic(LocalCluster cluster, int broker) throws Exception {
-    try (Admin admin = Admin.create(client(cluster, "ops").options())) {
+    try (Admin admin = Admin.create(createUserClient(cluster, "ops").options())) {
       admin
           .createTopics(Set.of(new NewTopic("single", Map.of(0, List.of(broker)))))
           .all()
@@ -158,7 +158,7 @@ class MetricsConsequences {
   }
 
   /** Restarts the pods one at a time, from the last to the first. */
-  private static void performRollingUpdate(LocalCluster cluster, MetricsLab lab) throws Exception {
+  private static void performRollingUpdate(LocalCluster cluster, MonitoringFixture lab) throws Exception {
     for (int pod = cluster.pods().size() - 1; pod >= 0; pod--) {
       LocalPod each = cluster.pods().get(pod);
       each.terminate();
@@ -166,7 +166,7 @@ class MetricsConsequences {
       assertEquals(Optional.empty(), each.start());
       LocalBundles.await(each, State.READY);
       Thread.sleep(MIN_READY_MILLIS);
-      lab.await(BROKERS + cluster.pods().size());
+      lab.awaitQueryResult(BROKER_COUNT_QUERY_PREFIX + cluster.pods().size());
     }
   }
 }

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 
 class MetricsTest {
   private static final Cluster CLUSTER_WITH_METRICS =
-      Clusters.smallest("{spec: {metrics: {podMonitor: true, alerts: true, dashboard: true}}}");
+      Clusters.minimalCluster("{spec: {metrics: {podMonitor: true, alerts: true, dashboard: true}}}");
 
   @Test
   void enablingMetricsLeavesOtherObjectsUnchanged() {
     List<RenderedObject> watched = render(CLUSTER_WITH_METRICS);
-    List<RenderedObject> before = render(Clusters.smallest());
+    List<RenderedObject> before = render(Clusters.minimalCluster());
     assertTrue(watched.containsAll(before), "no pod of Kafka restarts");
     assertEquals(before.size() + 5, watched.size());
   }
@@ -26,12 +26,12 @@ class MetricsTest {
   @Test
   void scopesAlertsAndDashboardToCluster() {
     List<RenderedObject> objects = render(CLUSTER_WITH_METRICS);
-    Map<String, Object> alerts = PatchesTest.treeOfFile(objects, "kafka-prometheusrule.yaml");
+    Map<String, Object> alerts = PatchApplierTest.treeOfFile(objects, "kafka-prometheusrule.yaml");
     for (Object alert : Trees.listAt(alerts, "spec", "groups", 0, "rules")) {
       String expression = (String) Trees.valueAt(alert, "expr");
       assertTrue(expression.contains("{kafka_cluster=\"kafka/kafka\"}"), expression);
     }
-    Map<String, Object> map = PatchesTest.treeOfFile(objects, "kafka-dashboard-configmap.yaml");
+    Map<String, Object> map = PatchApplierTest.treeOfFile(objects, "kafka-dashboard-configmap.yaml");
     // The file name must be unique per cluster, because Grafana's sidecar puts all dashboards into
     // one directory.
     String dashboard = (String) Trees.valueAt(map, "data", "kafka-kafka-kafka.json");
@@ -44,8 +44,8 @@ class MetricsTest {
   @Test
   void restrictedNetworkPolicyAllowsExporter() {
     Object rule = Trees.valueAt(
-        PatchesTest.treeOfFile(
-            render(Clusters.smallest(
+        PatchApplierTest.treeOfFile(
+            render(Clusters.minimalCluster(
                 "{spec: {networkPolicy: {clients: [{namespace: shop}]}, metrics: {}}}")),
             "kafka-networkpolicy.yaml"),
         "spec",

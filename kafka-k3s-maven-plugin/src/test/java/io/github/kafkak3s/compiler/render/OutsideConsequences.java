@@ -2,7 +2,7 @@ package io.github.kafkak3s.compiler.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.Reproduces;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 class OutsideConsequences {
   private static final int RECORDS = 200;
 
-  private static final String PLAIN = """
+  private static final String PLAINTEXT_KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: kafka}
@@ -33,7 +33,7 @@ class OutsideConsequences {
           BALANCED: {port: 9102, for: clients, expose: {type: LoadBalancer, host: nodes.lan, port: 9194}}
       """;
 
-  private static final String SECURED = PLAIN + """
+  private static final String SECURED_KAFKA_YAML = PLAINTEXT_KAFKA_YAML + """
           WEB: {port: 9103, for: clients, expose: {type: Traefik, host: kafka.lan, port: %s}}
         tls: {secret: kafka-tls}
         authentication: scram-sha-512
@@ -41,39 +41,39 @@ class OutsideConsequences {
       """;
 
   /** The expected advertised broker addresses, keyed by the topic that each client uses. */
-  private static final Map<String, List<String>> ADVERTISED = Map.of(
+  private static final Map<String, List<String>> ADVERTISED_ADDRESSES_BY_TOPIC = Map.of(
       "ports", List.of("k3s.lan:31091", "k3s.lan:31092", "k3s.lan:31093"),
       "balanced", List.of("nodes.lan:9195", "nodes.lan:9196", "nodes.lan:9197"),
       "web", List.of("kafka-0.kafka.lan:8443", "kafka-1.kafka.lan:8443", "kafka-2.kafka.lan:8443"));
 
   @Reproduces({})
   void externalClientsReachEveryBroker(String release) throws Exception {
-    try (EmittedCluster cluster = EmittedCluster.of(release, PLAIN.formatted(release))) {
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, PLAINTEXT_KAFKA_YAML.formatted(release))) {
       Map<String, Path> clients = new LinkedHashMap<>();
-      clients.put("ports", cluster.plainClient("k3s.lan:31090"));
-      clients.put("balanced", cluster.plainClient("nodes.lan:9194"));
+      clients.put("ports", cluster.plaintextClientConfig("k3s.lan:31090"));
+      clients.put("balanced", cluster.plaintextClientConfig("nodes.lan:9194"));
       assertServesExternalClients(cluster, clients);
     }
   }
 
   @Reproduces({})
   void externalUsersReachEveryBrokerOverTls(String release) throws Exception {
-    String kafkaYaml = SECURED.formatted(release, ExternalAccessProxy.WEB_SECURE);
-    try (EmittedCluster cluster = EmittedCluster.of(release, kafkaYaml)) {
+    String kafkaYaml = SECURED_KAFKA_YAML.formatted(release, ExternalAccessProxy.TRAEFIK_WEBSECURE_PORT);
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, kafkaYaml)) {
       Map<String, Path> clients = new LinkedHashMap<>();
       for (String way : List.of("ports", "balanced", "web")) {
-        clients.put(way, cluster.client("kafka-user-shop", "client-" + way + ".properties"));
+        clients.put(way, cluster.clientConfigFromSecret("kafka-user-shop", "client-" + way + ".properties"));
       }
       assertServesExternalClients(cluster, clients);
     }
   }
 
-  private static void assertServesExternalClients(EmittedCluster cluster, Map<String, Path> clients)
+  private static void assertServesExternalClients(GeneratedCluster cluster, Map<String, Path> clients)
       throws Exception {
-    cluster.boot();
-    cluster.provision();
+    cluster.formatAndStartAll();
+    cluster.runProvisioner();
     try (ExternalAccessProxy doors = new ExternalAccessProxy(cluster);
-        LabClient client = cluster.externalClient(doors.hostsFileLines(
+        LabClient client = cluster.connectExternalClient(doors.hostsFileLines(
             "k3s.lan",
             "nodes.lan",
             "kafka.lan",
@@ -84,13 +84,13 @@ class OutsideConsequences {
         String topic = each.getKey();
         client.loadConfig(each.getValue());
         assertEquals(
-            ADVERTISED.get(topic),
-            client.nodes().values().stream()
+            ADVERTISED_ADDRESSES_BY_TOPIC.get(topic),
+            client.brokersById().values().stream()
                 .map(node -> node.host() + ":" + node.port())
                 .toList());
         assertEquals(RECORDS, client.produce(topic, RECORDS));
       }
-      cluster.roll();
+      cluster.runRollingUpdate();
       for (Map.Entry<String, Path> each : clients.entrySet()) {
         String topic = each.getKey();
         client.loadConfig(each.getValue());

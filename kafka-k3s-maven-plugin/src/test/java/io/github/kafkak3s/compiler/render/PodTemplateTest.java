@@ -159,12 +159,12 @@ class PodTemplateTest {
     assertEquals(Map.of("disk", "ssd"), Trees.valueAt(pod, "nodeSelector"));
     assertEquals("high", Trees.valueAt(pod, "priorityClassName"));
     Map<String, String> annotations =
-        Trees.textsAt(renderStatefulSet(changes), "spec", "template", "metadata", "annotations");
+        Trees.stringMapAt(renderStatefulSet(changes), "spec", "template", "metadata", "annotations");
     assertEquals("2026-11-22 certificates", annotations.get("kafka-k3s/restart"));
     assertEquals("c", annotations.get("a/b"));
     assertEquals(
         "data",
-        Trees.textsAt(renderStatefulSet(changes), "spec", "template", "metadata", "labels")
+        Trees.stringMapAt(renderStatefulSet(changes), "spec", "template", "metadata", "labels")
             .get("tier"));
   }
 
@@ -232,7 +232,7 @@ class PodTemplateTest {
   @Test
   void networkPolicyAllowsMetricsClients() {
     Object rule = Trees.valueAt(
-        PatchesTest.treeOfFile(
+        PatchApplierTest.treeOfFile(
             render("{spec: {metrics: {jmxPort: 9404, clients: [{namespace: monitoring}]}}}"),
             "kafka-networkpolicy.yaml"),
         "spec",
@@ -256,10 +256,10 @@ class PodTemplateTest {
     "kafkas,"
   })
   void enforcesPodSecurityOnlyInDedicatedNamespace(String namespace, String enforced) {
-    Map<String, Object> object = PatchesTest.treeOfFile(
+    Map<String, Object> object = PatchApplierTest.treeOfFile(
         render("{metadata: {name: orders, namespace: %s}}".formatted(namespace)),
         "orders-namespace.yaml");
-    Map<String, String> labels = Trees.textsAt(object, "metadata", "labels");
+    Map<String, String> labels = Trees.stringMapAt(object, "metadata", "labels");
     assertEquals(enforced, labels.get("pod-security.kubernetes.io/enforce"));
     assertEquals("restricted", labels.get("pod-security.kubernetes.io/warn"));
   }
@@ -286,7 +286,7 @@ class PodTemplateTest {
   @Test
   void networkPolicyAllowsOnlyListedNamespacesAndKafkaPods() {
     Object rule = Trees.valueAt(
-        PatchesTest.treeOfFile(
+        PatchApplierTest.treeOfFile(
             render("{spec: {networkPolicy: {clients: [{namespace: shop}, {namespace: billing}]}}}"),
             "kafka-networkpolicy.yaml"),
         "spec",
@@ -324,14 +324,14 @@ class PodTemplateTest {
   }
 
   private static Map<String, Object> renderStatefulSet(String changes) {
-    return PatchesTest.treeOfFile(render(changes), "kafka-statefulset.yaml");
+    return PatchApplierTest.treeOfFile(render(changes), "kafka-statefulset.yaml");
   }
 
   private static Map<String, String> renderConfigMapData(String changes) {
-    return Trees.textsAt(PatchesTest.treeOfFile(render(changes), "kafka-configmap.yaml"), "data");
+    return Trees.stringMapAt(PatchApplierTest.treeOfFile(render(changes), "kafka-configmap.yaml"), "data");
   }
 
   private static List<RenderedObject> render(String changes) {
-    return Renderer.render(Clusters.smallest(changes), List.of(), new Findings());
+    return Renderer.render(Clusters.minimalCluster(changes), List.of(), new Findings());
   }
 }

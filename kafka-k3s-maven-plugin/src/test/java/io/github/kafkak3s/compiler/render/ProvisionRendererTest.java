@@ -30,7 +30,7 @@ class ProvisionRendererTest {
                 .formatted(i)
             + "cleanup.policy: [compact, delete]}}")
         .collect(Collectors.joining(", "));
-    Cluster cluster = Clusters.smallest("spec: {topics: {" + topics + "}}");
+    Cluster cluster = Clusters.minimalCluster("spec: {topics: {" + topics + "}}");
     List<RenderedObject> objects = Renderer.render(cluster, List.of(), new Findings());
     List<String> states = new ArrayList<>();
     for (RenderedObject object : objects) {
@@ -64,7 +64,7 @@ class ProvisionRendererTest {
   /** A ResourceQuota on {@code limits.cpu} rejects a pod if any container has no CPU limit. */
   @Test
   void everyContainerHasACpuLimitIfKafkaHasOne() {
-    Cluster cluster = Clusters.smallest("""
+    Cluster cluster = Clusters.minimalCluster("""
         spec:
           nodePools: {kafka: {resources: {limits: {cpu: "1"}}}}
           topics: {orders: {}}
@@ -129,7 +129,7 @@ class ProvisionRendererTest {
         "tls: {secret: tls}, authentication: mutual-tls, users: {shop: {writes: [orders]}}"
       })
   void provisionerResolvesFullNamesWithoutSearchDomains(String feature) {
-    Cluster cluster = Clusters.smallest("spec: {" + feature + "}");
+    Cluster cluster = Clusters.minimalCluster("spec: {" + feature + "}");
     assertEquals(
         List.of(List.of(Map.of("name", "ndots", "value", "2"))),
         Renderer.render(cluster, List.of(), new Findings()).stream()
@@ -140,7 +140,7 @@ class ProvisionRendererTest {
   }
 
   private static Object renderDeployment(String topics) {
-    Cluster cluster = Clusters.smallest("spec: {topics: " + topics + "}");
+    Cluster cluster = Clusters.minimalCluster("spec: {topics: " + topics + "}");
     return Renderer.render(cluster, List.of(), new Findings()).stream()
         .filter(object -> object.fileName().equals("kafka-provision-deployment.yaml"))
         .findFirst()

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.compiler.cluster.Budget;
+import io.github.kafkak3s.compiler.cluster.ResolvedDisruptionBudget;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Listener;
@@ -60,7 +60,7 @@ class RenderedClustersTest {
         podNamesOfPools(cluster, ALL_POOLS),
         podsMatchingSelector(
             pods, policy, "spec", "ingress", 0, "from", 0, "podSelector", "matchLabels"));
-    for (Budget budget : cluster.budgets()) {
+    for (ResolvedDisruptionBudget budget : cluster.budgets()) {
       assertEquals(
           podNamesOfPools(cluster, pool -> budget.role().map(pool::has).orElse(true)),
           podsMatchingSelector(
@@ -121,13 +121,13 @@ class RenderedClustersTest {
               selector.keySet().stream().allMatch(key -> key.startsWith("kafka-k3s/")),
               selector.toString()));
       assertTrue(
-          Trees.textsAt(object, "metadata", "labels").get("team").equals("shop"),
+          Trees.stringMapAt(object, "metadata", "labels").get("team").equals("shop"),
           "the user's label");
       for (Object claim : Trees.listAt(object, "spec", "volumeClaimTemplates")) {
         assertEquals(Set.of("name"), ((Map<?, ?>) Trees.valueAt(claim, "metadata")).keySet());
       }
       assertFalse(
-          Trees.textsAt(object, "spec", "template", "metadata", "labels").containsKey("team"));
+          Trees.stringMapAt(object, "spec", "template", "metadata", "labels").containsKey("team"));
     }
   }
 
@@ -189,7 +189,7 @@ class RenderedClustersTest {
       }
       Map<String, Object> map = objects.get(pool.objectName() + "-configmap.yaml");
       Object config = Trees.valueAt(pod, "volumes", 0);
-      if (ProgramRenderer.needsNodeJar(cluster, pool)) {
+      if (JarConfigMapRenderer.needsNodeJar(cluster, pool)) {
         assertEquals(
             Trees.valueAt(objects.get("orders-node.jar-configmap.yaml"), "metadata", "name"),
             Trees.valueAt(config, "projected", "sources", 1, "configMap", "name"));
@@ -221,11 +221,11 @@ class RenderedClustersTest {
       assertEquals(
           kind.equals("Namespace") ? null : "kafka",
           Trees.valueAt(object.tree(), "metadata", "namespace"));
-      String text = YamlWriter.write(CanonicalOrder.of(object.tree()));
+      String text = YamlWriter.write(CanonicalOrder.sortKeys(object.tree()));
       assertEquals(text, YamlWriter.write(Trees.parseYaml(text)), "the YAML round-trips");
-      assertNoQuantityIsANumber(object.tree());
+      assertQuantitiesAreStrings(object.tree());
     }
-    assertEquals(cluster.createNamespace(), fileNames.contains("orders-namespace.yaml"));
+    assertEquals(cluster.includesNamespaceObject(), fileNames.contains("orders-namespace.yaml"));
   }
 
   @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
@@ -235,16 +235,16 @@ class RenderedClustersTest {
         Renderer.render(cluster, List.of(), new Findings()));
   }
 
-  private static void assertNoQuantityIsANumber(Object tree) {
+  private static void assertQuantitiesAreStrings(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       map.forEach((key, value) -> {
         if (Set.of("cpu", "memory", "storage", "sizeLimit").contains(key)) {
           assertTrue(value instanceof String, key + ": " + value);
         }
-        assertNoQuantityIsANumber(value);
+        assertQuantitiesAreStrings(value);
       });
     } else if (tree instanceof Collection<?> items) {
-      items.forEach(RenderedClustersTest::assertNoQuantityIsANumber);
+      items.forEach(RenderedClustersTest::assertQuantitiesAreStrings);
     }
   }
 
@@ -258,9 +258,9 @@ class RenderedClustersTest {
         // generated label.
         boolean ofPods = !entry.getKey().equals("namespaceSelector");
         if (plain) {
-          found.add(Trees.textsAt(entry.getValue()));
+          found.add(Trees.stringMapAt(entry.getValue()));
         } else if (entry.getKey().equals("matchLabels")) {
-          found.add(Trees.textsAt(entry.getValue()));
+          found.add(Trees.stringMapAt(entry.getValue()));
         } else if (ofPods) {
           found.addAll(collectSelectors(entry.getValue()));
         }
@@ -295,7 +295,7 @@ class RenderedClustersTest {
       for (int i = 0; i < replicas; i++) {
         labels.put(
             pool.objectName() + "-" + i,
-            Trees.textsAt(set, "spec", "template", "metadata", "labels"));
+            Trees.stringMapAt(set, "spec", "template", "metadata", "labels"));
       }
     }
     labels.put("a job of the cluster", Labels.commonLabels(cluster));
@@ -312,7 +312,7 @@ class RenderedClustersTest {
 
   private static Set<String> podsMatchingSelector(
       Map<String, Map<String, String>> pods, Object tree, Object... steps) {
-    Map<String, String> selector = Trees.textsAt(tree, steps);
+    Map<String, String> selector = Trees.stringMapAt(tree, steps);
     assertFalse(selector.isEmpty(), "an empty selector selects everything");
     return pods.entrySet().stream()
         .filter(pod -> pod.getValue().entrySet().containsAll(selector.entrySet()))

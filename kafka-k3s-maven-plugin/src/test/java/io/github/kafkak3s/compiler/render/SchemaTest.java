@@ -35,7 +35,7 @@ class SchemaTest {
       SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
 
   @BeforeEach
-  void needsSchemas() {
+  void assumeSchemasAreAvailable() {
     assumeTrue(
         Files.isDirectory(schemaDirectory().resolve("k8s-1.36")),
         "-Dkafka-k3s.schemas names no folder");
@@ -44,7 +44,7 @@ class SchemaTest {
   @ParameterizedTest
   @MethodSource("io.github.kafkak3s.lab.LabBundles#everyBundle")
   void acceptsEveryGeneratedManifest(Path bundle) throws Exception {
-    for (Manifest manifest : Manifest.of(bundle)) {
+    for (Manifest manifest : Manifest.readAll(bundle)) {
       for (Path release : listReleaseDirectories()) {
         assertEquals(
             List.of(),
@@ -56,7 +56,7 @@ class SchemaTest {
 
   @Test
   void rejectsDeeplyNestedUnknownField() throws Exception {
-    Manifest statefulSet = Manifest.of(LabBundles.bundle("three-combined")).stream()
+    Manifest statefulSet = Manifest.readAll(LabBundles.bundle("three-combined")).stream()
         .filter(manifest -> manifest.hasKind("StatefulSet"))
         .findFirst()
         .orElseThrow();

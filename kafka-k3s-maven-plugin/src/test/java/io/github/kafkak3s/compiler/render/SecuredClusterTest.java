@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.render;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabBundles;
 import io.github.kafkak3s.lab.Runbook;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 @Tag("slow")
 public class SecuredClusterTest {
-  private static final String ONE_NODE = """
+  private static final String SINGLE_NODE_KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: orders}
@@ -36,14 +36,14 @@ public class SecuredClusterTest {
 
   @Test
   void grantsOnlyDeclaredAccess() throws Exception {
-    try (EmittedCluster cluster = EmittedCluster.of(LabBundles.RELEASE, ONE_NODE)) {
-      cluster.boot();
-      cluster.provision();
+    try (GeneratedCluster cluster = GeneratedCluster.of(LabBundles.RELEASE, SINGLE_NODE_KAFKA_YAML)) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
       assertAccessControl(cluster);
-      Path totals = cluster.client("orders-user-totals");
-      assertEquals(5, cluster.connectAs(totals).produce("totals-app-sum-changelog", 5));
+      Path totals = cluster.clientConfigFromSecret("orders-user-totals");
+      assertEquals(5, cluster.connectWithConfig(totals).produce("totals-app-sum-changelog", 5));
       assertEquals(
-          5, cluster.connectAs(totals).consume("totals-app-sum-changelog", "totals-app", 5));
+          5, cluster.connectWithConfig(totals).consume("totals-app-sum-changelog", "totals-app", 5));
       assertRefused("TopicAuthorization", cluster, totals, "produce", "orders.placed", "1");
       String list = Runbook.of("docs/kafka-tools.md")
           .findBlock("--command-config", "kafka-0.kafka.kafka", "orders-0.orders.orders");
@@ -58,48 +58,48 @@ public class SecuredClusterTest {
    */
   @Test
   void acceptsUserAddedFromFreshClone() throws Exception {
-    try (EmittedCluster cluster = EmittedCluster.of(LabBundles.RELEASE, ONE_NODE)) {
-      cluster.boot();
-      cluster.provision();
+    try (GeneratedCluster cluster = GeneratedCluster.of(LabBundles.RELEASE, SINGLE_NODE_KAFKA_YAML)) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
       cluster.simulateFreshClone();
-      cluster.change(ONE_NODE + "    audit: {writes: [orders.audit]}\n");
-      cluster.provision();
-      Path audit = cluster.client("orders-user-audit");
-      assertEquals(5, cluster.connectAs(audit).produce("orders.audit", 5));
+      cluster.switchKafkaYaml(SINGLE_NODE_KAFKA_YAML + "    audit: {writes: [orders.audit]}\n");
+      cluster.runProvisioner();
+      Path audit = cluster.clientConfigFromSecret("orders-user-audit");
+      assertEquals(5, cluster.connectWithConfig(audit).produce("orders.audit", 5));
       assertAccessControl(cluster);
     }
   }
 
   /** Asserts the allowed and denied operations for the topics and users in {@code ONE_NODE}. */
-  static void assertAccessControl(EmittedCluster cluster) throws Exception {
+  static void assertAccessControl(GeneratedCluster cluster) throws Exception {
     String topic = "orders.placed";
-    Path shop = cluster.client("orders-user-shop");
-    Path billing = cluster.client("orders-user-billing");
-    assertEquals(5, cluster.connectAs(shop).produce(topic, 5));
-    assertEquals(5, cluster.connectAs(billing).consume(topic, "billing", 5));
+    Path shop = cluster.clientConfigFromSecret("orders-user-shop");
+    Path billing = cluster.clientConfigFromSecret("orders-user-billing");
+    assertEquals(5, cluster.connectWithConfig(shop).produce(topic, 5));
+    assertEquals(5, cluster.connectWithConfig(billing).consume(topic, "billing", 5));
 
     assertRefused("TopicAuthorization", cluster, shop, "produce", "orders.audit", "1");
     // The error is a cluster authorization error, because a user without any write permission
     // cannot even obtain a producer ID.
     assertRefused("ClusterAuthorization", cluster, billing, "produce", topic, "1");
     assertRefused("GroupAuthorization", cluster, billing, "consume", topic, "others", "1");
-    Path wrong = cluster.clientWithWrongPassword("orders-user-shop");
+    Path wrong = cluster.clientConfigWithWrongPassword("orders-user-shop");
     assertRefused("SaslAuthentication", cluster, wrong, "reach", topic);
-    assertRefused("Timeout", cluster, cluster.plainClient(9095), "reach", topic);
-    assertOnlyOwnCertificates(cluster, "orders", topic);
+    assertRefused("Timeout", cluster, cluster.plaintextClientConfig(9095), "reach", topic);
+    assertAcceptsOnlyClusterCaCertificates(cluster, "orders", topic);
   }
 
   /** Asserts that the internal listener accepts only certificates signed by the cluster's CA. */
-  static void assertOnlyOwnCertificates(EmittedCluster cluster, String name, String topic)
+  static void assertAcceptsOnlyClusterCaCertificates(GeneratedCluster cluster, String name, String topic)
       throws Exception {
-    cluster.connectAs(cluster.clientWithCertificate(name, 9094, false)).describeTopic(topic);
-    assertRefused("Ssl", cluster, cluster.clientWithCertificate(name, 9094, true), "reach", topic);
+    cluster.connectWithConfig(cluster.clientConfigWithCertificate(name, 9094, false)).describeTopic(topic);
+    assertRefused("Ssl", cluster, cluster.clientConfigWithCertificate(name, 9094, true), "reach", topic);
   }
 
   static void assertRefused(
-      String expectedError, EmittedCluster cluster, Path client, String... request)
+      String expectedError, GeneratedCluster cluster, Path client, String... request)
       throws Exception {
-    String refusal = cluster.connectAs(client).expectFailure(request);
+    String refusal = cluster.connectWithConfig(client).expectFailure(request);
     assertTrue(refusal.contains(expectedError), () -> expectedError + " expected: " + refusal);
   }
 }

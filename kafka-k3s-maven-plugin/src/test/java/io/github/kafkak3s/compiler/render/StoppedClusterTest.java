@@ -44,7 +44,7 @@ class StoppedClusterTest {
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.jarsWithTests(LabBundles.RELEASE),
+        LocalBundles.kafkaJarsWithTestClasses(LabBundles.RELEASE),
         settings)) {
       assertEquals(3, cluster.pods().size(), "a stopped cluster is tried as it will run");
       LocalBundles.startAndAwaitReady(cluster);

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.BareOptions;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.PropertiesLines;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.Reproduces;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ class TakenOverConsequences {
    */
   @Reproduces("KK0016")
   void reusesBitnamiVolumes(String release) throws Exception {
-    boolean isDynamic = Reproduces.Releases.compare(release, "4.0") >= 0;
+    boolean isDynamic = Reproduces.AffectedReleasesProvider.compareToMinorVersion(release, "4.0") >= 0;
     assertReusesVolumes(release, isDynamic, "data");
   }
 
@@ -47,12 +47,12 @@ class TakenOverConsequences {
       // Keep the old host names resolvable, because the voters of a dynamic quorum use the
       // addresses stored on their disks until they register new addresses.
       List<String> known = isDynamic ? List.of("kafka-0", "kafka-1", "kafka-2") : List.of();
-      try (EmittedCluster cluster = EmittedCluster.of(release, kafkaYaml(release, logDir), known)) {
+      try (GeneratedCluster cluster = GeneratedCluster.of(release, kafkaYaml(release, logDir), known)) {
         for (int id = 0; id < 3; id++) {
-          Files.move(volumePathOf(nodes, id), cluster.volume(podNameOf(id)));
+          Files.move(volumePathOf(nodes, id), cluster.volumeDirectory(podNameOf(id)));
         }
-        cluster.boot();
-        LabClient client = cluster.connectAs(cluster.plainClient(9092));
+        cluster.formatAndStartAll();
+        LabClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
         client.setTimeoutSeconds(150);
         client.awaitQuorum(3, 3);
         assertEquals(BareNodes.CLUSTER_ID, client.clusterId());
@@ -63,9 +63,9 @@ class TakenOverConsequences {
             10,
             client.consume("orders", "billing", 10),
             "the group resumes from its committed offset");
-        BareNode.stop(cluster.pods().values());
+        BareNode.stop(cluster.nodesByPodName().values());
         for (int id = 0; id < 3; id++) {
-          Files.move(cluster.volume(podNameOf(id)), volumePathOf(nodes, id));
+          Files.move(cluster.volumeDirectory(podNameOf(id)), volumePathOf(nodes, id));
         }
       }
       if (isDynamic) {
@@ -91,8 +91,8 @@ class TakenOverConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> old = populateOldCluster(nodes, false, "data");
       for (int id = 0; id < 3; id++) {
-        Path metadata = old.get(id).disk().resolve("__cluster_metadata-0");
-        Files.move(metadata, nodes.root().resolve("lost-" + id));
+        Path metadata = old.get(id).dataDirectory().resolve("__cluster_metadata-0");
+        Files.move(metadata, nodes.workingDirectory().resolve("lost-" + id));
         assertTrue(hasRecords(old.get(id)));
         old.get(id).start();
       }
@@ -106,7 +106,7 @@ class TakenOverConsequences {
 
   private static boolean hasRecords(BareNode node) {
     return IntStream.range(0, 3)
-        .allMatch(partition -> Files.exists(node.disk().resolve("orders-" + partition)));
+        .allMatch(partition -> Files.exists(node.dataDirectory().resolve("orders-" + partition)));
   }
 
   /** Starts three nodes, produces and consumes 100 records, and stops the nodes. */
@@ -114,7 +114,7 @@ class TakenOverConsequences {
       BareNodes nodes, boolean isDynamic, String logDir) throws Exception {
     List<BareNode> old = new ArrayList<>();
     for (int id = 0; id < 3; id++) {
-      BareOptions options = nodes
+      PropertiesLines options = nodes
           .combinedNodeConfig(id, 0, 1, 2)
           .with(
               "log.dirs",
@@ -185,6 +185,6 @@ class TakenOverConsequences {
   }
 
   private static Path volumePathOf(BareNodes nodes, int id) {
-    return nodes.root().resolve("volume-" + id);
+    return nodes.workingDirectory().resolve("volume-" + id);
   }
 }

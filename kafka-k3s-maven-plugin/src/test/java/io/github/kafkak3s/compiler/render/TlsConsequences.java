@@ -1,6 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
-import static io.github.kafkak3s.compiler.render.SecuredClusterTest.assertOnlyOwnCertificates;
+import static io.github.kafkak3s.compiler.render.SecuredClusterTest.assertAcceptsOnlyClusterCaCertificates;
 import static io.github.kafkak3s.compiler.render.SecuredClusterTest.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,10 +9,10 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
 import io.github.kafkak3s.compiler.GoldenBundles;
-import io.github.kafkak3s.core.certificates.Authority;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabBundles;
 import io.github.kafkak3s.lab.Reproduces;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
  * that start with both enabled.
  */
 public class TlsConsequences {
-  private static final String PLAIN = """
+  private static final String PLAINTEXT_KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: kafka}
@@ -33,11 +33,11 @@ public class TlsConsequences {
         nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}
       """;
 
-  private static final String USED = PLAIN + "  tls: {secret: kafka-tls, plaintext: used}\n";
-  private static final String OPEN = PLAIN + "  tls: {secret: kafka-tls, plaintext: open}\n";
-  private static final String TLS = PLAIN + "  tls: {secret: kafka-tls}\n";
+  private static final String PLAINTEXT_USED_YAML = PLAINTEXT_KAFKA_YAML + "  tls: {secret: kafka-tls, plaintext: used}\n";
+  private static final String PLAINTEXT_OPEN_YAML = PLAINTEXT_KAFKA_YAML + "  tls: {secret: kafka-tls, plaintext: open}\n";
+  private static final String TLS_ONLY_YAML = PLAINTEXT_KAFKA_YAML + "  tls: {secret: kafka-tls}\n";
 
-  private static final String AUTHENTICATION = """
+  private static final String AUTHENTICATION_FIELDS = """
         authentication: scram-sha-512
         users: {ops: {superUser: true}}
       """;
@@ -53,53 +53,53 @@ public class TlsConsequences {
    * Simulates a GitOps sync, running the provisioner during the rolling update. Prints the longest
    * time for which writes were blocked.
    */
-  private static void applyChangeAndRoll(
-      EmittedCluster cluster, String description, String kafkaYaml, LiveTraffic... traffic)
+  private static void applyChangeWithRollingUpdate(
+      GeneratedCluster cluster, String description, String kafkaYaml, LiveTraffic... traffic)
       throws Exception {
-    cluster.change(kafkaYaml);
-    CompletableFuture<Void> job = CompletableFuture.runAsync(cluster::provision);
+    cluster.switchKafkaYaml(kafkaYaml);
+    CompletableFuture<Void> job = CompletableFuture.runAsync(cluster::runProvisioner);
     performRollingUpdate(cluster, description, traffic);
     job.join();
   }
 
   private static void performRollingUpdate(
-      EmittedCluster cluster, String description, LiveTraffic... traffic) throws Exception {
-    long pause = cluster.roll(traffic);
+      GeneratedCluster cluster, String description, LiveTraffic... traffic) throws Exception {
+    long pause = cluster.runRollingUpdate(traffic);
     System.out.println(description + ": writes paused for at most " + pause + " ms");
   }
 
   @Reproduces("KK9515")
   void enablesAndDisablesTlsInStagesWithoutLoss(String release) throws Exception {
-    String plaintext = PLAIN.formatted(release);
-    try (EmittedCluster cluster = EmittedCluster.of(release, plaintext)) {
-      cluster.boot();
-      LiveTraffic plain = cluster.startTraffic("plain", cluster.plainClient(9092));
-      applyChangeAndRoll(cluster, "to used", USED.formatted(release) + AUTHENTICATION, plain);
-      LiveTraffic secured = cluster.startTraffic("secured", cluster.client("kafka-user-ops"));
-      applyChangeAndRoll(
-          cluster, "to open", OPEN.formatted(release) + AUTHENTICATION, plain, secured);
+    String plaintext = PLAINTEXT_KAFKA_YAML.formatted(release);
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, plaintext)) {
+      cluster.formatAndStartAll();
+      LiveTraffic plain = cluster.startTraffic("plain", cluster.plaintextClientConfig(9092));
+      applyChangeWithRollingUpdate(cluster, "to used", PLAINTEXT_USED_YAML.formatted(release) + AUTHENTICATION_FIELDS, plain);
+      LiveTraffic secured = cluster.startTraffic("secured", cluster.clientConfigFromSecret("kafka-user-ops"));
+      applyChangeWithRollingUpdate(
+          cluster, "to open", PLAINTEXT_OPEN_YAML.formatted(release) + AUTHENTICATION_FIELDS, plain, secured);
       assertNothingLost(plain);
-      applyChangeAndRoll(cluster, "to closed", TLS.formatted(release) + AUTHENTICATION, secured);
-      applyChangeAndRoll(
-          cluster, "back to open", OPEN.formatted(release) + AUTHENTICATION, secured);
-      plain = cluster.startTraffic("again", cluster.plainClient(9092));
-      applyChangeAndRoll(
-          cluster, "back to used", USED.formatted(release) + AUTHENTICATION, plain, secured);
+      applyChangeWithRollingUpdate(cluster, "to closed", TLS_ONLY_YAML.formatted(release) + AUTHENTICATION_FIELDS, secured);
+      applyChangeWithRollingUpdate(
+          cluster, "back to open", PLAINTEXT_OPEN_YAML.formatted(release) + AUTHENTICATION_FIELDS, secured);
+      plain = cluster.startTraffic("again", cluster.plaintextClientConfig(9092));
+      applyChangeWithRollingUpdate(
+          cluster, "back to used", PLAINTEXT_USED_YAML.formatted(release) + AUTHENTICATION_FIELDS, plain, secured);
       assertNothingLost(secured);
-      applyChangeAndRoll(cluster, "back to plaintext", plaintext, plain);
+      applyChangeWithRollingUpdate(cluster, "back to plaintext", plaintext, plain);
       assertNothingLost(plain);
     }
   }
 
   @Reproduces("KK9515")
   void enablingTlsInOneStepIsolatesUpdatedNode(String release) throws Exception {
-    String plaintext = PLAIN.formatted(release);
-    try (EmittedCluster cluster = EmittedCluster.of(release, plaintext)) {
-      cluster.boot();
-      LiveTraffic plain = cluster.startTraffic("plain", cluster.plainClient(9092));
-      cluster.change(TLS.formatted(release));
+    String plaintext = PLAINTEXT_KAFKA_YAML.formatted(release);
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, plaintext)) {
+      cluster.formatAndStartAll();
+      LiveTraffic plain = cluster.startTraffic("plain", cluster.plaintextClientConfig(9092));
+      cluster.switchKafkaYaml(TLS_ONLY_YAML.formatted(release));
       assertUpdatedNodeIsIsolated(cluster);
-      cluster.change(plaintext + "  listeners: {QUORUM: {port: 9093, for: controllers}}\n");
+      cluster.switchKafkaYaml(plaintext + "  listeners: {QUORUM: {port: 9093, for: controllers}}\n");
       assertUpdatedNodeIsIsolated(cluster);
       assertNothingLost(plain);
     }
@@ -109,7 +109,7 @@ public class TlsConsequences {
    * Asserts that the first updated pod cannot reach the other nodes and exits, causing a crash
    * loop.
    */
-  private static void assertUpdatedNodeIsIsolated(EmittedCluster cluster) throws Exception {
+  private static void assertUpdatedNodeIsIsolated(GeneratedCluster cluster) throws Exception {
     BareNode last = cluster.node("kafka-2");
     last.stop()
         .configure(BareNodes.withShortRegistrationTimeout(last.options()))
@@ -120,36 +120,36 @@ public class TlsConsequences {
 
   @Reproduces("KK9512")
   void addsAuthenticationThroughSeparateListener(String release) throws Exception {
-    String tls = TLS.formatted(release);
+    String tls = TLS_ONLY_YAML.formatted(release);
     String login = "    LOGIN: {port: 9097, for: clients}\n";
     String both = "    CLIENT_TLS: {port: 9095, for: clients, authentication: none}\n" + login;
-    try (EmittedCluster cluster = EmittedCluster.of(release, tls)) {
-      cluster.boot();
-      LiveTraffic open = cluster.startTraffic("open", cluster.client("kafka-client"));
-      applyChangeAndRoll(
-          cluster, "logins beside", tls + AUTHENTICATION + "  listeners:\n" + both, open);
-      LiveTraffic known = cluster.startTraffic("known", cluster.client("kafka-user-ops"));
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, tls)) {
+      cluster.formatAndStartAll();
+      LiveTraffic open = cluster.startTraffic("open", cluster.clientConfigFromSecret("kafka-client"));
+      applyChangeWithRollingUpdate(
+          cluster, "logins beside", tls + AUTHENTICATION_FIELDS + "  listeners:\n" + both, open);
+      LiveTraffic known = cluster.startTraffic("known", cluster.clientConfigFromSecret("kafka-user-ops"));
       assertNothingLost(open);
       // Also renew the certificate, as may happen during any update.
       cluster.renewCertificate();
-      applyChangeAndRoll(
-          cluster, "logins alone", tls + AUTHENTICATION + "  listeners:\n" + login, known);
+      applyChangeWithRollingUpdate(
+          cluster, "logins alone", tls + AUTHENTICATION_FIELDS + "  listeners:\n" + login, known);
       assertNothingLost(known);
-      assertRefused("Timeout", cluster, cluster.client("kafka-client"), "reach", "open");
+      assertRefused("Timeout", cluster, cluster.clientConfigFromSecret("kafka-client"), "reach", "open");
     }
   }
 
   @Reproduces({})
   void caRotationNeedsThreeRollingRestarts(String release) throws Exception {
-    String tls = TLS.formatted(release);
-    try (EmittedCluster cluster = EmittedCluster.of(release, tls)) {
-      cluster.boot();
-      Authority old = cluster.authority();
-      Authority next = old.createUnrelatedCaWithSameName();
-      LiveTraffic traffic = cluster.startTraffic("orders", cluster.clientTrusting(9095, old, next));
+    String tls = TLS_ONLY_YAML.formatted(release);
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, tls)) {
+      cluster.formatAndStartAll();
+      CertificateAuthority old = cluster.clusterCa();
+      CertificateAuthority next = old.createUnrelatedCaWithSameName();
+      LiveTraffic traffic = cluster.startTraffic("orders", cluster.clientConfigTrusting(9095, old, next));
       cluster.installCertificate(next, next);
       assertUpdatedNodeIsIsolated(cluster);
-      for (Authority signer : List.of(old, next)) {
+      for (CertificateAuthority signer : List.of(old, next)) {
         cluster.installCertificate(signer, old, next);
         performRollingUpdate(cluster, "both authorities are trusted", traffic);
       }
@@ -167,36 +167,36 @@ public class TlsConsequences {
 
   @Reproduces({})
   void goldenBundleGrantsDeclaredAccess(String release) throws Exception {
-    try (EmittedCluster cluster =
-        EmittedCluster.of(release, readGoldenKafkaYaml("secured", release))) {
-      cluster.boot();
-      cluster.provision();
+    try (GeneratedCluster cluster =
+        GeneratedCluster.of(release, readGoldenKafkaYaml("secured", release))) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
       SecuredClusterTest.assertAccessControl(cluster);
     }
   }
 
   @Reproduces({})
   void authenticatesUsersByCertManagerCertificates(String release) throws Exception {
-    try (EmittedCluster cluster =
-        EmittedCluster.of(release, readGoldenKafkaYaml("cert-manager", release))) {
-      cluster.boot();
-      cluster.provision();
-      cluster.connectAs(cluster.clientWithCertificate("events", 9094, false)).createTopic("orders");
+    try (GeneratedCluster cluster =
+        GeneratedCluster.of(release, readGoldenKafkaYaml("cert-manager", release))) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
+      cluster.connectWithConfig(cluster.clientConfigWithCertificate("events", 9094, false)).createTopic("orders");
       assertEquals(
           5,
           cluster
-              .connectAs(cluster.clientWithCertificate("shop", 9095, false))
+              .connectWithConfig(cluster.clientConfigWithCertificate("shop", 9095, false))
               .produce("orders", 5));
       assertRefused(
           "TopicAuthorization",
           cluster,
-          cluster.clientWithCertificate("others", 9095, false),
+          cluster.clientConfigWithCertificate("others", 9095, false),
           "produce",
           "orders",
           "1");
       assertRefused(
-          "Ssl", cluster, cluster.clientWithCertificate("shop", 9095, true), "reach", "orders");
-      assertOnlyOwnCertificates(cluster, "events", "orders");
+          "Ssl", cluster, cluster.clientConfigWithCertificate("shop", 9095, true), "reach", "orders");
+      assertAcceptsOnlyClusterCaCertificates(cluster, "events", "orders");
     }
   }
 }

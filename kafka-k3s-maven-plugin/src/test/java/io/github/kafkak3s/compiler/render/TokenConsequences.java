@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.Reproduces;
 import io.github.kafkak3s.lab.TokenIssuer;
 import java.nio.file.Path;
@@ -38,26 +38,26 @@ class TokenConsequences {
   @Reproduces(value = {})
   void acceptsValidTokensAlongsidePasswords(String release) throws Exception {
     try (TokenIssuer issuer = new TokenIssuer();
-        EmittedCluster cluster = EmittedCluster.of(
+        GeneratedCluster cluster = GeneratedCluster.of(
             release,
-            KAFKA_YAML.formatted(release, issuer.url(), issuer.authorityPem().indent(8)))) {
-      cluster.boot();
-      cluster.provision();
+            KAFKA_YAML.formatted(release, issuer.url(), issuer.caCertificatePem().indent(8)))) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
       String topic = "orders.placed";
-      Path shop = cluster.client("orders-user-shop", "client-oauth.properties");
-      Path billing = cluster.client("orders-user-billing");
-      assertEquals(5, cluster.connectAs(shop).produce(topic, 5));
-      assertEquals(5, cluster.connectAs(billing).consume(topic, "billing", 5), "with its password");
+      Path shop = cluster.clientConfigFromSecret("orders-user-shop", "client-oauth.properties");
+      Path billing = cluster.clientConfigFromSecret("orders-user-billing");
+      assertEquals(5, cluster.connectWithConfig(shop).produce(topic, 5));
+      assertEquals(5, cluster.connectWithConfig(billing).consume(topic, "billing", 5), "with its password");
       assertRefused("TopicAuthorization", cluster, shop, "produce", "orders.audit", "1");
 
       String user = "orders-user-shop";
-      Path token = cluster.clientWithToken(user, issuer.token("shop", "kafka", 60));
-      assertEquals(5, cluster.connectAs(token).produce(topic, 5));
-      Path stranger = cluster.clientWithToken(user, issuer.token("stranger", "kafka", 60));
+      Path token = cluster.clientConfigWithToken(user, issuer.createToken("shop", "kafka", 60));
+      assertEquals(5, cluster.connectWithConfig(token).produce(topic, 5));
+      Path stranger = cluster.clientConfigWithToken(user, issuer.createToken("stranger", "kafka", 60));
       assertRefused("TopicAuthorization", cluster, stranger, "produce", topic, "1");
-      Path other = cluster.clientWithToken(user, issuer.token("shop", "other", 60));
+      Path other = cluster.clientConfigWithToken(user, issuer.createToken("shop", "other", 60));
       assertRefused("SaslAuthentication", cluster, other, "reach", topic);
-      Path expired = cluster.clientWithToken(user, issuer.token("shop", "kafka", -60));
+      Path expired = cluster.clientConfigWithToken(user, issuer.createToken("shop", "kafka", -60));
       assertRefused("SaslAuthentication", cluster, expired, "reach", topic);
 
       BareNode node = cluster.node("orders-0").stop().configureJvm("-Dnothing=1");
@@ -75,10 +75,10 @@ class TokenConsequences {
   @Reproduces(value = {})
   void brokerFailsToStartWhenProviderIsDown(String release) throws Exception {
     TokenIssuer issuer = new TokenIssuer();
-    try (EmittedCluster cluster = EmittedCluster.of(
+    try (GeneratedCluster cluster = GeneratedCluster.of(
         release,
-        KAFKA_YAML.formatted(release, issuer.url(), issuer.authorityPem().indent(8)))) {
-      cluster.boot();
+        KAFKA_YAML.formatted(release, issuer.url(), issuer.caCertificatePem().indent(8)))) {
+      cluster.formatAndStartAll();
       BareNode node = cluster.node("orders-0").stop();
       issuer.close();
       BareNode.ProcessResult ended = node.start().awaitExit();

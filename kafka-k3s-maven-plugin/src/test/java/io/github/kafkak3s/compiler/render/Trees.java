@@ -20,7 +20,7 @@ final class Trees {
   /** Parses YAML, typing plain scalars as JSON does. */
   static Object parseYaml(String yaml) {
     Findings findings = new Findings();
-    YamlNode node = YamlReader.readOne("test.yaml", yaml, YamlLimits.MANIFESTS, findings)
+    YamlNode node = YamlReader.readSingleDocument("test.yaml", yaml, YamlLimits.MANIFESTS, findings)
         .orElseThrow(() -> new IllegalArgumentException(findings.sorted().toString()));
     return toTree(node);
   }
@@ -46,7 +46,7 @@ final class Trees {
   }
 
   /** Returns the map of strings at a path, such as an object's labels. */
-  static Map<String, String> textsAt(Object tree, Object... steps) {
+  static Map<String, String> stringMapAt(Object tree, Object... steps) {
     Map<String, String> texts = new LinkedHashMap<>();
     if (valueAt(tree, steps) instanceof Map<?, ?> map) {
       map.forEach((key, value) -> texts.put((String) key, (String) value));

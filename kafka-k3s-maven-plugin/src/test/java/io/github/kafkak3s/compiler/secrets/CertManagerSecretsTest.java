@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.core.certificates.Authority;
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +27,9 @@ class CertManagerSecretsTest {
   private static final String USERS = "users: {shop: {namespace: web}}";
   private static final String SCRAM = "authentication: scram-sha-512";
   private static final String MUTUAL = "authentication: mutual-tls";
-  private static final String EXTERNAL = "listeners: {EXTERNAL: {port: 9097, for: clients,"
+  private static final String EXTERNAL_LISTENER = "listeners: {EXTERNAL: {port: 9097, for: clients,"
       + " expose: {type: NodePort, host: k3s.lan, port: 30000}}}";
-  private static final String SHOP = "orders-user-shop.yaml";
+  private static final String SHOP_SECRET_FILE = "orders-user-shop.yaml";
 
   @TempDir
   private Path directory;
@@ -38,12 +38,12 @@ class CertManagerSecretsTest {
   void secretInAnotherNamespaceHasSameKeysAsWithoutCertManager(@TempDir Path other)
       throws Exception {
     String ca = writeCa();
-    assertFalse(generateSecrets(TLS, SCRAM, USERS, EXTERNAL).lacksCa());
+    assertFalse(generateSecrets(TLS, SCRAM, USERS, EXTERNAL_LISTENER).lacksCa());
     generateSecrets(
-        other, SecuredCluster.withSpecFields("tls: {secret: orders-tls}", SCRAM, USERS, EXTERNAL));
-    String secret = read("web_" + SHOP);
+        other, SecuredCluster.withSpecFields("tls: {secret: orders-tls}", SCRAM, USERS, EXTERNAL_LISTENER));
+    String secret = read("web_" + SHOP_SECRET_FILE);
     assertEquals(
-        SecretManifest.readKeys(Files.readString(other.resolve(SHOP))),
+        SecretManifest.readKeys(Files.readString(other.resolve(SHOP_SECRET_FILE))),
         SecretManifest.readKeys(secret));
     assertEquals(
         ca, SecretManifest.readClientProperties(secret).get("ssl.truststore.certificates"));
@@ -54,27 +54,27 @@ class CertManagerSecretsTest {
   void unauthenticatedClientGetsCa() throws Exception {
     String ca = writeCa();
     generateSecrets(TLS);
-    assertEquals(Optional.of(ca), SecretManifest.read(read("orders-client.yaml"), "ca.crt"));
+    assertEquals(Optional.of(ca), SecretManifest.readValue(read("orders-client.yaml"), "ca.crt"));
   }
 
   @Test
   void addsAndReplacesCaButKeepsPassword() throws Exception {
     assertTrue(generateSecrets(TLS, SCRAM, USERS).lacksCa());
-    Optional<String> password = SecretManifest.read(read(SHOP), "password");
+    Optional<String> password = SecretManifest.readValue(read(SHOP_SECRET_FILE), "password");
     for (int rotation = 0; rotation < 2; rotation++) {
       String ca = writeCa();
       assertEquals(
           List.of("orders-user-shop", "web_orders-user-shop"),
-          generateSecrets(TLS, SCRAM, USERS).written());
-      assertEquals(Optional.of(ca), SecretManifest.read(read("web_" + SHOP), "ca.crt"));
-      assertEquals(password, SecretManifest.read(read(SHOP), "password"));
-      assertEquals(List.of(), generateSecrets(TLS, SCRAM, USERS).written());
+          generateSecrets(TLS, SCRAM, USERS).createdSecrets());
+      assertEquals(Optional.of(ca), SecretManifest.readValue(read("web_" + SHOP_SECRET_FILE), "ca.crt"));
+      assertEquals(password, SecretManifest.readValue(read(SHOP_SECRET_FILE), "password"));
+      assertEquals(List.of(), generateSecrets(TLS, SCRAM, USERS).createdSecrets());
     }
   }
 
   @Test
   void takesCaFromFetchedBrokerSecret() throws Exception {
-    String ca = Identity.toPem(Authority.createForCluster("orders").certificate());
+    String ca = TlsIdentity.toPem(CertificateAuthority.createForCluster("orders").certificate());
     Files.writeString(directory.resolve("from_cluster.yaml"), """
         kind: Secret
         metadata: {name: orders-tls}
@@ -82,7 +82,7 @@ class CertManagerSecretsTest {
         """.formatted(
             Base64.getEncoder().encodeToString(ca.getBytes(UTF_8))));
     generateSecrets(TLS, SCRAM, USERS);
-    assertEquals(Optional.of(ca), SecretManifest.read(read(SHOP), "ca.crt"));
+    assertEquals(Optional.of(ca), SecretManifest.readValue(read(SHOP_SECRET_FILE), "ca.crt"));
     assertFalse(Files.exists(directory.resolve("orders-tls.yaml")));
   }
 
@@ -90,10 +90,10 @@ class CertManagerSecretsTest {
   void keepsEncryptedSecret() throws Exception {
     String encrypted =
         "kind: Secret\nstringData: {password: 'ENC[a]', client.properties: 'ENC[b]'}\nsops: {}\n";
-    Files.writeString(directory.resolve(SHOP), encrypted);
+    Files.writeString(directory.resolve(SHOP_SECRET_FILE), encrypted);
     writeCa();
     generateSecrets(TLS, SCRAM, USERS);
-    assertEquals(encrypted, read(SHOP));
+    assertEquals(encrypted, read(SHOP_SECRET_FILE));
   }
 
   @Test
@@ -102,22 +102,22 @@ class CertManagerSecretsTest {
       Files.writeString(directory.resolve("ca.crt"), text);
       IOException error = assertThrows(IOException.class, () -> generateSecrets(TLS, SCRAM, USERS));
       assertTrue(error.getMessage().startsWith("ca.crt does not contain"), error.getMessage());
-      assertFalse(Files.exists(directory.resolve(SHOP)));
+      assertFalse(Files.exists(directory.resolve(SHOP_SECRET_FILE)));
     }
   }
 
   @Test
   void mutualTlsUserGetsClientFilesAndCertificateInEachNamespace() throws Exception {
     UserCertificates certificates = new UserCertificates(
-        SecuredCluster.withSpecFields(TLS, MUTUAL, USERS, EXTERNAL, "metrics: {}"));
-    assertEquals(List.of(SHOP, "web_" + SHOP), certificates.write(directory));
+        SecuredCluster.withSpecFields(TLS, MUTUAL, USERS, EXTERNAL_LISTENER, "metrics: {}"));
+    assertEquals(List.of(SHOP_SECRET_FILE, "web_" + SHOP_SECRET_FILE), certificates.writeManifests(directory));
     assertEquals(List.of(), certificates.namespacesWithoutIssuer());
-    String[] objects = read("web_" + SHOP).split("\n---\n", -1);
+    String[] objects = read("web_" + SHOP_SECRET_FILE).split("\n---\n", -1);
     Properties client = SecretManifest.readClientProperties(objects[0]);
     assertEquals("/etc/kafka-client/tls-combined.pem", client.get("ssl.keystore.location"));
     assertEquals("orders-bootstrap.shop.svc:9095", client.get("bootstrap.servers"));
     String external =
-        SecretManifest.read(objects[0], "librdkafka-external.json").orElseThrow();
+        SecretManifest.readValue(objects[0], "librdkafka-external.json").orElseThrow();
     assertTrue(external.contains("\"ssl.key.location\": \"tls-combined.pem\""), external);
     for (String field : List.of(
         "namespace: web",
@@ -137,9 +137,9 @@ class CertManagerSecretsTest {
   }
 
   @Test
-  void forwardRejectsKeyThatJavaCannotRead() {
+  void forwardGoalRejectsKeyThatJavaCannotRead() {
     Cluster cluster = SecuredCluster.withSpecFields(TLS, MUTUAL, USERS);
-    String secret = SecretManifest.write(
+    String secret = SecretManifest.render(
         "shop",
         "user",
         "orders",
@@ -147,12 +147,12 @@ class CertManagerSecretsTest {
         Map.of("ca.crt", "ca", "tls.crt", "chain", "tls.key", "-----BEGIN RSA PRIVATE KEY-----"));
     IOException error = assertThrows(
         IOException.class,
-        () -> ForwardedClient.of(cluster, Optional.of("shop"), "", name -> secret));
+        () -> PortForwardClientConfig.of(cluster, Optional.of("shop"), "", name -> secret));
     assertTrue(error.getMessage().contains("encoding: PKCS8"), error.getMessage());
   }
 
   private String writeCa() throws IOException, GeneralSecurityException {
-    String pem = Identity.toPem(Authority.createForCluster("orders").certificate());
+    String pem = TlsIdentity.toPem(CertificateAuthority.createForCluster("orders").certificate());
     Files.writeString(directory.resolve("ca.crt"), pem);
     return pem;
   }
@@ -163,8 +163,8 @@ class CertManagerSecretsTest {
 
   private static SecretDirectory.Result generateSecrets(Path path, Cluster cluster)
       throws Exception {
-    CommittedAuthority committed =
-        new CommittedAuthority(path.resolve("orders-ca.crt"), false, false);
+    CommittedCaState committed =
+        new CommittedCaState(path.resolve("orders-ca.crt"), false, false);
     return new SecretDirectory(path, cluster, committed).generateMissingSecrets();
   }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.core.certificates.Authority;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Test;
  * with the broker certificate.
  */
 class ClientPropertiesTest {
-  private final Authority authority;
+  private final CertificateAuthority authority;
 
   ClientPropertiesTest() throws Exception {
-    authority = Authority.createForCluster("orders");
+    authority = CertificateAuthority.createForCluster("orders");
   }
 
   private String generateSecret(Cluster cluster, String name) throws Exception {
@@ -48,7 +48,7 @@ class ClientPropertiesTest {
 
   private static Map<String, ?> parseProducerConfig(String secret, String file) throws Exception {
     Properties options = new Properties();
-    options.load(new StringReader(SecretManifest.read(secret, file).orElseThrow()));
+    options.load(new StringReader(SecretManifest.readValue(secret, file).orElseThrow()));
     options.put("key.serializer", StringSerializer.class);
     options.put("value.serializer", StringSerializer.class);
     return new ProducerConfig(options).values();
@@ -70,7 +70,7 @@ class ClientPropertiesTest {
   }
 
   private static Password readAsPassword(String secret, String key) {
-    return new Password(SecretManifest.read(secret, key).orElseThrow());
+    return new Password(SecretManifest.readValue(secret, key).orElseThrow());
   }
 
   /** Performs a TLS handshake and returns the server's session. */
@@ -82,7 +82,7 @@ class ClientPropertiesTest {
       SSLEngine there = server.createSslEngine("client", 1);
       ByteBuffer up = ByteBuffer.allocate(1 << 17);
       ByteBuffer down = ByteBuffer.allocate(1 << 17);
-      while (isBusy(here) || isBusy(there)) {
+      while (isHandshakePending(here) || isHandshakePending(there)) {
         advanceHandshake(here, down, up);
         advanceHandshake(there, up, down);
       }
@@ -90,7 +90,7 @@ class ClientPropertiesTest {
     }
   }
 
-  private static boolean isBusy(SSLEngine engine) {
+  private static boolean isHandshakePending(SSLEngine engine) {
     return engine.getSession().getProtocol().equals("NONE")
         || engine.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING;
   }
@@ -151,7 +151,7 @@ class ClientPropertiesTest {
             "username",
             "shop",
             "password",
-            SecretManifest.read(secret, "password").orElseThrow()),
+            SecretManifest.readValue(secret, "password").orElseThrow()),
         JaasContext.loadClientContext(client).configurationEntries().get(0).getOptions());
   }
 

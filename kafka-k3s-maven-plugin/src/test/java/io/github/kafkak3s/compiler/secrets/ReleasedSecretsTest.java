@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,42 +44,42 @@ class ReleasedSecretsTest {
   void addingUserKeepsExistingSecretsAndSignsWithExistingCa() throws Exception {
     SecretDirectory.Result result = generateSecrets("{shop: {}, billing: {}}");
 
-    assertEquals(List.of("orders-user-billing"), result.written());
-    assertEquals(Optional.empty(), result.newAuthority());
-    assertEquals(List.of(), result.untrusted());
+    assertEquals(List.of("orders-user-billing"), result.createdSecrets());
+    assertEquals(Optional.empty(), result.createdCaSecret());
+    assertEquals(List.of(), result.secretsWithOtherCa());
     for (String file : FILES) {
       assertEquals(-1, Files.mismatch(RELEASED.resolve(file), directory.resolve(file)), file);
     }
     X509Certificate added = readCertificate(directory, "orders-user-billing");
     assertEquals("CN=billing", added.getSubjectX500Principal().getName());
-    assertIssuedLike(readCertificate(RELEASED, "orders-user-shop"), added);
+    assertSameCaAndKeyUsage(readCertificate(RELEASED, "orders-user-shop"), added);
   }
 
   @Test
   void renewedBrokerCertificateMatchesReleasedCertificate() throws Exception {
     Files.delete(directory.resolve("orders-tls.yaml"));
 
-    assertEquals(List.of("orders-tls"), generateSecrets("{shop: {}}").written());
+    assertEquals(List.of("orders-tls"), generateSecrets("{shop: {}}").createdSecrets());
 
     X509Certificate released = readCertificate(RELEASED, "orders-tls");
     X509Certificate renewed = readCertificate(directory, "orders-tls");
     assertEquals(released.getSubjectX500Principal(), renewed.getSubjectX500Principal());
     assertTrue(
         renewed.getSubjectAlternativeNames().containsAll(released.getSubjectAlternativeNames()));
-    assertIssuedLike(released, renewed);
+    assertSameCaAndKeyUsage(released, renewed);
   }
 
   private SecretDirectory.Result generateSecrets(String users) throws Exception {
     Cluster cluster = SecuredCluster.withSpecFields(
         "tls: {secret: orders-tls}", "authentication: mutual-tls", "users: " + users);
-    CommittedAuthority committed =
-        new CommittedAuthority(directory.resolve(CA_CERTIFICATE), true, false);
+    CommittedCaState committed =
+        new CommittedCaState(directory.resolve(CA_CERTIFICATE), true, false);
     return new SecretDirectory(directory, cluster, committed).generateMissingSecrets();
   }
 
   private static X509Certificate readCertificate(Path directory, String secret) throws Exception {
     String manifest = Files.readString(directory.resolve(secret + ".yaml"));
-    return Identity.parseCertificates(SecretManifest.read(manifest, "tls.crt").orElseThrow())
+    return TlsIdentity.parseCertificates(SecretManifest.readValue(manifest, "tls.crt").orElseThrow())
         .get(0);
   }
 
@@ -87,9 +87,9 @@ class ReleasedSecretsTest {
    * Asserts that a new certificate is valid under the CA from the earlier plugin release, and has
    * the same key usage as the certificate from that release.
    */
-  private static void assertIssuedLike(X509Certificate released, X509Certificate issued)
+  private static void assertSameCaAndKeyUsage(X509Certificate released, X509Certificate issued)
       throws IOException, GeneralSecurityException {
-    X509Certificate ca = Identity.parseCertificates(
+    X509Certificate ca = TlsIdentity.parseCertificates(
             Files.readString(RELEASED.resolve(CA_CERTIFICATE)))
         .get(0);
     PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(ca, null)));

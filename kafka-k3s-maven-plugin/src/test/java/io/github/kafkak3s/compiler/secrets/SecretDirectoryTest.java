@@ -34,11 +34,11 @@ class SecretDirectoryTest {
 
   private SecretDirectory.Result generateSecrets(Cluster cluster, boolean isInUse)
       throws Exception {
-    CommittedAuthority committed = new CommittedAuthority(certificate(), isInUse, false);
+    CommittedCaState committed = new CommittedCaState(committedCaPath(), isInUse, false);
     return new SecretDirectory(directory(), cluster, committed).generateMissingSecrets();
   }
 
-  private Path certificate() {
+  private Path committedCaPath() {
     return temporary.resolve("deploy/orders/orders-ca.crt");
   }
 
@@ -57,7 +57,7 @@ class SecretDirectoryTest {
   }
 
   private String readSecretValue(String secret, String key) throws IOException {
-    return SecretManifest.read(Files.readString(directory().resolve(secret + ".yaml")), key)
+    return SecretManifest.readValue(Files.readString(directory().resolve(secret + ".yaml")), key)
         .orElseThrow();
   }
 
@@ -65,8 +65,8 @@ class SecretDirectoryTest {
   void firstRunCreatesAllSecretsWithOwnerOnlyPermissions() throws Exception {
     SecretDirectory.Result result = generateSecrets(SecuredCluster.withUsers("shop", "billing"));
     assertEquals(
-        List.of("orders-tls", "orders-user-billing", "orders-user-shop"), result.written());
-    assertEquals(Optional.of("orders-ca"), result.newAuthority());
+        List.of("orders-tls", "orders-user-billing", "orders-user-shop"), result.createdSecrets());
+    assertEquals(Optional.of("orders-ca"), result.createdCaSecret());
     assertEquals(
         List.of(
             ".gitignore",
@@ -103,18 +103,18 @@ class SecretDirectoryTest {
         data: {password: %s}
         """.formatted(Base64.getEncoder().encodeToString(own.getBytes(StandardCharsets.UTF_8)));
     Files.writeString(file, written);
-    assertTrue(generateSecrets(cluster).written().contains("orders-user-scada"));
+    assertTrue(generateSecrets(cluster).createdSecrets().contains("orders-user-scada"));
     assertEquals(own, readSecretValue("orders-user-scada", "password"));
     assertTrue(
         readSecretValue("orders-user-scada", "librdkafka.json").contains("pa\\\"ss\\\\w=#'ö d"));
     assertEquals("rw-------", permissions(file));
     SecretDirectory.Result again = generateSecrets(cluster);
-    assertEquals(List.of(), again.written());
-    assertEquals(List.of(), again.inconsistent());
+    assertEquals(List.of(), again.createdSecrets());
+    assertEquals(List.of(), again.passwordMismatches());
 
     Files.writeString(
         file, Files.readString(file).replaceFirst("(?m)^  password: .*", "  password: other"));
-    assertEquals(List.of("orders-user-scada"), generateSecrets(cluster).inconsistent());
+    assertEquals(List.of("orders-user-scada"), generateSecrets(cluster).passwordMismatches());
   }
 
   @Test
@@ -123,7 +123,7 @@ class SecretDirectoryTest {
         "tls: {secret: orders-tls}",
         "authentication: scram-sha-512",
         "users: {shop: {namespace: web}, billing: {namespace: shop}}");
-    assertTrue(generateSecrets(cluster).written().contains("web_orders-user-shop"));
+    assertTrue(generateSecrets(cluster).createdSecrets().contains("web_orders-user-shop"));
     String copy = readAllFiles().get("web_orders-user-shop.yaml");
     assertTrue(copy.contains("  name: orders-user-shop\n") && copy.contains("namespace: web\n"));
     assertEquals(
@@ -132,7 +132,7 @@ class SecretDirectoryTest {
     assertFalse(
         readAllFiles().containsKey("shop_orders-user-billing.yaml"),
         "no copy for the cluster's own namespace");
-    assertEquals(List.of(), generateSecrets(cluster).written());
+    assertEquals(List.of(), generateSecrets(cluster).createdSecrets());
   }
 
   /**
@@ -173,7 +173,7 @@ class SecretDirectoryTest {
     generateSecrets(SecuredCluster.withUsers("shop"));
     Map<String, String> before = readAllFiles();
     SecretDirectory.Result result = generateSecrets(SecuredCluster.withUsers("shop", "a.b-c"));
-    assertEquals(List.of("orders-user-a.b-c"), result.written());
+    assertEquals(List.of("orders-user-a.b-c"), result.createdSecrets());
     assertEquals(
         readSecretValue("orders-user-shop", "ca.crt"),
         readSecretValue("orders-user-a.b-c", "ca.crt"));
@@ -189,7 +189,7 @@ class SecretDirectoryTest {
     Map<String, String> before = readAllFiles();
     for (String name : List.of("orders-tls", "orders-user-shop")) {
       Files.delete(directory().resolve(name + ".yaml"));
-      assertEquals(List.of(name), generateSecrets(cluster).written());
+      assertEquals(List.of(name), generateSecrets(cluster).createdSecrets());
       assertNotEquals(before.remove(name + ".yaml"), readAllFiles().get(name + ".yaml"));
     }
     assertTrue(readAllFiles().entrySet().containsAll(before.entrySet()));
@@ -221,7 +221,7 @@ class SecretDirectoryTest {
       Files.delete(directory().resolve(file));
     }
     Files.writeString(directory().resolve("orders-ca.yaml"), returned);
-    assertEquals(Optional.empty(), generateSecrets(cluster).newAuthority());
+    assertEquals(Optional.empty(), generateSecrets(cluster).createdCaSecret());
     assertEquals(certificate, readSecretValue("orders-tls", "ca.crt"));
   }
 
@@ -231,7 +231,7 @@ class SecretDirectoryTest {
     for (String name : names) {
       list.append("- kind: Secret\n  metadata: {name: ").append(name).append("}\n  data:\n");
       for (String key : List.of("tls.crt", "tls.key", "ca.crt", "password")) {
-        SecretManifest.read(Files.readString(directory().resolve(name + ".yaml")), key)
+        SecretManifest.readValue(Files.readString(directory().resolve(name + ".yaml")), key)
             .ifPresent(value -> list.append("    " + key + ": " + encodeBase64(value) + "\n"));
       }
     }
@@ -244,7 +244,7 @@ class SecretDirectoryTest {
   @Test
   void requiresFetchingExistingCaOnAnotherMachine() throws Exception {
     generateSecrets(SecuredCluster.withUsers("shop"));
-    String authority = Files.readString(certificate());
+    String authority = Files.readString(committedCaPath());
     assertEquals(readSecretValue("orders-ca", "tls.crt"), authority);
     String password = readSecretValue("orders-user-shop", "password");
     String fetched = exportSecretsAndClearDirectory("orders-ca", "orders-tls", "orders-user-shop");
@@ -264,7 +264,7 @@ class SecretDirectoryTest {
             .getMessage());
 
     Files.writeString(answer, fetched);
-    assertEquals(List.of("orders-user-billing"), generateSecrets(grown, true).written());
+    assertEquals(List.of("orders-user-billing"), generateSecrets(grown, true).createdSecrets());
     assertFalse(Files.exists(answer));
     assertEquals("rw-------", permissions(directory().resolve("orders-ca.yaml")));
     assertEquals(password, readSecretValue("orders-user-shop", "password"));
@@ -276,7 +276,7 @@ class SecretDirectoryTest {
     generateSecrets(SecuredCluster.withUsers("shop"));
     String other = Files.readString(directory().resolve("orders-user-shop.yaml"));
     String fetched = exportSecretsAndClearDirectory("orders-ca", "orders-tls");
-    Files.delete(certificate());
+    Files.delete(committedCaPath());
     generateSecrets(SecuredCluster.withUsers("shop"));
 
     Files.writeString(directory().resolve("from_cluster.yaml"), fetched);
@@ -288,7 +288,7 @@ class SecretDirectoryTest {
     Files.delete(directory().resolve("from_cluster.yaml"));
 
     Files.writeString(directory().resolve("orders-user-shop.yaml"), other);
-    assertEquals(List.of("orders-user-shop"), generateSecrets(cluster).untrusted());
+    assertEquals(List.of("orders-user-shop"), generateSecrets(cluster).secretsWithOtherCa());
 
     exportSecretsAndClearDirectory("orders-ca");
     Files.writeString(directory().resolve("from_cluster.yaml"), fetched);
@@ -354,7 +354,7 @@ class SecretDirectoryTest {
     assertEquals(
         List.of("orders-user-shop"),
         generateSecrets(SecuredCluster.withSpecFields(tls, "authentication: scram-sha-512", users))
-            .written());
+            .createdSecrets());
     assertEquals(
         new SecretDirectory.Result(
             List.of(), List.of(), Optional.empty(), false, List.of(), List.of(), false),

@@ -88,7 +88,7 @@ class EveryFieldTest {
   private static final String EXTRA_FIELDS = "  restart: now\n  podDisruptionBudget: 2\n";
 
   /** A cluster from a golden kafka.yaml. */
-  private record Example(Path file, YamlMap tree) {
+  private record GoldenCluster(Path file, YamlMap tree) {
     Optional<Compilation> compile(YamlMap changed) {
       String text = JsonWriter.write(YamlTrees.toOrderedTree(changed));
       return KafkaCompiler.compile(file.getParent(), file, text, Optional.empty(), new Findings());
@@ -97,14 +97,14 @@ class EveryFieldTest {
 
   @TestFactory
   Stream<DynamicTest> everyFieldAffectsManifestsAndIsMappedBack() throws IOException {
-    List<Example> examples = new ArrayList<>();
+    List<GoldenCluster> examples = new ArrayList<>();
     for (Path directory : CaseFiles.cases(GoldenBundles.GROUP)) {
       Path file = directory.resolve("kafka.yaml");
-      addExamples(file, Files.readString(file), examples);
+      addGoldenClusters(file, Files.readString(file), examples);
     }
     Path smallest = CaseFiles.groupDirectory(GoldenBundles.GROUP).resolve("smallest/kafka.yaml");
-    addExamples(smallest, Files.readString(smallest) + EXTRA_FIELDS, examples);
-    return LanguageReference.sections().entrySet().stream()
+    addGoldenClusters(smallest, Files.readString(smallest) + EXTRA_FIELDS, examples);
+    return KafkaYamlReferencePage.sections().entrySet().stream()
         // Skip the fields of list items, because lists are copied to the manifests as a whole.
         .filter(map -> !map.getKey().isEmpty() && !map.getKey().contains("[]"))
         .flatMap(map -> map.getValue().fields().stream()
@@ -116,22 +116,22 @@ class EveryFieldTest {
         .map(field -> dynamicTest(field, () -> assertRenderedAndMappedBack(field, examples)));
   }
 
-  private static void addExamples(Path file, String text, List<Example> examples) {
+  private static void addGoldenClusters(Path file, String text, List<GoldenCluster> examples) {
     for (KafkaFile cluster :
         KafkaFileReader.read("kafka.yaml", text, new Findings()).orElseThrow()) {
-      examples.add(new Example(file, cluster.tree().without("environments")));
+      examples.add(new GoldenCluster(file, cluster.tree().without("environments")));
     }
   }
 
-  private static void assertRenderedAndMappedBack(String field, List<Example> examples) {
+  private static void assertRenderedAndMappedBack(String field, List<GoldenCluster> examples) {
     boolean isNeeded = false;
-    for (Example example : examples) {
+    for (GoldenCluster example : examples) {
       for (List<String> path : pathsWhereSet(example.tree(), List.of(field.split("\\.")))) {
         Optional<Compilation> without = example.compile(withoutField(example.tree(), path));
         isNeeded |= without.isEmpty();
         Set<String> places = without.isEmpty()
             ? Set.of()
-            : placesOfChanges(example.compile(example.tree()).orElseThrow(), without.get());
+            : sourcePointersOfChanges(example.compile(example.tree()).orElseThrow(), without.get());
         if (!places.isEmpty()) {
           String pointer = "/" + String.join("/", path) + "/";
           assertTrue(
@@ -166,13 +166,13 @@ class EveryFieldTest {
   }
 
   /** Returns the kafka.yaml pointers that the changed values map to. */
-  private static Set<String> placesOfChanges(Compilation with, Compilation without) {
+  private static Set<String> sourcePointersOfChanges(Compilation with, Compilation without) {
     SourceMap sources = new SourceMap(with.files().values().iterator().next());
-    Set<SourceMap.Value> before = valuesInChangedFiles(without, with);
-    Set<SourceMap.Value> after = valuesInChangedFiles(with, without);
+    Set<SourceMap.GeneratedValue> before = valuesInChangedFiles(without, with);
+    Set<SourceMap.GeneratedValue> after = valuesInChangedFiles(with, without);
     return Stream.concat(before.stream(), after.stream())
         .filter(value -> before.contains(value) != after.contains(value))
-        .map(value -> sources.of("", "", value).pointer())
+        .map(value -> sources.locate("", "", value).pointer())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -180,23 +180,23 @@ class EveryFieldTest {
     YamlMap.Entry entry = map.byName().get(path.get(0));
     return path.size() == 1
         ? map.without(entry.name())
-        : map.with(
+        : map.withEntry(
             entry.key(), withoutField((YamlMap) entry.value(), path.subList(1, path.size())));
   }
 
   /** Returns all values from those files of a compilation that differ in the other compilation. */
-  private static Set<SourceMap.Value> valuesInChangedFiles(
+  private static Set<SourceMap.GeneratedValue> valuesInChangedFiles(
       Compilation compilation, Compilation other) {
-    Set<SourceMap.Value> values = new LinkedHashSet<>();
+    Set<SourceMap.GeneratedValue> values = new LinkedHashSet<>();
     compilation.bundles().get(0).files().forEach((name, text) -> {
       if (!text.equals(other.bundles().get(0).files().get(name))
           && !name.equals("kustomization.yaml")) {
-        YamlNode object = read(text);
+        YamlNode object = parseYaml(text);
         for (YamlScalar scalar : object.scalarsAt()) {
           scalar
               .text()
               .lines()
-              .forEach(line -> values.add(new SourceMap.Value(
+              .forEach(line -> values.add(new SourceMap.GeneratedValue(
                   object.textAt("kind"),
                   object.textAt("metadata", "name"),
                   scalar.pointer(),
@@ -207,7 +207,7 @@ class EveryFieldTest {
     return values;
   }
 
-  private static YamlNode read(String text) {
+  private static YamlNode parseYaml(String text) {
     return YamlReader.readAll("", text, YamlLimits.MANIFESTS, new Findings()).get(0);
   }
 }

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.compiler.spec;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -9,15 +9,15 @@ import org.junit.jupiter.api.Test;
 class LanguageFilesTest {
   @Test
   void schemaIsUpToDate() throws IOException {
-    assertUpToDate("docs/" + LanguageSchema.FILE_NAME, LanguageSchema.generateJson());
+    assertUpToDate("docs/" + KafkaYamlSchema.FILE_NAME, KafkaYamlSchema.generateJson());
   }
 
   @Test
   void referencePageIsUpToDate() throws IOException {
-    assertUpToDate("docs/kafka-yaml.md", LanguageReference.generateMarkdown());
+    assertUpToDate("docs/kafka-yaml.md", KafkaYamlReferencePage.generateMarkdown());
   }
 
   private static void assertUpToDate(String name, String text) throws IOException {
-    Golden.check(CaseFiles.repository().resolve(name), text);
+    GoldenFiles.assertFileMatches(CaseFiles.repositoryRoot().resolve(name), text);
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which requests the generated ValidatingAdmissionPolicy allows and denies. */
 class AdmissionPolicyTest {
-  private static final Path GROUP = CaseFiles.groupDirectory("admission");
+  private static final Path CASES_DIRECTORY = CaseFiles.groupDirectory("admission");
   private static final String ALLOWED = "allowed";
 
   /** A change that adds a broker pool to a running cluster. */
-  private static final TransitionCase POOL = TransitionCase.of("adds-a-pool").withPolicy();
+  private static final TransitionCase ADD_POOL_CASE = TransitionCase.of("adds-a-pool").withAdmissionPolicy();
 
-  private final ApiServer server = new ApiServer();
+  private final AdmissionSimulator server = new AdmissionSimulator();
 
   /**
    * Applies and reverts every {@code transitions} case. Only changes that remove pods may be
@@ -36,11 +36,11 @@ class AdmissionPolicyTest {
   void rejectsOnlyChangesThatRemovePods() throws Exception {
     for (TransitionCase plain : TransitionCase.all()) {
       TransitionCase change =
-          plain.name().startsWith("admission-policy") ? plain : plain.withPolicy();
+          plain.name().startsWith("admission-policy") ? plain : plain.withAdmissionPolicy();
       List<Bundle> before = change.compileBeforeChange();
       List<Bundle> after = change.compileAfterChange();
-      apply(change.name(), before, after);
-      apply(change.name() + " reverted", after, before);
+      submitBundleUpdates(change.name(), before, after);
+      submitBundleUpdates(change.name() + " reverted", after, before);
     }
     Map<String, Set<String>> decisions = new LinkedHashMap<>();
     server
@@ -50,20 +50,20 @@ class AdmissionPolicyTest {
             .add(decision + (name.endsWith(", Namespace") ? " (Namespace)" : "")));
     decisions.values().forEach(all -> all.remove(ALLOWED + " (Namespace)"));
     decisions.values().removeIf(Set.of(ALLOWED)::equals);
-    Golden.check(
-        GROUP.resolve("rejected-changes.txt"),
+    GoldenFiles.assertFileMatches(
+        CASES_DIRECTORY.resolve("rejected-changes.txt"),
         decisions.entrySet().stream()
             .map(change -> change.getKey() + ": " + String.join(" | ", change.getValue()) + "\n")
             .collect(Collectors.joining()));
   }
 
-  private void apply(String name, List<Bundle> before, List<Bundle> after) {
+  private void submitBundleUpdates(String name, List<Bundle> before, List<Bundle> after) {
     Map<String, Bundle> old =
         before.stream().collect(Collectors.toMap(Bundle::directory, bundle -> bundle));
     server.install(before);
     for (Bundle bundle : after) {
       if (old.containsKey(bundle.directory())) {
-        server.apply(name, old.get(bundle.directory()), bundle);
+        server.addBundleUpdateRequests(name, old.get(bundle.directory()), bundle);
       }
     }
   }
@@ -71,9 +71,9 @@ class AdmissionPolicyTest {
   /** Checks the policy's response to common kubectl commands. */
   @Test
   void rejectsDestructiveKubectlCommands() throws Exception {
-    TransitionCase growth = TransitionCase.of("grows-to-three").withPolicy();
+    TransitionCase growth = TransitionCase.of("grows-to-three").withAdmissionPolicy();
     Bundle bundle = growth.compileAfterChange().get(0);
-    Map<String, Map<String, Object>> objects = ApiServer.parseObjects(bundle);
+    Map<String, Map<String, Object>> objects = AdmissionSimulator.parseObjects(bundle);
     Map<String, Object> set = objects.get("StatefulSet/kafka");
     server.install(List.of(bundle));
     for (int replicas : List.of(0, 1, 3, 4)) {
@@ -85,22 +85,22 @@ class AdmissionPolicyTest {
           createScaleObject(replicas),
           Map.of());
     }
-    server.update(
+    server.addUpdateRequest(
         "kubectl patch statefulset kafka, 1 replica", set, withSpecField(set, "replicas", 1L));
-    server.update(
+    server.addUpdateRequest(
         "kubectl patch statefulset kafka, 0 replicas", set, withSpecField(set, "replicas", 0L));
-    server.update(
+    server.addUpdateRequest(
         "kubectl patch statefulset kafka, 5 replicas", set, withSpecField(set, "replicas", 5L));
-    server.update(
+    server.addUpdateRequest(
         "kubectl patch statefulset kafka", set, withSpecField(set, "minReadySeconds", 5L));
-    server.update(
+    server.addUpdateRequest(
         "kubectl annotate statefulset kafka kafka-k3s/pods-", set, withAnnotations(set, Map.of()));
-    server.apply(
+    server.addBundleUpdateRequests(
         "git revert to the time before the policy",
         bundle,
         TransitionCase.of("grows-to-three").compileBeforeChange().get(0));
 
-    server.delete("kubectl delete statefulset kafka", set);
+    server.addDeleteRequest("kubectl delete statefulset kafka", set);
     server.addRequest(
         "kubectl delete statefulset kafka --cascade=orphan",
         "DELETE",
@@ -108,35 +108,35 @@ class AdmissionPolicyTest {
         set,
         null,
         Map.of("propagationPolicy", "Orphan"));
-    server.delete("kubectl delete configmap kafka-config", objects.get("ConfigMap/kafka-config"));
-    server.delete("kubectl delete service kafka", objects.get("Service/kafka"));
-    server.delete(
+    server.addDeleteRequest("kubectl delete configmap kafka-config", objects.get("ConfigMap/kafka-config"));
+    server.addDeleteRequest("kubectl delete service kafka", objects.get("Service/kafka"));
+    server.addDeleteRequest(
         "kubectl delete deployment kafka-provision", objects.get("Deployment/kafka-provision"));
     for (String claim : List.of("data-kafka-1", "data-my-kafka-1", "data-kafka-two-1")) {
-      server.delete("kubectl delete pvc " + claim, createPvc(claim));
+      server.addDeleteRequest("kubectl delete pvc " + claim, createPvc(claim));
     }
-    server.delete(
+    server.addDeleteRequest(
         "the same after kubectl annotate", withDeleteAnnotation(createPvc("data-kafka-1")));
-    server.delete(
+    server.addDeleteRequest(
         "kubectl delete pv of data-kafka-1",
         createPersistentVolume("kafka", "data-kafka-1", "Bound"));
-    server.delete(
+    server.addDeleteRequest(
         "a provisioner deletes the released pv",
         createPersistentVolume("kafka", "data-kafka-1", "Released"));
-    server.delete(
+    server.addDeleteRequest(
         "kubectl delete pv of another", createPersistentVolume("other", "data-kafka-1", "Bound"));
-    server.delete("kubectl delete pv of none", createObject("v1", "PersistentVolume", "pv-1", ""));
+    server.addDeleteRequest("kubectl delete pv of none", createObject("v1", "PersistentVolume", "pv-1", ""));
     Map<String, Object> namespace = objects.get("Namespace/kafka");
-    server.delete("kubectl delete namespace kafka", namespace);
-    server.delete("kubectl delete namespace kafka after annotate", withDeleteAnnotation(namespace));
+    server.addDeleteRequest("kubectl delete namespace kafka", namespace);
+    server.addDeleteRequest("kubectl delete namespace kafka after annotate", withDeleteAnnotation(namespace));
     Map<String, Object> terminating = new TreeMap<>(namespace);
     terminating.put(
         "metadata", Map.of("name", "kafka", "deletionTimestamp", "2026-12-24T00:00:00Z"));
     server.install(List.of(bundle), terminating);
-    server.delete("the namespace controller deletes claims", createPvc("data-kafka-1"));
-    server.delete("the namespace controller deletes the statefulset", set);
-    Golden.check(
-        GROUP.resolve("commands.txt"),
+    server.addDeleteRequest("the namespace controller deletes claims", createPvc("data-kafka-1"));
+    server.addDeleteRequest("the namespace controller deletes the statefulset", set);
+    GoldenFiles.assertFileMatches(
+        CASES_DIRECTORY.resolve("commands.txt"),
         server.evaluateRequests().entrySet().stream()
             .map(each -> each.getKey() + "\n  " + each.getValue() + "\n")
             .collect(Collectors.joining()));
@@ -202,17 +202,17 @@ class AdmissionPolicyTest {
    */
   @Test
   void rolledBackPolicyProtectsNewerPools() throws Exception {
-    Bundle before = POOL.compileBeforeChange().get(0);
+    Bundle before = ADD_POOL_CASE.compileBeforeChange().get(0);
     Map<String, Map<String, Object>> grown =
-        ApiServer.parseObjects(POOL.compileAfterChange().get(0));
+        AdmissionSimulator.parseObjects(ADD_POOL_CASE.compileAfterChange().get(0));
     server.install(List.of(before));
     Map<String, Object> set = grown.get("StatefulSet/kafka-more");
-    server.delete("StatefulSet", set);
-    server.delete("ConfigMap", grown.get("ConfigMap/kafka-more-config"));
-    server.delete("PersistentVolumeClaim", addClusterLabel(createPvc("data-kafka-more-1")));
+    server.addDeleteRequest("StatefulSet", set);
+    server.addDeleteRequest("ConfigMap", grown.get("ConfigMap/kafka-more-config"));
+    server.addDeleteRequest("PersistentVolumeClaim", addClusterLabel(createPvc("data-kafka-more-1")));
     server.addRequest(
         "scale", "UPDATE", "scale", createScaleObject(1), createScaleObject(2), Map.of());
-    server.update("patch", set, withSpecField(set, "replicas", 1L));
+    server.addUpdateRequest("patch", set, withSpecField(set, "replicas", 1L));
     Map<String, String> decisions = server.evaluateRequests();
     assertEquals(5, decisions.size());
     assertFalse(decisions.containsValue(ALLOWED), decisions.toString());
@@ -221,14 +221,14 @@ class AdmissionPolicyTest {
   /** The commit that removes a pool includes a policy that allows the deletion. */
   @Test
   void allowsPruningAcceptedPoolRemoval() throws Exception {
-    Bundle grown = POOL.compileAfterChange().get(0);
-    Bundle removed = POOL.compileRevertAccepting("KK9505").get(0);
+    Bundle grown = ADD_POOL_CASE.compileAfterChange().get(0);
+    Bundle removed = ADD_POOL_CASE.compileRevertAccepting("KK9505").get(0);
     server.install(List.of(removed));
     for (String pruned : List.of("StatefulSet/kafka-more", "ConfigMap/kafka-more-config")) {
-      server.delete(pruned, ApiServer.parseObjects(grown).get(pruned));
+      server.addDeleteRequest(pruned, AdmissionSimulator.parseObjects(grown).get(pruned));
     }
-    server.delete("kept", ApiServer.parseObjects(grown).get("StatefulSet/kafka"));
-    server.delete("records", addClusterLabel(createPvc("data-kafka-more-1")));
+    server.addDeleteRequest("kept", AdmissionSimulator.parseObjects(grown).get("StatefulSet/kafka"));
+    server.addDeleteRequest("records", addClusterLabel(createPvc("data-kafka-more-1")));
     Map<String, String> decisions = server.evaluateRequests();
     assertEquals(ALLOWED, decisions.get("StatefulSet/kafka-more"));
     assertEquals(ALLOWED, decisions.get("ConfigMap/kafka-more-config"));
@@ -242,7 +242,7 @@ class AdmissionPolicyTest {
    */
   @Test
   void policyHasFinalizerAndPruneProtection() throws Exception {
-    ApiServer.parseObjects(POOL.compileBeforeChange().get(0)).forEach((id, object) -> {
+    AdmissionSimulator.parseObjects(ADD_POOL_CASE.compileBeforeChange().get(0)).forEach((id, object) -> {
       boolean isPolicy = id.startsWith("ValidatingAdmissionPolicy");
       Map<?, ?> metadata = (Map<?, ?>) object.get("metadata");
       assertEquals(
@@ -269,15 +269,15 @@ class AdmissionPolicyTest {
    */
   @Test
   void allowsAcceptedRemovalOnlyOnce() throws Exception {
-    TransitionCase growth = TransitionCase.of("grows-to-five").withPolicy();
+    TransitionCase growth = TransitionCase.of("grows-to-five").withAdmissionPolicy();
     Bundle five = growth.compileAfterChange().get(0);
     Bundle three = growth.compileRevertAccepting("KK9504 KK9505").get(0);
     Bundle again = growth.compileAfterChange(List.of(three)).get(0);
     server.install(List.of(five));
-    server.apply("accepted", five, three);
-    server.apply("grown again", three, again);
-    server.apply("reverted", again, three);
-    server.apply("reverted further", again, growth.compileBeforeChange().get(0));
+    server.addBundleUpdateRequests("accepted", five, three);
+    server.addBundleUpdateRequests("grown again", three, again);
+    server.addBundleUpdateRequests("reverted", again, three);
+    server.addBundleUpdateRequests("reverted further", again, growth.compileBeforeChange().get(0));
     Map<String, Set<Boolean>> allowed = new TreeMap<>();
     server.evaluateRequests().forEach((name, decision) -> {
       if (!name.endsWith("Namespace")) {
@@ -305,8 +305,8 @@ class AdmissionPolicyTest {
         "{name: kafka-b, namespace: a}",
         "{name: b, namespace: a-kafka}")) {
       for (Bundle bundle :
-          TransitionCase.of("nothing").withPolicy().withMetadata(metadata).compileBeforeChange()) {
-        ApiServer.parseObjects(bundle).keySet().stream()
+          TransitionCase.of("nothing").withAdmissionPolicy().withMetadata(metadata).compileBeforeChange()) {
+        AdmissionSimulator.parseObjects(bundle).keySet().stream()
             .filter(id -> id.startsWith("ValidatingAdmissionPolicy/"))
             .forEach(names::add);
       }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.LineEdits;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 
 /**
  * A kafka.yaml change from {@code transitions/<name>.txt}. The file has three parts separated by
- * {@code ---}: {@link LineEdits} that turn {@link #SMALLEST} into the committed version, edits for
+ * {@code ---}: {@link LineEdits} that turn {@link #MINIMAL_KAFKA_YAML} into the committed version, edits for
  * the new version, and the expected {@code generate} output. A case can refer to other files in
  * that directory.
  */
-record TransitionCase(Path file, List<String> before, List<String> after, String smallest) {
-  private static final Path GROUP = CaseFiles.groupDirectory("transitions");
+record TransitionCase(Path file, List<String> committedEdits, List<String> newEdits, String baseKafkaYaml) {
+  private static final Path CASES_DIRECTORY = CaseFiles.groupDirectory("transitions");
 
-  private static final String SMALLEST = """
+  private static final String MINIMAL_KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: kafka}
@@ -38,11 +38,11 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
           kafka: {replicas: 3, storage: {size: 10Gi}}
       """;
 
-  private static final String END = "---\n";
+  private static final String SECTION_SEPARATOR = "---\n";
 
   /** Returns all cases, sorted by name. */
   static List<TransitionCase> all() throws IOException {
-    try (Stream<Path> files = Files.list(GROUP)) {
+    try (Stream<Path> files = Files.list(CASES_DIRECTORY)) {
       return files
           .filter(file -> file.toString().endsWith(".txt"))
           .sorted()
@@ -52,14 +52,14 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
   }
 
   static TransitionCase of(String name) {
-    return read(GROUP.resolve(name + ".txt"));
+    return read(CASES_DIRECTORY.resolve(name + ".txt"));
   }
 
   private static TransitionCase read(Path file) {
     try {
-      String[] parts = Files.readString(file).split("(?m)^" + END, 3);
+      String[] parts = Files.readString(file).split("(?m)^" + SECTION_SEPARATOR, 3);
       return new TransitionCase(
-          file, parts[0].lines().toList(), parts[1].lines().toList(), SMALLEST);
+          file, parts[0].lines().toList(), parts[1].lines().toList(), MINIMAL_KAFKA_YAML);
     } catch (IOException e) {
       throw new AssertionError(e);
     }
@@ -70,12 +70,12 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
   }
 
   /** Compares the output with the expected part of the file. */
-  void check(String actualOutput) throws IOException {
-    Golden.check(file, joinLines(before) + END + joinLines(after) + END + actualOutput);
+  void assertExpectedOutput(String actualOutput) throws IOException {
+    GoldenFiles.assertFileMatches(file, joinLines(committedEdits) + SECTION_SEPARATOR + joinLines(newEdits) + SECTION_SEPARATOR + actualOutput);
   }
 
   List<Bundle> compileBeforeChange() throws IOException {
-    return compile("before.yaml", LineEdits.apply(smallest, before), List.of());
+    return compile("before.yaml", LineEdits.apply(baseKafkaYaml, committedEdits), List.of());
   }
 
   List<Bundle> compileAfterChange() throws IOException {
@@ -85,7 +85,7 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
   /** Returns the bundles after the change, compiled against the given committed bundles. */
   List<Bundle> compileAfterChange(List<Bundle> committed) throws IOException {
     return compile(
-        "after.yaml", LineEdits.apply(LineEdits.apply(smallest, before), after), committed);
+        "after.yaml", LineEdits.apply(LineEdits.apply(baseKafkaYaml, committedEdits), newEdits), committed);
   }
 
   /** Returns the bundles of a commit that reverts the change. */
@@ -95,10 +95,10 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
 
   /** Returns the bundles of a revert that accepts the given space-separated rule ids. */
   List<Bundle> compileRevertAccepting(String rules) throws IOException {
-    return compile("before.yaml", LineEdits.apply(smallest, before), compileAfterChange(), rules);
+    return compile("before.yaml", LineEdits.apply(baseKafkaYaml, committedEdits), compileAfterChange(), rules);
   }
 
-  TransitionCase withPolicy() {
+  TransitionCase withAdmissionPolicy() {
     return withReplacedText("  version:", "  validatingAdmissionPolicy: true\n  version:");
   }
 
@@ -108,7 +108,7 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
   }
 
   private TransitionCase withReplacedText(String text, String replacement) {
-    return new TransitionCase(file, before, after, smallest.replace(text, replacement));
+    return new TransitionCase(file, committedEdits, newEdits, baseKafkaYaml.replace(text, replacement));
   }
 
   private static String joinLines(List<String> lines) {
@@ -123,13 +123,13 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
   private static List<Bundle> compile(
       String name, String text, List<Bundle> committed, String accepted) throws IOException {
     Path project = Jimfs.newFileSystem(Configuration.unix()).getPath("/project");
-    SortedMap<String, String> files = CaseFiles.readFiles(GROUP);
+    SortedMap<String, String> files = CaseFiles.readFiles(CASES_DIRECTORY);
     files.keySet().removeIf(file -> file.endsWith(".txt"));
     files.put(name, text);
-    CaseFiles.replace(project, files);
+    CaseFiles.replaceContents(project, files);
     Path output = project.resolve("deploy");
     for (Bundle bundle : committed) {
-      CaseFiles.replace(output.resolve(bundle.directory()), bundle.files());
+      CaseFiles.replaceContents(output.resolve(bundle.directory()), bundle.files());
     }
     Findings findings = new Findings();
     var compilation = KafkaCompiler.compile(

@@ -29,17 +29,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TransitionsTest {
   @TestFactory
   Stream<DynamicTest> reportsExpectedFindingsAndSteps() throws IOException {
-    return TransitionCase.all().stream().map(each -> dynamicTest(each.name(), () -> check(each)));
+    return TransitionCase.all().stream().map(each -> dynamicTest(each.name(), () -> assertCaseOutput(each)));
   }
 
-  private static void check(TransitionCase change) throws IOException {
+  private static void assertCaseOutput(TransitionCase change) throws IOException {
     Path output = Path.of("target/transitions").resolve(change.name()).toAbsolutePath();
-    CaseFiles.replace(output, java.util.Map.of());
-    commit(output, change);
+    CaseFiles.replaceContents(output, java.util.Map.of());
+    writeCommittedBundles(output, change);
     List<Bundle> after = change.compileAfterChange();
     Findings findings = new Findings();
     BundleChanges changes =
-        Transitions.compare(CommittedBundles.of(output, "deploy"), after, Set.of(), findings);
+        Transitions.compareBundles(CommittedBundles.of(output, "deploy"), after, Set.of(), findings);
     String said = findings.sorted().stream()
             .map(finding -> finding + "\n  help: " + finding.help() + "\n")
             .collect(Collectors.joining())
@@ -48,10 +48,10 @@ class TransitionsTest {
             .map(step -> "by hand: %s: %s\n  %s\n"
                 .formatted(step.rule().id(), step.instruction(), step.command()))
             .collect(Collectors.joining())
-        + changes.deletions().values().stream()
+        + changes.deleteCommands().values().stream()
             .map(command -> "after kubectl apply: " + command + "\n")
             .collect(Collectors.joining());
-    change.check(said);
+    change.assertExpectedOutput(said);
 
     Set<String> all = Set.copyOf(TransitionRules.ids());
     assertEquals(
@@ -61,7 +61,7 @@ class TransitionsTest {
   @Test
   void reportsCommittedFileWithMergeMarkers(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("cluster-id");
-    commit(output, change);
+    writeCommittedBundles(output, change);
     Path configMap = output.resolve("kafka/kafka-configmap.yaml");
     Files.writeString(
         configMap, Files.readString(configMap).replace("data:\n", "<<<<<<< HEAD\ndata:\n"));
@@ -73,7 +73,7 @@ class TransitionsTest {
   @Test
   void comparesWithBothSidesOfMergeConflict(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("cluster-id");
-    commit(output, change);
+    writeCommittedBundles(output, change);
     Path configMap = output.resolve("kafka/kafka-configmap.yaml");
     String text = Files.readString(configMap);
     String id = "Kw9wtwHfvLxO-10ea_EaKQ";
@@ -95,7 +95,7 @@ class TransitionsTest {
   @Test
   void reportsPvcTemplateWithoutSpecAtItsLine(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("other-class");
-    commit(output, change);
+    writeCommittedBundles(output, change);
     Path statefulSet = output.resolve("kafka/kafka-statefulset.yaml");
     String text = Files.readString(statefulSet);
     int claims = text.indexOf("volumeClaimTemplates:");
@@ -111,8 +111,8 @@ class TransitionsTest {
   void toleratesTruncatedStatefulSet(String name, @TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of(name);
     List<Bundle> next = change.compileAfterChange();
-    commit(output, change);
-    Path file = statefulSets(output).get(0);
+    writeCommittedBundles(output, change);
+    Path file = listStatefulSetFiles(output).get(0);
     String text = Files.readString(file);
     for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', end + 1)) {
       Files.writeString(file, text.substring(0, end + 1));
@@ -127,14 +127,14 @@ class TransitionsTest {
     List<Bundle> after = change.compileAfterChange();
     Set<String> all = after.stream().map(Bundle::directory).collect(Collectors.toSet());
     assertEquals(all, newClusterDirectories(output, after));
-    commit(output, change);
+    writeCommittedBundles(output, change);
     assertNotEquals(all, newClusterDirectories(output, after));
   }
 
   @Test
   void listsSecretsRequiredByNewCluster(@TempDir Path output) throws IOException {
     List<Bundle> bundles = TransitionCase.of("users").compileBeforeChange();
-    BundleChanges changes = Transitions.compare(
+    BundleChanges changes = Transitions.compareBundles(
         CommittedBundles.of(output, "deploy"), bundles, Set.of(), new Findings());
     assertEquals(
         "create the Secrets that the pods need, unless they exist: "
@@ -145,7 +145,7 @@ class TransitionsTest {
   @Test
   void ignoresWhitespaceInVoterList(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("cluster-id");
-    commit(output, change);
+    writeCommittedBundles(output, change);
     Path configMap = output.resolve("kafka/kafka-configmap.yaml");
     String text = Files.readString(configMap);
     String spaced = text.replaceAll("(?m)(quorum\\.voters=[^,\n]*),", "$1 , ");
@@ -158,9 +158,9 @@ class TransitionsTest {
   void addsStepToRemoveControllersFromDynamicQuorum(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("grows-to-five");
     for (Bundle bundle : change.compileAfterChange()) {
-      CaseFiles.replace(output.resolve(bundle.directory()), bundle.files());
+      CaseFiles.replaceContents(output.resolve(bundle.directory()), bundle.files());
     }
-    List<ManualStep> steps = Transitions.compare(
+    List<ManualStep> steps = Transitions.compareBundles(
             CommittedBundles.of(output, "deploy"),
             change.compileRevert(),
             Set.of("KK9504", "KK9505"),
@@ -186,7 +186,7 @@ class TransitionsTest {
   void rejectsScaleDownThatLosesMajority(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("grows-to-three");
     for (Bundle bundle : change.compileAfterChange()) {
-      CaseFiles.replace(output.resolve(bundle.directory()), bundle.files());
+      CaseFiles.replaceContents(output.resolve(bundle.directory()), bundle.files());
     }
     Finding refused =
         findingsFor(output, change.compileRevert(), Set.of("KK9505")).get(0);
@@ -200,13 +200,13 @@ class TransitionsTest {
   @Test
   void deleteCommandSkipsPvcsAndSecretsInUse(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("objects-removed");
-    commit(output, change);
-    String command = Transitions.compare(
+    writeCommittedBundles(output, change);
+    String command = Transitions.compareBundles(
             CommittedBundles.of(output, "deploy"),
             change.compileAfterChange(),
             Set.of(),
             new Findings())
-        .deletions()
+        .deleteCommands()
         .get("kafka");
     assertTrue(command.contains("deployment/kafka-exporter"), command);
     assertTrue(command.endsWith("; kubectl -n tools delete configmap/backups"), command);
@@ -215,9 +215,9 @@ class TransitionsTest {
   }
 
   private static Set<String> newClusterDirectories(Path output, List<Bundle> bundles) {
-    return Transitions.compare(
+    return Transitions.compareBundles(
             CommittedBundles.of(output, "deploy"), bundles, Set.of(), new Findings())
-        .added();
+        .newClusterDirectories();
   }
 
   /**
@@ -227,23 +227,23 @@ class TransitionsTest {
   @Test
   void toleratesCommittedStatefulSetWithZeroReplicas(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("grows-with-tls-at-once");
-    commit(output, change);
+    writeCommittedBundles(output, change);
     Path set = output.resolve("kafka/kafka-statefulset.yaml");
     Files.writeString(
         set, Files.readString(set).replaceFirst("\\n  replicas: \\d+", "\n  replicas: 0"));
     Findings findings = new Findings();
-    Transitions.compare(
+    Transitions.compareBundles(
         CommittedBundles.of(output, "deploy"), change.compileAfterChange(), Set.of(), findings);
     assertFalse(findings.sorted().toString().contains("together with TLS"));
   }
 
-  private static void commit(Path output, TransitionCase change) throws IOException {
+  private static void writeCommittedBundles(Path output, TransitionCase change) throws IOException {
     for (Bundle bundle : change.compileBeforeChange()) {
-      CaseFiles.replace(output.resolve(bundle.directory()), bundle.files());
+      CaseFiles.replaceContents(output.resolve(bundle.directory()), bundle.files());
     }
   }
 
-  private static List<Path> statefulSets(Path output) throws IOException {
+  private static List<Path> listStatefulSetFiles(Path output) throws IOException {
     try (Stream<Path> files = Files.walk(output)) {
       List<Path> found = files
           .filter(file -> file.toString().endsWith("statefulset.yaml"))
@@ -257,7 +257,7 @@ class TransitionsTest {
   private static List<Finding> findingsFor(
       Path output, List<Bundle> bundles, Set<String> accepted) {
     Findings findings = new Findings();
-    Transitions.compare(CommittedBundles.of(output, "deploy"), bundles, accepted, findings);
+    Transitions.compareBundles(CommittedBundles.of(output, "deploy"), bundles, accepted, findings);
     return findings.sorted();
   }
 }

@@ -14,7 +14,7 @@ class EnvironmentAdviceHelpTest {
   private static final EnvironmentAdvice ADVICE =
       new EnvironmentAdvice("kafka.yaml", List.of("dev", "prod"));
 
-  private static Finding adviseDev(String pointer, String help) {
+  private static Finding findingLimitedToDev(String pointer, String help) {
     Place place = new Place("kafka.yaml", 1, 1, pointer);
     return ADVICE.limitHelpToEnvironments(
         new Finding(InputRules.WRONG_TYPE, place, "message", help), List.of("dev"), 1);
@@ -23,14 +23,14 @@ class EnvironmentAdviceHelpTest {
   @ParameterizedTest
   @ValueSource(strings = {"set log.dirs", "set log.retention.ms", "change nodePools", "add tls"})
   void limitsHelpToTheEnvironmentThatOwnsTheLine(String help) {
-    Finding advised = adviseDev("/environments/dev/spec/version", help);
+    Finding advised = findingLimitedToDev("/environments/dev/spec/version", help);
     assertEquals("change environments.dev alone: " + help, advised.help());
     assertFalse(advised.isInSharedLine());
   }
 
   @Test
   void namesSharedFieldAndUnaffectedEnvironments() {
-    Finding advised = adviseDev("/spec/config/log.dirs", "");
+    Finding advised = findingLimitedToDev("/spec/config/log.dirs", "");
     assertEquals(
         "change environments.dev, since spec.config.log.dirs also applies to prod", advised.help());
     assertTrue(advised.withSeverity(Severity.INFO).isInSharedLine());

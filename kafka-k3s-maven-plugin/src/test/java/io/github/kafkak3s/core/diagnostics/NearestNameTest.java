@@ -40,14 +40,14 @@ class NearestNameTest {
     "ab, a"
   })
   void suggestsNameForTypo(String input, String expected) {
-    assertEquals(Optional.of(expected), NearestName.of(input, FIELDS));
+    assertEquals(Optional.of(expected), NearestName.findAmong(input, FIELDS));
     assertEquals("did you mean \"" + expected + "\"?", NearestName.didYouMeanHint(input, FIELDS));
   }
 
   @ParameterizedTest
   @CsvSource({"storage", "xyz", "knxx", "configuration", "''"})
   void suggestsNothingForDistantName(String input) {
-    assertEquals(Optional.empty(), NearestName.of(input, List.of("metadata", "kind", "nodePools")));
+    assertEquals(Optional.empty(), NearestName.findAmong(input, List.of("metadata", "kind", "nodePools")));
     assertEquals("", NearestName.didYouMeanHint(input, List.of("metadata", "kind", "nodePools")));
   }
 
@@ -74,9 +74,9 @@ class NearestNameTest {
 
   @Test
   void prefersNearestThenFirstCandidate() {
-    assertEquals(Optional.of("topic-a"), NearestName.of("topic-x", List.of("topic-a", "topic-b")));
-    assertEquals(Optional.of("topic-b"), NearestName.of("topic-bb", List.of("topic-a", "topic-b")));
-    assertEquals(Optional.empty(), NearestName.of("anything", List.of()));
+    assertEquals(Optional.of("topic-a"), NearestName.findAmong("topic-x", List.of("topic-a", "topic-b")));
+    assertEquals(Optional.of("topic-b"), NearestName.findAmong("topic-bb", List.of("topic-a", "topic-b")));
+    assertEquals(Optional.empty(), NearestName.findAmong("anything", List.of()));
   }
 
   @Test
@@ -84,11 +84,11 @@ class NearestNameTest {
     Locale before = Locale.getDefault();
     try {
       Locale.setDefault(Locale.forLanguageTag("tr-TR"));
-      assertEquals(Optional.of("kind"), NearestName.of("KIND", FIELDS));
+      assertEquals(Optional.of("kind"), NearestName.findAmong("KIND", FIELDS));
     } finally {
       Locale.setDefault(before);
     }
-    assertEquals(Optional.empty(), NearestName.of("x".repeat(1_000_000), FIELDS));
+    assertEquals(Optional.empty(), NearestName.findAmong("x".repeat(1_000_000), FIELDS));
   }
 
   /** Compares with a recursive reference implementation of optimal string alignment distance. */
@@ -106,7 +106,7 @@ class NearestNameTest {
         expected = Optional.of(name);
       }
     }
-    assertEquals(expected, NearestName.of(written, names));
+    assertEquals(expected, NearestName.findAmong(written, names));
   }
 
   private static int distance(String a, String b) {

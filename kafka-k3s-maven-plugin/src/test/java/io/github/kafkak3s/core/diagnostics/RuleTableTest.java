@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RuleTableTest {
   @Test
   void parsesRuleFromFrontMatter() {
-    RuleTable.Row row = RuleTable.read("KK9999-a-rule.md", """
+    RuleTable.Row row = RuleTable.parseRow("KK9999-a-rule.md", """
         ---
         summary: 'when: it''s wrong'
         severity: warning..error
@@ -51,7 +51,7 @@ class RuleTableTest {
         "KK9999-a.md has \"pain\", which is not a valid Impact");
     faults.forEach((page, fault) -> assertEquals(
         fault,
-        assertThrows(IllegalArgumentException.class, () -> RuleTable.read("KK9999-a.md", page))
+        assertThrows(IllegalArgumentException.class, () -> RuleTable.parseRow("KK9999-a.md", page))
             .getMessage()));
   }
 }

@@ -89,7 +89,7 @@ class AddressesTest {
   }
 
   @Test
-  void readsListeners() {
+  void parsesListenerLists() {
     assertEquals(
         Optional.of(List.of(
             new ListenerAddress("CLIENT", "", 9092),

@@ -3,16 +3,16 @@ package io.github.kafkak3s.core.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.core.certificates.Authority;
-import io.github.kafkak3s.core.certificates.Authority.KeyKind;
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
+import io.github.kafkak3s.core.certificates.CertificateAuthority.KeyType;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the client config formats for librdkafka and Spring Boot. */
 class ClientOptionsTest {
-  private static ClientOptions of(String... namesAndValues) {
+  private static ClientOptions createOptions(String... namesAndValues) {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("bootstrap.servers", "kafka-bootstrap.kafka.svc.cluster.local:9095");
     for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -21,7 +21,7 @@ class ClientOptionsTest {
     return new ClientOptions(options);
   }
 
-  private static final ClientOptions PASSWORD = of(
+  private static final ClientOptions SCRAM_OPTIONS = createOptions(
       "security.protocol",
       "SASL_SSL",
       "ssl.truststore.type",
@@ -44,7 +44,7 @@ class ClientOptionsTest {
           "sasl.username": "shop",
           "sasl.password": "a\\"b"
         }
-        """, PASSWORD.toLibrdkafkaJson());
+        """, SCRAM_OPTIONS.toLibrdkafkaJson());
   }
 
   @Test
@@ -59,7 +59,7 @@ class ClientOptionsTest {
           "ssl.key.pem": "key"
         }
         """,
-        of(
+        createOptions(
                 "security.protocol",
                 "SSL",
                 "ssl.truststore.type",
@@ -87,7 +87,7 @@ class ClientOptionsTest {
           "sasl.oauthbearer.method": "oidc"
         }
         """,
-        of(
+        createOptions(
                 "sasl.mechanism",
                 "OAUTHBEARER",
                 "sasl.login.callback.handler.class",
@@ -100,7 +100,7 @@ class ClientOptionsTest {
             .toLibrdkafkaJson());
   }
 
-  private static final String SECRET = "\"${env:OAUTH_CLIENT_SECRET}\"";
+  private static final String CLIENT_SECRET_REFERENCE = "\"${env:OAUTH_CLIENT_SECRET}\"";
 
   /**
    * Environment references must be rewritten, because Spring reads {@code ${env:X}} as the property
@@ -108,8 +108,8 @@ class ClientOptionsTest {
    */
   @Test
   void convertsEnvironmentReferencesForSpring() {
-    ClientOptions token = of(
-        "sasl.jaas.config", "Module required clientSecret=" + SECRET + ";", "a", "$5 ${env:b-c}");
+    ClientOptions token = createOptions(
+        "sasl.jaas.config", "Module required clientSecret=" + CLIENT_SECRET_REFERENCE + ";", "a", "$5 ${env:b-c}");
     Map<String, String> spring =
         PropertiesText.parse(token.toSpringProperties()).toMap();
     assertEquals(
@@ -124,9 +124,9 @@ class ClientOptionsTest {
    */
   @Test
   void wrapsProviderCaForLibrdkafka() throws Exception {
-    String pem = Identity.toPem(Authority.createForTests(KeyKind.RSA).certificate())
-        + Identity.toPem(Authority.createForTests(KeyKind.EC).certificate());
-    String json = of(
+    String pem = TlsIdentity.toPem(CertificateAuthority.createForTests(KeyType.RSA).certificate())
+        + TlsIdentity.toPem(CertificateAuthority.createForTests(KeyType.EC).certificate());
+    String json = createOptions(
             "sasl.jaas.config",
             "Module required clientId=\"shop\" ssl.truststore.certificates=\"%s\";"
                 .formatted(pem.strip().replaceAll("\\s+", " ")))
@@ -137,12 +137,12 @@ class ClientOptionsTest {
   @Test
   void usesSpringKeyForBootstrapServers() {
     Map<String, String> spring =
-        PropertiesText.parse(PASSWORD.toSpringProperties()).toMap();
-    assertEquals(PASSWORD.bootstrapServers(), spring.remove("spring.kafka.bootstrap-servers"));
+        PropertiesText.parse(SCRAM_OPTIONS.toSpringProperties()).toMap();
+    assertEquals(SCRAM_OPTIONS.bootstrapServers(), spring.remove("spring.kafka.bootstrap-servers"));
     Map<String, String> others = new LinkedHashMap<>();
     spring.forEach(
         (name, value) -> others.put(name.substring("spring.kafka.properties.".length()), value));
-    others.put("bootstrap.servers", PASSWORD.bootstrapServers());
-    assertEquals(PASSWORD.java(), others);
+    others.put("bootstrap.servers", SCRAM_OPTIONS.bootstrapServers());
+    assertEquals(SCRAM_OPTIONS.javaProperties(), others);
   }
 }

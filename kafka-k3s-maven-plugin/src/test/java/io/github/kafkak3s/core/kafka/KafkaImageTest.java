@@ -76,7 +76,7 @@ class KafkaImageTest {
   void everyKeyInImageTableIsUsed() throws IOException {
     String source =
         Files.readString(Path.of("src/main/java/io/github/kafkak3s/core/kafka/KafkaImage.java"));
-    for (ImageBlock block : ImageBlock.read().values()) {
+    for (ImageTableEntry block : ImageTableEntry.readAllByName().values()) {
       block.rows().keySet().forEach(key -> assertTrue(source.contains("(\"" + key + "\""), key));
     }
   }
@@ -128,12 +128,12 @@ class KafkaImageTest {
   void reportsTagVersionMismatch() {
     assertEquals(
         Optional.of("cp-kafka 8.0.2 is Kafka 4.0, not 4.1.2"),
-        CONFLUENT.versionMismatch("8.0.2", RELEASE));
+        CONFLUENT.describeVersionMismatch("8.0.2", RELEASE));
     assertEquals(
         Optional.of("kafka 4.3.1 is Kafka 4.3, not 4.1.2"),
-        APACHE.versionMismatch("4.3.1", RELEASE));
-    assertEquals(Optional.empty(), CONFLUENT.versionMismatch("8.1.0", RELEASE));
-    assertEquals(Optional.empty(), APACHE.versionMismatch("4.1.2-internal", RELEASE));
-    assertEquals(Optional.empty(), CONFLUENT.versionMismatch("latest", RELEASE));
+        APACHE.describeVersionMismatch("4.3.1", RELEASE));
+    assertEquals(Optional.empty(), CONFLUENT.describeVersionMismatch("8.1.0", RELEASE));
+    assertEquals(Optional.empty(), APACHE.describeVersionMismatch("4.1.2-internal", RELEASE));
+    assertEquals(Optional.empty(), CONFLUENT.describeVersionMismatch("latest", RELEASE));
   }
 }

@@ -43,8 +43,8 @@ class KafkaReleasesTest {
   void newerPatchUsesLatestKnownCatalogue(String version, String line) {
     KafkaRelease release = KafkaReleases.find(version).orElseThrow();
     assertEquals(version, release.version());
-    assertEquals(latestPatchOf(line).version(), release.catalogue());
-    assertFalse(release.isKnown());
+    assertEquals(latestPatchOf(line).version(), release.catalogueVersion());
+    assertFalse(release.hasExactCatalogue());
     assertEquals(latestPatchOf(line).metadataVersion(), release.metadataVersion());
   }
 
@@ -69,7 +69,7 @@ class KafkaReleasesTest {
     "'', ''"
   })
   void suggestsNearestRelease(String version, String line) {
-    assertEquals(latestPatchOf(line), KafkaReleases.nearest(version));
+    assertEquals(latestPatchOf(line), KafkaReleases.suggestionFor(version));
   }
 
   @Test

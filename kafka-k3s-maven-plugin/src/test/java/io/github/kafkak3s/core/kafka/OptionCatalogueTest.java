@@ -1,8 +1,8 @@
 package io.github.kafkak3s.core.kafka;
 
-import static io.github.kafkak3s.core.kafka.OptionKind.BROKER;
-import static io.github.kafkak3s.core.kafka.OptionKind.GROUP;
-import static io.github.kafkak3s.core.kafka.OptionKind.TOPIC;
+import static io.github.kafkak3s.core.kafka.OptionScope.BROKER;
+import static io.github.kafkak3s.core.kafka.OptionScope.GROUP;
+import static io.github.kafkak3s.core.kafka.OptionScope.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OptionCatalogueTest {
-  private static OptionCatalogue of(String version) {
+  private static OptionCatalogue catalogueFor(String version) {
     return OptionCatalogue.of(KafkaReleases.find(version).orElseThrow());
   }
 
@@ -29,14 +29,14 @@ class OptionCatalogueTest {
       assertTrue(catalogue.names(BROKER).size() > 300, release.version());
       assertTrue(catalogue.names(TOPIC).size() > 30, release.version());
       assertEquals(
-          release.has(Threshold.LOG4J2), catalogue.names(GROUP).size() > 3, release.version());
+          release.isAtLeast(Threshold.LOG4J2), catalogue.names(GROUP).size() > 3, release.version());
       assertEquals(
-          release.has(Threshold.SHARE_GROUPS),
+          release.isAtLeast(Threshold.SHARE_GROUPS),
           catalogue
               .findBrokerProperty("share.coordinator.state.topic.replication.factor")
               .isPresent(),
           release.version());
-      for (OptionKind kind : OptionKind.values()) {
+      for (OptionScope kind : OptionScope.values()) {
         assertEquals(
             catalogue.names(kind).stream().sorted().toList(), List.copyOf(catalogue.names(kind)));
       }
@@ -51,7 +51,7 @@ class OptionCatalogueTest {
   void acceptsEveryDefault() {
     for (KafkaRelease release : KafkaReleases.all()) {
       OptionCatalogue catalogue = OptionCatalogue.of(release);
-      for (OptionKind kind : OptionKind.values()) {
+      for (OptionScope kind : OptionScope.values()) {
         for (KafkaOption option : catalogue.options(kind)) {
           assertEquals(
               Optional.empty(),
@@ -64,15 +64,15 @@ class OptionCatalogueTest {
 
   @Test
   void exposesTypeDefaultAndBrokerName() {
-    KafkaOption option = of("4.3.1").findBrokerProperty("min.insync.replicas").orElseThrow();
+    KafkaOption option = catalogueFor("4.3.1").findBrokerProperty("min.insync.replicas").orElseThrow();
     assertEquals(Type.INT, option.type());
     assertEquals(Optional.of("1"), option.defaultValue());
     assertFalse(option.isPassword());
     assertTrue(
-        of("4.3.1").findBrokerProperty("ssl.keystore.password").orElseThrow().isPassword());
+        catalogueFor("4.3.1").findBrokerProperty("ssl.keystore.password").orElseThrow().isPassword());
     assertEquals(
         Optional.of("log.retention.ms"),
-        of("4.3.1").option(TOPIC, "retention.ms").orElseThrow().brokerName());
+        catalogueFor("4.3.1").findProperty(TOPIC, "retention.ms").orElseThrow().brokerPropertyName());
   }
 
   @ParameterizedTest
@@ -99,7 +99,7 @@ class OptionCatalogueTest {
         "principal.builder.class | `` | `the name of a class is missing (CLASS)`"
       })
   void explainsInvalidValues(String name, String value, String problem) {
-    KafkaOption option = of("4.3.1").findBrokerProperty(name).orElseThrow();
+    KafkaOption option = catalogueFor("4.3.1").findBrokerProperty(name).orElseThrow();
     assertEquals(problem, option.findProblem(value).orElse(""));
   }
 
@@ -119,12 +119,12 @@ class OptionCatalogueTest {
       })
   void acceptsValidValues(String name, String value) {
     assertEquals(
-        Optional.empty(), of("4.3.1").findBrokerProperty(name).orElseThrow().findProblem(value));
+        Optional.empty(), catalogueFor("4.3.1").findBrokerProperty(name).orElseThrow().findProblem(value));
   }
 
   @Test
   void rejectsVariableWithoutProvider() {
-    assertTrue(of("4.3.1")
+    assertTrue(catalogueFor("4.3.1")
         .findBrokerProperty("node.id")
         .orElseThrow()
         .findProblem("${NODE_ID}")
@@ -133,24 +133,24 @@ class OptionCatalogueTest {
 
   @Test
   void sanitizesAndTruncatesQuotedValues() {
-    KafkaOption option = of("4.3.1").findBrokerProperty("node.id").orElseThrow();
+    KafkaOption option = catalogueFor("4.3.1").findBrokerProperty("node.id").orElseThrow();
     String problem = option.findProblem("a\n\u001b" + "x".repeat(100_000)).orElseThrow();
     assertTrue(problem.startsWith("\"a??xxx") && problem.length() < 100, problem);
   }
 
   @Test
-  void validatesPerRelease() {
+  void validatesValuesPerKafkaRelease() {
     String empty = "a,,b";
     assertEquals(
         Optional.empty(),
-        of("4.1.2").findBrokerProperty("log.dirs").orElseThrow().findProblem(empty));
-    assertTrue(of("4.2.2")
+        catalogueFor("4.1.2").findBrokerProperty("log.dirs").orElseThrow().findProblem(empty));
+    assertTrue(catalogueFor("4.2.2")
         .findBrokerProperty("log.dirs")
         .orElseThrow()
         .findProblem(empty)
         .isPresent());
     KafkaOption version =
-        of("3.9.2").findBrokerProperty("inter.broker.protocol.version").orElseThrow();
+        catalogueFor("3.9.2").findBrokerProperty("inter.broker.protocol.version").orElseThrow();
     assertEquals(Optional.empty(), version.findProblem("3.9.1"));
     assertEquals(Optional.empty(), version.findProblem("3.9-IV0"));
     assertTrue(version.findProblem("4.7").isPresent());
@@ -158,12 +158,12 @@ class OptionCatalogueTest {
 
   @Test
   void validatesGroupAndTopicProperties() {
-    KafkaOption reset = of("4.3.1").option(GROUP, "share.auto.offset.reset").orElseThrow();
+    KafkaOption reset = catalogueFor("4.3.1").findProperty(GROUP, "share.auto.offset.reset").orElseThrow();
     assertEquals(Optional.empty(), reset.findProblem("by_duration:PT1H"));
     assertTrue(reset.findProblem("by_duration:-PT1H").isPresent());
     assertTrue(reset.findProblem("none").isPresent());
     KafkaOption throttled =
-        of("4.3.1").option(TOPIC, "leader.replication.throttled.replicas").orElseThrow();
+        catalogueFor("4.3.1").findProperty(TOPIC, "leader.replication.throttled.replicas").orElseThrow();
     assertEquals(Optional.empty(), throttled.findProblem("*"));
     assertEquals(Optional.empty(), throttled.findProblem("0:1,1:2"));
     assertTrue(throttled.findProblem("0:a").isPresent());
@@ -214,7 +214,7 @@ class OptionCatalogueTest {
       })
   void classifiesBrokerProperties(
       String version, String name, Status status, String message, String help) {
-    OptionStatus found = of(version).status(BROKER, name, Map.of());
+    OptionStatus found = catalogueFor(version).status(BROKER, name, Map.of());
     assertEquals(status, found.status());
     assertEquals(message, found.message());
     assertEquals(help, found.help());
@@ -235,7 +235,7 @@ class OptionCatalogueTest {
         "message.format.version | REMOVED | message.format.version was removed in Kafka 4.0.0 | remove it: records are always written in the newest format"
       })
   void classifiesTopicProperties(String name, Status status, String message, String help) {
-    OptionStatus found = of("4.3.1").status(TOPIC, name, Map.of());
+    OptionStatus found = catalogueFor("4.3.1").status(TOPIC, name, Map.of());
     assertEquals(
         List.of(status, message, help), List.of(found.status(), found.message(), found.help()));
   }
@@ -243,7 +243,7 @@ class OptionCatalogueTest {
   @Test
   void validatesPerListenerValues() {
     OptionStatus found =
-        of("4.3.1").status(BROKER, "listener.name.client.ssl.client.auth", Map.of());
+        catalogueFor("4.3.1").status(BROKER, "listener.name.client.ssl.client.auth", Map.of());
     assertTrue(found.option().orElseThrow().findProblem("maybe").isPresent());
   }
 
@@ -252,7 +252,7 @@ class OptionCatalogueTest {
     Map<String, String> file = Map.of("metric.reporters", "com.example.Reporter");
     Map<String, String> ownOnly =
         Map.of("metric.reporters", "org.apache.kafka.common.metrics.JmxReporter");
-    OptionCatalogue catalogue = of("4.3.1");
+    OptionCatalogue catalogue = catalogueFor("4.3.1");
     assertEquals(
         Status.OUTSIDE, catalogue.status(BROKER, "example.interval.ms", file).status());
     assertEquals(
@@ -287,6 +287,6 @@ class OptionCatalogueTest {
     "$, false"
   })
   void detectsConfigProviderReferences(String value, boolean hasReference) {
-    assertEquals(hasReference, ProviderReference.isIn(value));
+    assertEquals(hasReference, ProviderReference.containsReference(value));
   }
 }

@@ -56,13 +56,13 @@ class PrincipalRulesTest {
   @MethodSource("rules")
   void derivedSubjectsMapBackInKafka(String rules) {
     SslPrincipalMapper kafka = SslPrincipalMapper.fromRules(rules);
-    Optional<X500Principal> subject = new PrincipalRules(rules).subjectOf("kafka");
+    Optional<X500Principal> subject = new PrincipalRules(rules).findSubjectMappedTo("kafka");
     subject.ifPresent(found ->
         assertEquals(Optional.of("kafka"), mapWithKafka(kafka, found.getName()), found::getName));
   }
 
   private static String subjectOf(String rules, String name) {
-    return new PrincipalRules(rules).subjectOf(name).map(X500Principal::getName).orElse("none");
+    return new PrincipalRules(rules).findSubjectMappedTo(name).map(X500Principal::getName).orElse("none");
   }
 
   @Test
@@ -85,7 +85,7 @@ class PrincipalRulesTest {
   @Test
   void fallsBackToAnyMatchingSubject() {
     PrincipalRules rules = new PrincipalRules("RULE:^CN=(.*?)$/$1/U");
-    assertEquals("CN=kafka", rules.subjectWith("kafka").orElseThrow().getName());
+    assertEquals("CN=kafka", rules.findSubjectContaining("kafka").orElseThrow().getName());
   }
 
   /** A pattern with catastrophic backtracking is aborted and treated as not matching. */

@@ -29,7 +29,7 @@ class PropertiesTextTest {
 
   @Property
   void writtenPropertiesRoundTrip(@ForAll Map<String, String> options) throws IOException {
-    String text = PropertiesText.write(options);
+    String text = PropertiesText.serialize(options);
     assertEquals(options, parseWithJavaProperties(text));
     assertEquals(options, PropertiesText.parse(text).toMap());
     assertEquals(options.size(), text.lines().count());
@@ -100,7 +100,7 @@ class PropertiesTextTest {
   @Test
   void decodesNonAsciiAsLatin1() {
     assertEquals(Map.of("a", "Ã©"), PropertiesText.parse("a=é").toMap());
-    assertEquals("a=\\u00E9\n", PropertiesText.write(Map.of("a", "é")));
+    assertEquals("a=\\u00E9\n", PropertiesText.serialize(Map.of("a", "é")));
   }
 
   @Test
@@ -113,6 +113,6 @@ class PropertiesTextTest {
         listeners=CLIENT://:9092,CONTROLLER://:9093
         sasl.jaas.config=Module required username="a";
         ends=\\u0020blank\\u0020
-        """, PropertiesText.write(options));
+        """, PropertiesText.serialize(options));
   }
 }

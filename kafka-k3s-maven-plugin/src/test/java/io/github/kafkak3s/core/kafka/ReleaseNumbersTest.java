@@ -22,17 +22,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleaseNumbersTest {
   private static final Path MAIN = Path.of("src/main/java/io/github/kafkak3s");
 
-  private static final Pattern NUMBER =
+  private static final Pattern VERSION_LITERAL =
       Pattern.compile("\"[3-9]\\.(?:[0-9]+(?:\\.[0-9]+|-IV[0-9]+)?)?\"|KafkaReleases\\.\\w+\\(\"");
 
   @Test
-  void otherPackagesUseThresholds() throws IOException {
+  void otherPackagesDoNotCompareKafkaVersions() throws IOException {
     List<String> found = new ArrayList<>();
     try (Stream<Path> files = Files.walk(MAIN)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         if (!file.startsWith(MAIN.resolve("core/kafka"))) {
           Files.readAllLines(file).stream()
-              .filter(ReleaseNumbersTest::hasRelease)
+              .filter(ReleaseNumbersTest::containsVersionLiteral)
               .forEach(line -> found.add(MAIN.relativize(file) + ": " + line.strip()));
         }
       }
@@ -50,19 +50,19 @@ class ReleaseNumbersTest {
         "MetadataVersions.compare(version, \"4.1-IV1\")"
       })
   void detectsVersionComparisons(String line) {
-    assertTrue(hasRelease(line));
+    assertTrue(containsVersionLiteral(line));
   }
 
   @Test
   void allowsVersionsInMessages() {
-    assertFalse(hasRelease("\"upgrade to Kafka 4.1 or later\""));
+    assertFalse(containsVersionLiteral("\"upgrade to Kafka 4.1 or later\""));
   }
 
   /**
    * Returns whether a line contains a Kafka version literal. ComparableVersion is exempt because it
    * compares Maven plugin versions.
    */
-  private static boolean hasRelease(String line) {
-    return NUMBER.matcher(line).find() && !line.contains("ComparableVersion");
+  private static boolean containsVersionLiteral(String line) {
+    return VERSION_LITERAL.matcher(line).find() && !line.contains("ComparableVersion");
   }
 }

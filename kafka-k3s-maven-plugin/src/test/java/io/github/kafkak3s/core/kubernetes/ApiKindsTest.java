@@ -20,7 +20,7 @@ class ApiKindsTest {
   void suggestsIntendedKind(String group, String kind, String apiVersion, String expectedKind) {
     assertEquals(
         Optional.of(new ApiKinds.VersionedKind(apiVersion, expectedKind)),
-        ApiKinds.suggest(group, kind));
+        ApiKinds.suggestKind(group, kind));
   }
 
   @ParameterizedTest
@@ -38,6 +38,6 @@ class ApiKindsTest {
     "resource.k8s.io, ResourceClaim",
   })
   void suggestsNothingForValidOrCustomKinds(String group, String kind) {
-    assertEquals(Optional.empty(), ApiKinds.suggest(group, kind));
+    assertEquals(Optional.empty(), ApiKinds.suggestKind(group, kind));
   }
 }

@@ -19,7 +19,7 @@ class SchedulesTest {
         "1-10/3 * * * *"
       })
   void acceptsValidSchedules(String text) {
-    assertTrue(Schedules.isSchedule(text));
+    assertTrue(Schedules.isValidSchedule(text));
   }
 
   @ParameterizedTest
@@ -40,6 +40,6 @@ class SchedulesTest {
         "1,, * * * *"
       })
   void rejectsInvalidSchedules(String text) {
-    assertFalse(Schedules.isSchedule(text));
+    assertFalse(Schedules.isValidSchedule(text));
   }
 }

@@ -74,7 +74,7 @@ class JsonPatchTest {
       throws JsonPatch.Failure {
     assertEquals(
         parseTree(expected),
-        YamlTrees.of(JsonPatch.apply(parseNode(document), parseNode(operation))));
+        YamlTrees.toSortedTree(JsonPatch.apply(parseNode(document), parseNode(operation))));
   }
 
   @ParameterizedTest
@@ -166,10 +166,10 @@ class JsonPatchTest {
     YamlNode document = parseNode("{a: [1, {b: x}, []], c: {}}");
     YamlNode added =
         JsonPatch.apply(document, parseNode("{op: add, path: %s, value: new}".formatted(path)));
-    assertNotEquals(YamlTrees.of(document), YamlTrees.of(added));
+    assertNotEquals(YamlTrees.toSortedTree(document), YamlTrees.toSortedTree(added));
     assertEquals(
-        YamlTrees.of(document),
-        YamlTrees.of(JsonPatch.apply(added, parseNode("{op: remove, path: %s}".formatted(path)))));
+        YamlTrees.toSortedTree(document),
+        YamlTrees.toSortedTree(JsonPatch.apply(added, parseNode("{op: remove, path: %s}".formatted(path)))));
   }
 
   @Provide
@@ -189,10 +189,10 @@ class JsonPatchTest {
   }
 
   private static YamlNode parseNode(String yaml) {
-    return YamlReader.readOne("", yaml, YamlLimits.MANIFESTS, new Findings()).orElseThrow();
+    return YamlReader.readSingleDocument("", yaml, YamlLimits.MANIFESTS, new Findings()).orElseThrow();
   }
 
   private static Object parseTree(String yaml) {
-    return YamlTrees.of(parseNode(yaml));
+    return YamlTrees.toSortedTree(parseNode(yaml));
   }
 }

@@ -255,11 +255,11 @@ class YamlReaderTest {
     assertTrue(finding.message().startsWith("more than 200000 values"), finding.message());
 
     assertError("f:200000:3", "more than 200000 values", "- a\n".repeat(300_000));
-    finding = onlyError("{" + manyKeys(100_001) + "}");
+    finding = onlyError("{" + generateMapEntries(100_001) + "}");
     assertTrue(finding.message().startsWith("more than 200000 values"), finding.message());
   }
 
-  private static String manyKeys(int count) {
+  private static String generateMapEntries(int count) {
     StringBuilder keys = new StringBuilder();
     for (int i = 0; i < count; i++) {
       keys.append("k").append(i).append(": v,");
@@ -311,7 +311,7 @@ class YamlReaderTest {
   @Property(tries = 2_000)
   void arbitraryInputYieldsNodesOrFindings(@ForAll("texts") String text) {
     Findings findings = new Findings();
-    List<YamlNode> documents = YamlReader.readAll("f", text, YamlLimits.LANGUAGE, findings);
+    List<YamlNode> documents = YamlReader.readAll("f", text, YamlLimits.KAFKA_YAML, findings);
     for (Finding finding : findings.sorted()) {
       int line = finding.place().line();
       assertTrue(line >= 0
@@ -323,13 +323,13 @@ class YamlReaderTest {
       assertTrue(
           !finding.message().isEmpty() && finding.message().indexOf('\n') < 0, finding.message());
     }
-    documents.forEach(YamlReaderTest::assertPointersLeadBack);
+    documents.forEach(YamlReaderTest::assertPointersResolveToTheirNodes);
   }
 
   @Property(tries = 2_000)
   void matchesSnakeYamlComposer(@ForAll("texts") String text) {
     Findings findings = new Findings();
-    List<YamlNode> documents = YamlReader.readAll("f", text, YamlLimits.LANGUAGE, findings);
+    List<YamlNode> documents = YamlReader.readAll("f", text, YamlLimits.KAFKA_YAML, findings);
     // Skip inputs with tabs, because SnakeYAML rejects tabs between tokens.
     if (findings.hasErrors() || text.indexOf('\t') >= 0) {
       return;
@@ -364,9 +364,9 @@ class YamlReaderTest {
 
   private static String randomMutation(Random random) {
     if (random.nextInt(4) == 0) {
-      return NastyTexts.randomText(random)
-          + NastyTexts.randomText(random)
-          + NastyTexts.randomText(random);
+      return EdgeCaseStrings.randomText(random)
+          + EdgeCaseStrings.randomText(random)
+          + EdgeCaseStrings.randomText(random);
     }
     StringBuilder text = new StringBuilder(SEED);
     for (int i = random.nextInt(4); i >= 0; i--) {
@@ -374,9 +374,9 @@ class YamlReaderTest {
       int to = Math.min(text.length(), from + random.nextInt(6));
       switch (random.nextInt(4)) {
         case 0 -> text.delete(from, to);
-        case 1 -> text.insert(from, NastyTexts.randomText(random));
+        case 1 -> text.insert(from, EdgeCaseStrings.randomText(random));
         case 2 -> text.insert(from, text.substring(from, to));
-        default -> text.replace(from, to, NastyTexts.randomText(random));
+        default -> text.replace(from, to, EdgeCaseStrings.randomText(random));
       }
     }
     // Drop unpaired surrogates left by mutation, which decoded text never contains.
@@ -387,11 +387,11 @@ class YamlReaderTest {
         .toString();
   }
 
-  private static void assertPointersLeadBack(YamlNode root) {
-    visit(root, root);
+  private static void assertPointersResolveToTheirNodes(YamlNode root) {
+    assertPointersResolve(root, root);
   }
 
-  private static void visit(YamlNode root, YamlNode node) {
+  private static void assertPointersResolve(YamlNode root, YamlNode node) {
     YamlNode found = root;
     String pointer = node.pointer();
     if (!pointer.isEmpty()) {
@@ -404,9 +404,9 @@ class YamlReaderTest {
     }
     assertEquals(node, found, pointer);
     if (node instanceof YamlMap map) {
-      map.entries().forEach(entry -> visit(root, entry.value()));
+      map.entries().forEach(entry -> assertPointersResolve(root, entry.value()));
     } else if (node instanceof YamlList list) {
-      list.items().forEach(item -> visit(root, item));
+      list.items().forEach(item -> assertPointersResolve(root, item));
     }
   }
 
@@ -425,12 +425,12 @@ class YamlReaderTest {
     if (node instanceof MappingNode map) {
       Map<String, Object> shape = new TreeMap<>();
       map.getValue().stream()
-          .filter(tuple -> !isMerge(tuple.getKeyNode()))
+          .filter(tuple -> !isMergeKey(tuple.getKeyNode()))
           .forEach(tuple -> shape.put(
               ((ScalarNode) tuple.getKeyNode()).getValue(), toPlainTree(tuple.getValueNode())));
       map.getValue().stream()
-          .filter(tuple -> isMerge(tuple.getKeyNode()))
-          .forEach(tuple -> merge(tuple.getValueNode(), shape));
+          .filter(tuple -> isMergeKey(tuple.getKeyNode()))
+          .forEach(tuple -> applyMergeKey(tuple.getValueNode(), shape));
       return shape;
     }
     return node instanceof SequenceNode list
@@ -438,16 +438,16 @@ class YamlReaderTest {
         : ((ScalarNode) node).getValue();
   }
 
-  private static boolean isMerge(Node key) {
+  private static boolean isMergeKey(Node key) {
     return key instanceof ScalarNode scalar
         && scalar.isPlain()
         && scalar.getValue().equals("<<");
   }
 
   @SuppressWarnings("unchecked") // safe, because a mapping node becomes a map
-  private static void merge(Node source, Map<String, Object> into) {
+  private static void applyMergeKey(Node source, Map<String, Object> into) {
     if (source instanceof SequenceNode list) {
-      list.getValue().forEach(item -> merge(item, into));
+      list.getValue().forEach(item -> applyMergeKey(item, into));
     } else {
       ((Map<String, Object>) toPlainTree(source)).forEach(into::putIfAbsent);
     }
@@ -463,7 +463,7 @@ class YamlReaderTest {
       for (String around : List.of("%s", "a: %s", "&%s b", "- *%s", "!%s a", "%%%s", "\"\\%s\"")) {
         Findings findings = new Findings();
         YamlReader.readAll(
-            "a", around.formatted(Character.toString(c)), YamlLimits.LANGUAGE, findings);
+            "a", around.formatted(Character.toString(c)), YamlLimits.KAFKA_YAML, findings);
         for (Finding finding : findings.sorted()) {
           assertTrue(
               finding.message().chars().noneMatch(Character::isISOControl), finding.message());
@@ -507,13 +507,13 @@ class YamlReaderTest {
 
   private static YamlMap parseMap(String text) {
     Findings findings = new Findings();
-    return (YamlMap) YamlReader.readOne("f", text, YamlLimits.LANGUAGE, findings)
+    return (YamlMap) YamlReader.readSingleDocument("f", text, YamlLimits.KAFKA_YAML, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
   }
 
   private static Optional<Finding> findParseError(String text) {
     Findings findings = new Findings();
-    Optional<YamlNode> node = YamlReader.readOne("f", text, YamlLimits.LANGUAGE, findings);
+    Optional<YamlNode> node = YamlReader.readSingleDocument("f", text, YamlLimits.KAFKA_YAML, findings);
     assertEquals(node.isEmpty(), findings.hasErrors());
     assertTrue(findings.sorted().size() <= 1);
     return findings.sorted().stream().findFirst();

@@ -36,8 +36,8 @@ class YamlSourceTest {
   void stripsOnlyLeadingByteOrderMark() throws IOException {
     assertEquals(
         Optional.of("a: \u00E9\uD83D\uDE00\r\n\uFEFF"),
-        read("\uFEFFa: \u00E9\uD83D\uDE00\r\n\uFEFF".getBytes(StandardCharsets.UTF_8)));
-    assertEquals(Optional.of(""), read(new byte[0]));
+        writeAndRead("\uFEFFa: \u00E9\uD83D\uDE00\r\n\uFEFF".getBytes(StandardCharsets.UTF_8)));
+    assertEquals(Optional.of(""), writeAndRead(new byte[0]));
     assertEquals(List.of(), messages());
   }
 
@@ -46,11 +46,11 @@ class YamlSourceTest {
     for (var charset : List.of(StandardCharsets.UTF_16BE, StandardCharsets.UTF_16LE)) {
       assertEquals(
           Optional.of("a: \u00E9\uD83D\uDE00\r\n"),
-          read("\uFEFFa: \u00E9\uD83D\uDE00\r\n".getBytes(charset)));
+          writeAndRead("\uFEFFa: \u00E9\uD83D\uDE00\r\n".getBytes(charset)));
     }
     assertEquals(List.of(), messages());
     byte[] half = "\uFEFFa: 1\nb".getBytes(StandardCharsets.UTF_16LE);
-    assertEquals(Optional.empty(), read(Arrays.copyOf(half, half.length - 1)));
+    assertEquals(Optional.empty(), writeAndRead(Arrays.copyOf(half, half.length - 1)));
     assertEquals(
         List.of("kafka.yaml:2:1: error KK0013 unreadable-input: the byte 0x62 here is not UTF-16"),
         messages());
@@ -60,9 +60,9 @@ class YamlSourceTest {
   void reportsFirstInvalidUtf8Byte() throws IOException {
     assertEquals(
         Optional.empty(),
-        read("a: 1\nb: \u00E9\uD83D\uDE00\u00FC".getBytes(StandardCharsets.UTF_8), 1));
+        writeAndRead("a: 1\nb: \u00E9\uD83D\uDE00\u00FC".getBytes(StandardCharsets.UTF_8), 1));
     assertEquals(
-        Optional.empty(), read("na\u00EFve: 1\n".getBytes(StandardCharsets.ISO_8859_1), 0));
+        Optional.empty(), writeAndRead("na\u00EFve: 1\n".getBytes(StandardCharsets.ISO_8859_1), 0));
     assertEquals(
         List.of(
             "kafka.yaml:1:3: error KK0013 unreadable-input: the byte 0xEF here is not UTF-8",
@@ -74,12 +74,12 @@ class YamlSourceTest {
   void enforcesSizeLimitInAnyLocale() throws IOException {
     byte[] most = new byte[1 << 20];
     Arrays.fill(most, (byte) 'x');
-    assertTrue(read(most).isPresent());
+    assertTrue(writeAndRead(most).isPresent());
     Locale before = Locale.getDefault();
     try {
       Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-      assertEquals(Optional.empty(), read(Arrays.copyOf(most, (1 << 20) + 1)));
-      assertEquals(Optional.empty(), read(new byte[10 << 20]));
+      assertEquals(Optional.empty(), writeAndRead(Arrays.copyOf(most, (1 << 20) + 1)));
+      assertEquals(Optional.empty(), writeAndRead(new byte[10 << 20]));
     } finally {
       Locale.setDefault(before);
     }
@@ -96,7 +96,7 @@ class YamlSourceTest {
     for (String name : List.of("absent", "dir", "loop")) {
       assertEquals(
           Optional.empty(),
-          YamlSource.read(directory.resolve(name), name, YamlLimits.LANGUAGE, findings));
+          YamlSource.read(directory.resolve(name), name, YamlLimits.KAFKA_YAML, findings));
     }
     List<String> messages = messages();
     assertEquals("absent: error KK0013 unreadable-input: there is no such file", messages.get(0));
@@ -129,7 +129,7 @@ class YamlSourceTest {
   }
 
   @Property(tries = 4_000)
-  void arbitraryBytesYieldTextOrOneFinding(@ForAll Mark mark, @ForAll byte[] rest) {
+  void arbitraryBytesYieldTextOrOneFinding(@ForAll ByteOrderMark mark, @ForAll byte[] rest) {
     byte[] bytes = Arrays.copyOf(mark.bytes, mark.bytes.length + rest.length);
     System.arraycopy(rest, 0, bytes, mark.bytes.length, rest.length);
     Findings found = new Findings();
@@ -137,14 +137,14 @@ class YamlSourceTest {
     assertEquals(text.isPresent() ? 0 : 1, found.sorted().size());
     text.ifPresent(decoded -> {
       // The random bytes may themselves start with a byte order mark.
-      Mark first = mark == Mark.NONE ? Mark.of(rest) : mark;
+      ByteOrderMark first = mark == ByteOrderMark.NONE ? ByteOrderMark.detect(rest) : mark;
       byte[] again = decoded.getBytes(first.charset);
       assertArrayEquals(Arrays.copyOfRange(bytes, first.bytes.length, bytes.length), again);
     });
   }
 
   /** The supported byte order marks. */
-  private enum Mark {
+  private enum ByteOrderMark {
     NONE(StandardCharsets.UTF_8, ""),
     UTF_8(StandardCharsets.UTF_8, "\uFEFF"),
     UTF_16BE(StandardCharsets.UTF_16BE, "\uFEFF"),
@@ -153,12 +153,12 @@ class YamlSourceTest {
     private final Charset charset;
     private final byte[] bytes;
 
-    Mark(Charset charset, String mark) {
+    ByteOrderMark(Charset charset, String mark) {
       this.charset = charset;
       this.bytes = mark.getBytes(charset);
     }
 
-    private static Mark of(byte[] file) {
+    private static ByteOrderMark detect(byte[] file) {
       return Stream.of(UTF_8, UTF_16BE, UTF_16LE)
           .filter(mark -> Arrays.equals(mark.bytes, Arrays.copyOf(file, mark.bytes.length)))
           .findFirst()
@@ -166,14 +166,14 @@ class YamlSourceTest {
     }
   }
 
-  private Optional<String> read(byte[] bytes) throws IOException {
-    return read(bytes, 0);
+  private Optional<String> writeAndRead(byte[] bytes) throws IOException {
+    return writeAndRead(bytes, 0);
   }
 
-  private Optional<String> read(byte[] bytes, int bytesToDrop) throws IOException {
+  private Optional<String> writeAndRead(byte[] bytes, int bytesToDrop) throws IOException {
     Path file = directory.resolve("kafka.yaml");
     Files.write(file, Arrays.copyOf(bytes, bytes.length - bytesToDrop));
-    return YamlSource.read(file, "kafka.yaml", YamlLimits.LANGUAGE, findings);
+    return YamlSource.read(file, "kafka.yaml", YamlLimits.KAFKA_YAML, findings);
   }
 
   private List<String> messages() {

@@ -203,7 +203,7 @@ class YamlWriterTest {
     Map<String, Object> tree = map("a", map(key, map("b", "c\nd\n"), "e", 1));
     String text = YamlWriter.write(tree);
     assertEquals("a:\n  ? " + key + "\n  :\n    b: |\n      c\n      d\n  e: 1\n", text);
-    assertEquals(tree, load(text));
+    assertEquals(tree, parseWithSnakeYaml(text));
   }
 
   @Test
@@ -270,7 +270,7 @@ class YamlWriterTest {
   void roundTripsThroughYamlReader(@ForAll("trees") Object tree) {
     String text = YamlWriter.write(tree);
     Findings findings = new Findings();
-    YamlNode node = YamlReader.readOne("f", text, YamlLimits.MANIFESTS, findings)
+    YamlNode node = YamlReader.readSingleDocument("f", text, YamlLimits.MANIFESTS, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted() + "\n" + text));
     assertEquals(toStringTree(tree), toStringTree(node), text);
   }
@@ -278,7 +278,7 @@ class YamlWriterTest {
   @Property(tries = 1_000)
   void roundTripsThroughYaml11Parser(@ForAll("trees") Object tree) {
     String text = YamlWriter.write(tree);
-    assertEquals(tree, load(text), text);
+    assertEquals(tree, parseWithSnakeYaml(text), text);
   }
 
   @Property(tries = 1_000)
@@ -289,14 +289,14 @@ class YamlWriterTest {
     if (!text.contains("|+")) {
       text.lines().forEach(line -> assertEquals(line.stripTrailing(), line));
     }
-    assertEquals(text, YamlWriter.write(load(text)));
+    assertEquals(text, YamlWriter.write(parseWithSnakeYaml(text)));
   }
 
   @Test
   void trickyStringsRoundTripThroughYaml11() {
     Map<String, Object> tree = new LinkedHashMap<>();
-    NastyTexts.ALL.forEach(text -> tree.put(text, List.of(text, map(text, text))));
-    assertEquals(tree, load(YamlWriter.write(tree)));
+    EdgeCaseStrings.ALL.forEach(text -> tree.put(text, List.of(text, map(text, text))));
+    assertEquals(tree, parseWithSnakeYaml(YamlWriter.write(tree)));
   }
 
   @Provide
@@ -314,7 +314,7 @@ class YamlWriterTest {
       case 2, 3 -> {
         Map<String, Object> map = new LinkedHashMap<>();
         IntStream.range(0, random.nextInt(4))
-            .forEach(i -> map.put(NastyTexts.randomText(random), randomTree(random, depth - 1)));
+            .forEach(i -> map.put(EdgeCaseStrings.randomText(random), randomTree(random, depth - 1)));
         return map;
       }
       case 4 -> {
@@ -327,7 +327,7 @@ class YamlWriterTest {
         return Math.scalb(random.nextGaussian() + 0.1, random.nextInt(2_000) - 1_000);
       }
       default -> {
-        return NastyTexts.randomText(random);
+        return EdgeCaseStrings.randomText(random);
       }
     }
   }
@@ -335,7 +335,7 @@ class YamlWriterTest {
   /**
    * Parses with SnakeYAML's YAML 1.1 resolver, which converts unquoted scalars to implicit types.
    */
-  private static Object load(String text) {
+  private static Object parseWithSnakeYaml(String text) {
     LoaderOptions options = new LoaderOptions();
     options.setNestingDepthLimit(1_000);
     options.setAllowDuplicateKeys(false);

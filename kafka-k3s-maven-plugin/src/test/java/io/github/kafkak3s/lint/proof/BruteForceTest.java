@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.proof;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.EnumMap;
 import java.util.Map;
 import net.jqwik.api.ForAll;
@@ -22,17 +22,17 @@ class BruteForceTest {
   void modelMatchesBruteForce(@ForAll long seed) {
     RandomCluster cluster = new RandomCluster(seed, true);
     assertEquals(
-        cluster.bruteForce(), failureSizes(cluster.computeWithFailureModel()), cluster::toString);
+        cluster.computeByBruteForce(), failureSizes(cluster.computeWithFailureModel()), cluster::toString);
   }
 
   /** If the hosts are unknown, every computed result must hold for any number of hosts. */
   @Property(tries = 80)
   void resultHoldsForAnyHostCountWhenHostsAreUnknown(@ForAll long seed) {
     RandomCluster cluster = new RandomCluster(seed, false);
-    Map<Promise, Map<Failure, Integer>> said = failureSizes(cluster.computeWithFailureModel());
+    Map<Capability, Map<FailureType, Integer>> said = failureSizes(cluster.computeWithFailureModel());
     for (int hosts = 1; hosts <= MAX_HOSTS; hosts++) {
-      Map<Promise, Map<Failure, Integer>> tried = cluster.bruteForceOn(hosts);
-      for (Promise promise : Promise.values()) {
+      Map<Capability, Map<FailureType, Integer>> tried = cluster.computeByBruteForceOnHosts(hosts);
+      for (Capability promise : Capability.values()) {
         tried
             .get(promise)
             .forEach((failure, size) -> assertTrue(
@@ -42,11 +42,11 @@ class BruteForceTest {
     }
   }
 
-  private static Map<Promise, Map<Failure, Integer>> failureSizes(
-      Map<Promise, Map<Failure, MinimalFailure>> breaks) {
-    Map<Promise, Map<Failure, Integer>> sizes = new EnumMap<>(Promise.class);
+  private static Map<Capability, Map<FailureType, Integer>> failureSizes(
+      Map<Capability, Map<FailureType, MinimalFailure>> breaks) {
+    Map<Capability, Map<FailureType, Integer>> sizes = new EnumMap<>(Capability.class);
     breaks.forEach((promise, found) -> {
-      Map<Failure, Integer> each = new EnumMap<>(Failure.class);
+      Map<FailureType, Integer> each = new EnumMap<>(FailureType.class);
       found.forEach((failure, smallest) -> each.put(failure, smallest.size()));
       sizes.put(promise, each);
     });

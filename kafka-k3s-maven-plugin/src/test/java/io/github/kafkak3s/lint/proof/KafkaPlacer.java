@@ -28,13 +28,13 @@ final class KafkaPlacer {
     PlacementSpec spec = new PlacementSpec(0, partitions, (short) factor);
     SortedSet<Integer> sets = new TreeSet<>();
     for (PartitionAssignment partition :
-        new StripedReplicaPlacer(random).place(spec, new Brokers(racks)).assignments()) {
+        new StripedReplicaPlacer(random).place(spec, new StubClusterDescriber(racks)).assignments()) {
       sets.add(partition.replicas().stream().mapToInt(broker -> 1 << broker).sum());
     }
     return sets;
   }
 
-  private record Brokers(List<Optional<String>> racks) implements ClusterDescriber {
+  private record StubClusterDescriber(List<Optional<String>> racks) implements ClusterDescriber {
     @Override
     public Iterator<UsableBroker> usableBrokers() {
       List<UsableBroker> brokers = new ArrayList<>();

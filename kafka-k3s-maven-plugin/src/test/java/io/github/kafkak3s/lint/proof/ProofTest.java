@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.lint.report.ProofText;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import io.github.kafkak3s.manifests.KubernetesNode;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -28,11 +28,11 @@ import org.junit.jupiter.api.Test;
  */
 class ProofTest {
   private static final OptionCatalogues CATALOGUES = new OptionCatalogues();
-  private static final String HOST = "kubernetes.io/hostname";
+  private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
   private static final String ZONE = "topology.kubernetes.io/zone";
 
   /** Builds the manifests of one or more Kafka StatefulSets. */
-  private static final class Manifests {
+  private static final class ManifestBuilder {
     private final Map<String, String> texts = new TreeMap<>();
     private final List<String> voters = new ArrayList<>();
     private String podSpec = "";
@@ -40,23 +40,23 @@ class ProofTest {
     private String options = "";
 
     /** Sets extra pod spec fields for subsequently added StatefulSets. */
-    Manifests withPodSpec(String text) {
+    ManifestBuilder withPodSpec(String text) {
       podSpec = text.indent(6);
       return this;
     }
 
     /** Sets extra spec fields for subsequently added StatefulSets. */
-    Manifests withStatefulSetSpec(String text) {
+    ManifestBuilder withStatefulSetSpec(String text) {
       spec = text.indent(2);
       return this;
     }
 
-    Manifests options(String text) {
+    ManifestBuilder withKafkaOptions(String text) {
       options = text;
       return this;
     }
 
-    Manifests withAntiAffinity(String key) {
+    ManifestBuilder withAntiAffinity(String key) {
       return withPodSpec("""
           affinity:
             podAntiAffinity:
@@ -65,7 +65,7 @@ class ProofTest {
           """.formatted(key));
     }
 
-    Manifests addStatefulSet(String name, int replicas, int first, String roles) {
+    ManifestBuilder addStatefulSet(String name, int replicas, int first, String roles) {
       for (int i = 0; i < replicas && roles.contains("controller"); i++) {
         voters.add((first + i) + "@" + name + "-" + i + ":9093");
       }
@@ -101,7 +101,7 @@ class ProofTest {
       return this;
     }
 
-    Manifests addDisruptionBudget(String name, String selector, String budgetField) {
+    ManifestBuilder addDisruptionBudget(String name, String selector, String budgetField) {
       texts.put(name + ".yaml", """
           apiVersion: policy/v1
           kind: PodDisruptionBudget
@@ -112,7 +112,7 @@ class ProofTest {
     }
 
     /** Adds a Job that creates a topic with a script from a ConfigMap. */
-    Manifests addTopicJob(String options) {
+    ManifestBuilder addTopicJob(String options) {
       texts.put("topics.yaml", """
           apiVersion: batch/v1
           kind: Job
@@ -137,7 +137,7 @@ class ProofTest {
     }
 
     /** Adds the provisioner's desired state, as generated from kafka.yaml, with one topic. */
-    Manifests addDeclaredTopic(String options) {
+    ManifestBuilder addDeclaredTopic(String options) {
       texts.put("provision.yaml", """
           apiVersion: v1
           kind: ConfigMap
@@ -150,7 +150,7 @@ class ProofTest {
       return this;
     }
 
-    Manifests kustomization(String fields) {
+    ManifestBuilder withKustomization(String fields) {
       texts.put("kustomization.yaml", fields);
       return this;
     }
@@ -189,11 +189,11 @@ class ProofTest {
     }
   }
 
-  private static Manifests manifests() {
-    return new Manifests();
+  private static ManifestBuilder manifests() {
+    return new ManifestBuilder();
   }
 
-  private static Manifests threeCombinedNodes() {
+  private static ManifestBuilder threeCombinedNodes() {
     return manifests().addStatefulSet("k", 3, 0, "broker,controller");
   }
 
@@ -202,9 +202,9 @@ class ProofTest {
    * column is "no" if the guarantee is broken without any failure, and "?" if the result is
    * unknown.
    */
-  private static String toleranceRow(Proof proof, Promise promise) {
+  private static String toleranceRow(Proof proof, Capability promise) {
     assertEquals("", proof.unprovableReason());
-    return java.util.Arrays.stream(Failure.values())
+    return java.util.Arrays.stream(FailureType.values())
         .map(
             failure -> Optional.ofNullable(proof.smallestFailures().get(promise).get(failure))
                 .map(each -> each.size() == 0 ? "no" : Integer.toString(each.toleratedFailures()))
@@ -216,15 +216,15 @@ class ProofTest {
   void usesReplicationFactorOfTopicsCreatedByScripts() {
     assertEquals(
         "1 ? ? 0 ?",
-        toleranceRow(threeCombinedNodes().addTopicJob("--partitions 6").proof(), Promise.WRITES));
+        toleranceRow(threeCombinedNodes().addTopicJob("--partitions 6").proof(), Capability.WRITES));
     assertEquals(
         "0 0 ? no no",
         toleranceRow(
-            threeCombinedNodes().addTopicJob("--replication-factor 1").proof(), Promise.WRITES));
+            threeCombinedNodes().addTopicJob("--replication-factor 1").proof(), Capability.WRITES));
     assertEquals(
         "1 ? ? 0 ?",
         toleranceRow(
-            threeCombinedNodes().addTopicJob("--replication-factor=9").proof(), Promise.WRITES),
+            threeCombinedNodes().addTopicJob("--replication-factor=9").proof(), Capability.WRITES),
         "Kafka cannot create this topic");
   }
 
@@ -233,43 +233,43 @@ class ProofTest {
     assertEquals(
         "1 ? ? 0 ?",
         toleranceRow(
-            threeCombinedNodes().addDeclaredTopic("partitions=6").proof(), Promise.WRITES));
+            threeCombinedNodes().addDeclaredTopic("partitions=6").proof(), Capability.WRITES));
     assertEquals(
         "0 0 ? no no",
-        toleranceRow(threeCombinedNodes().addDeclaredTopic("replicas=1").proof(), Promise.WRITES));
+        toleranceRow(threeCombinedNodes().addDeclaredTopic("replicas=1").proof(), Capability.WRITES));
     assertEquals(
         "0 0 ? no no",
         toleranceRow(
             threeCombinedNodes()
                 .addDeclaredTopic("partitions=6 min.insync.replicas=3")
                 .proof(),
-            Promise.WRITES),
+            Capability.WRITES),
         "uses the default replication factor");
   }
 
   @Test
   void podsWithoutAntiAffinityMayFailTogether() {
-    assertEquals("1 ? ? 0 ?", toleranceRow(threeCombinedNodes().proof(), Promise.WRITES));
-    assertEquals("1 0 ? 0 no", toleranceRow(threeCombinedNodes().proofOnHosts(3), Promise.WRITES));
+    assertEquals("1 ? ? 0 ?", toleranceRow(threeCombinedNodes().proof(), Capability.WRITES));
+    assertEquals("1 0 ? 0 no", toleranceRow(threeCombinedNodes().proofOnHosts(3), Capability.WRITES));
     assertEquals(
         "1 1 ? 0 0",
         toleranceRow(
             manifests()
-                .withAntiAffinity(HOST)
+                .withAntiAffinity(HOSTNAME_LABEL)
                 .addStatefulSet("k", 3, 0, "broker,controller")
                 .proof(),
-            Promise.WRITES));
+            Capability.WRITES));
   }
 
   @Test
   void writesAndQuorumAreUnknownWhenControllersAreOutsideBundle() {
-    Manifests half =
+    ManifestBuilder half =
         manifests().addStatefulSet("b", 3, 100, "broker").addStatefulSet("c", 3, 0, "controller");
     half.texts.remove("c.yaml");
     for (String version : List.of("4.0.0", "4.1.0")) {
       half.texts.computeIfPresent(
           "b.yaml", (name, text) -> text.replaceAll("kafka:4[0-9.]+", "kafka:" + version));
-      for (Promise promise : List.of(Promise.WRITES, Promise.CONTROL)) {
+      for (Capability promise : List.of(Capability.WRITES, Capability.CONTROL)) {
         assertTrue(toleranceRow(half.proof(), promise).startsWith("?"), version + " " + promise);
       }
     }
@@ -278,17 +278,17 @@ class ProofTest {
   @Test
   void minIsrOfRunningClusterOverridesBundle() {
     assertTrue(
-        toleranceRow(threeCombinedNodes().proof(LintContext.NONE.withMinIsr(3)), Promise.WRITES)
+        toleranceRow(threeCombinedNodes().proof(LintContext.NONE.withMinIsr(3)), Capability.WRITES)
             .startsWith("0 "));
-    assertTrue(toleranceRow(threeCombinedNodes().proof(), Promise.WRITES).startsWith("1 "));
+    assertTrue(toleranceRow(threeCombinedNodes().proof(), Capability.WRITES).startsWith("1 "));
   }
 
   @Test
   void nodeToleranceIsUnknownWithTooFewHosts() {
-    Manifests apart =
-        manifests().withAntiAffinity(HOST).addStatefulSet("k", 3, 0, "broker,controller");
-    assertEquals("1 1 ? 0 0", toleranceRow(apart.proofOnHosts(3), Promise.CONTROL));
-    assertEquals("1 ? ? 0 ?", toleranceRow(apart.proofOnHosts(2), Promise.CONTROL));
+    ManifestBuilder apart =
+        manifests().withAntiAffinity(HOSTNAME_LABEL).addStatefulSet("k", 3, 0, "broker,controller");
+    assertEquals("1 1 ? 0 0", toleranceRow(apart.proofOnHosts(3), Capability.CONTROL));
+    assertEquals("1 ? ? 0 ?", toleranceRow(apart.proofOnHosts(2), Capability.CONTROL));
   }
 
   @Test
@@ -297,32 +297,32 @@ class ProofTest {
         topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: %s, whenUnsatisfiable: %s, labelSelector: {matchLabels: {app: kafka}}}
         """;
-    Manifests hard = manifests()
-        .withPodSpec(constraint.formatted(HOST, "DoNotSchedule"))
+    ManifestBuilder hard = manifests()
+        .withPodSpec(constraint.formatted(HOSTNAME_LABEL, "DoNotSchedule"))
         .addStatefulSet("k", 3, 0, "broker,controller");
-    assertEquals("1 1 ? 0 0", toleranceRow(hard.proofOnHosts(3), Promise.CONTROL));
-    assertEquals("1 0 ? 0 no", toleranceRow(hard.proofOnHosts(2), Promise.CONTROL));
-    Manifests soft = manifests()
-        .withPodSpec(constraint.formatted(HOST, "ScheduleAnyway"))
+    assertEquals("1 1 ? 0 0", toleranceRow(hard.proofOnHosts(3), Capability.CONTROL));
+    assertEquals("1 0 ? 0 no", toleranceRow(hard.proofOnHosts(2), Capability.CONTROL));
+    ManifestBuilder soft = manifests()
+        .withPodSpec(constraint.formatted(HOSTNAME_LABEL, "ScheduleAnyway"))
         .addStatefulSet("k", 3, 0, "broker,controller");
-    assertEquals("1 0 ? 0 no", toleranceRow(soft.proofOnHosts(3), Promise.CONTROL));
-    Manifests zones = manifests()
+    assertEquals("1 0 ? 0 no", toleranceRow(soft.proofOnHosts(3), Capability.CONTROL));
+    ManifestBuilder zones = manifests()
         .withPodSpec(constraint.formatted(ZONE, "DoNotSchedule"))
         .addStatefulSet("k", 3, 0, "broker,controller");
     assertEquals(
         "1 1 1 0 0",
-        toleranceRow(zones.proofInZones("a", "b", "c"), Promise.CONTROL),
+        toleranceRow(zones.proofInZones("a", "b", "c"), Capability.CONTROL),
         "a host in each zone");
-    assertEquals("1 0 0 0 no", toleranceRow(zones.proofInZones("a", "b"), Promise.CONTROL));
+    assertEquals("1 0 0 0 no", toleranceRow(zones.proofInZones("a", "b"), Capability.CONTROL));
   }
 
   @Test
   void derivesZonesFromHostsAndNodeSelectors() {
-    Manifests apart =
-        manifests().withAntiAffinity(HOST).addStatefulSet("k", 3, 0, "broker,controller");
-    assertEquals("1 1 1 0 0", toleranceRow(apart.proofInZones("a", "b", "c"), Promise.CONTROL));
-    assertEquals("1 1 0 0 0", toleranceRow(apart.proofInZones("a", "a", "b"), Promise.CONTROL));
-    Manifests bound = manifests()
+    ManifestBuilder apart =
+        manifests().withAntiAffinity(HOSTNAME_LABEL).addStatefulSet("k", 3, 0, "broker,controller");
+    assertEquals("1 1 1 0 0", toleranceRow(apart.proofInZones("a", "b", "c"), Capability.CONTROL));
+    assertEquals("1 1 0 0 0", toleranceRow(apart.proofInZones("a", "a", "b"), Capability.CONTROL));
+    ManifestBuilder bound = manifests()
         .withPodSpec("nodeSelector: {topology.kubernetes.io/zone: a}")
         .addStatefulSet("a", 1, 0, "broker,controller")
         .withPodSpec("""
@@ -336,7 +336,7 @@ class ProofTest {
         .addStatefulSet("b", 1, 10, "broker,controller")
         .withPodSpec("nodeSelector: {kubernetes.io/hostname: k3}")
         .addStatefulSet("c", 1, 20, "broker,controller");
-    assertEquals("1 ? ? no ?", toleranceRow(bound.proof(), Promise.CONTROL));
+    assertEquals("1 ? ? no ?", toleranceRow(bound.proof(), Capability.CONTROL));
   }
 
   @Test
@@ -345,7 +345,7 @@ class ProofTest {
         .addStatefulSet("a", 1, 0, "broker,controller")
         .addStatefulSet("b", 2, 10, "broker,controller")
         .proof();
-    assertEquals("1 ? ? no ?", toleranceRow(twoSets, Promise.WRITES));
+    assertEquals("1 ? ? no ?", toleranceRow(twoSets, Capability.WRITES));
     assertTrue(
         twoSets
             .describeFailures()
@@ -359,7 +359,7 @@ class ProofTest {
                 .withStatefulSetSpec("updateStrategy: {type: OnDelete}")
                 .addStatefulSet("k", 3, 0, "broker,controller")
                 .proof(),
-            Promise.WRITES));
+            Capability.WRITES));
     assertEquals(
         "1 ? ? no ?",
         toleranceRow(
@@ -367,7 +367,7 @@ class ProofTest {
                 .withStatefulSetSpec("updateStrategy: {rollingUpdate: {maxUnavailable: 34%}}")
                 .addStatefulSet("k", 3, 0, "broker,controller")
                 .proof(),
-            Promise.WRITES));
+            Capability.WRITES));
   }
 
   @Test
@@ -378,14 +378,14 @@ class ProofTest {
             threeCombinedNodes()
                 .addDisruptionBudget("one", "app: kafka", "maxUnavailable: 1")
                 .proofOnHosts(3),
-            Promise.WRITES));
+            Capability.WRITES));
     assertEquals(
         "1 0 ? 0 0",
         toleranceRow(
             threeCombinedNodes()
                 .addDisruptionBudget("two", "app: kafka", "minAvailable: 60%")
                 .proofOnHosts(3),
-            Promise.WRITES));
+            Capability.WRITES));
     assertEquals(
         "1 0 ? 0 1",
         toleranceRow(
@@ -393,7 +393,7 @@ class ProofTest {
                 .addDisruptionBudget("one", "app: kafka", "maxUnavailable: 2")
                 .addDisruptionBudget("other", "set: k", "maxUnavailable: 2")
                 .proofOnHosts(3),
-            Promise.WRITES),
+            Capability.WRITES),
         "a pod selected by two budgets cannot be evicted");
     assertEquals(
         "a PodDisruptionBudget cannot be read",
@@ -409,27 +409,27 @@ class ProofTest {
         .addStatefulSet("b", 3, 100, "broker")
         .addStatefulSet("c", 3, 0, "controller")
         .proof();
-    assertEquals("1 ? ? 0 ?", toleranceRow(proof, Promise.CONTROL));
-    MinimalFailure reads = proof.smallestFailure(Promise.READS, Failure.POD).orElseThrow();
+    assertEquals("1 ? ? 0 ?", toleranceRow(proof, Capability.CONTROL));
+    MinimalFailure reads = proof.smallestFailure(Capability.READS, FailureType.POD).orElseThrow();
     assertEquals(3, reads.size());
   }
 
   @Test
   void usesControllerMinIsrSinceKafka41() {
-    Manifests dedicated = manifests()
+    ManifestBuilder dedicated = manifests()
         .addStatefulSet("b", 3, 100, "broker")
-        .options("- {name: KAFKA_MIN_INSYNC_REPLICAS, value: \"3\"}")
+        .withKafkaOptions("- {name: KAFKA_MIN_INSYNC_REPLICAS, value: \"3\"}")
         .addStatefulSet("c", 3, 0, "controller");
     MinimalFailure writes =
-        dedicated.proof().smallestFailure(Promise.WRITES, Failure.POD).orElseThrow();
+        dedicated.proof().smallestFailure(Capability.WRITES, FailureType.POD).orElseThrow();
     assertEquals(1, writes.size());
-    assertEquals(new Cause("default topics", 3, 3), writes.cause());
+    assertEquals(new AffectedComponent("default topics", 3, 3), writes.cause());
   }
 
   @Test
   void writesFailWhenTopicCannotBeCreated() {
     Proof proof = manifests().addStatefulSet("k", 1, 0, "broker,controller").proof();
-    assertEquals("no no no no no", toleranceRow(proof, Promise.WRITES).replace("?", "no"));
+    assertEquals("no no no no no", toleranceRow(proof, Capability.WRITES).replace("?", "no"));
     assertEquals(
         "kafka/k (1 broker, 1 controller) cannot create default topics: replication factor 3 needs as"
             + " many brokers",
@@ -437,7 +437,7 @@ class ProofTest {
   }
 
   @Test
-  void makesNoClaimWhenInputIsUnknown() {
+  void omitsResultsWhenInputIsUnknown() {
     assertEquals(
         "several nodes have the id 0",
         manifests()
@@ -448,32 +448,32 @@ class ProofTest {
     assertEquals(
         "a kustomization changes StatefulSet k",
         threeCombinedNodes()
-            .kustomization("resources: [k.yaml]\ntransformers: [x.yaml]\n")
+            .withKustomization("resources: [k.yaml]\ntransformers: [x.yaml]\n")
             .proof()
             .unprovableReason());
     Proof dynamic = manifests()
-        .options("- {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: \"\"}")
+        .withKafkaOptions("- {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: \"\"}")
         .addStatefulSet("k", 3, 0, "broker,controller")
         .proof();
-    assertEquals("? ? ? ? ?", toleranceRow(dynamic, Promise.CONTROL));
+    assertEquals("? ? ? ? ?", toleranceRow(dynamic, Capability.CONTROL));
   }
 
   @Test
   void completesProofForLargeClusters() {
     Proof large = manifests()
-        .withAntiAffinity(HOST)
+        .withAntiAffinity(HOSTNAME_LABEL)
         .addStatefulSet("c", 9, 0, "controller")
         .addStatefulSet("b", 50, 100, "broker")
         .proofOnHosts(60);
-    assertEquals("4 4 ? 3 3", toleranceRow(large, Promise.CONTROL));
-    assertEquals("1 1 ? 0 0", toleranceRow(large, Promise.WRITES));
-    Manifests singly = manifests().withAntiAffinity(HOST);
+    assertEquals("4 4 ? 3 3", toleranceRow(large, Capability.CONTROL));
+    assertEquals("1 1 ? 0 0", toleranceRow(large, Capability.WRITES));
+    ManifestBuilder singly = manifests().withAntiAffinity(HOSTNAME_LABEL);
     for (int i = 0; i < 50; i++) {
       singly.addStatefulSet("b" + i, 1, 100 + i, "broker");
     }
     for (int i = 0; i < 9; i++) {
       singly.addStatefulSet("c" + i, 1, i, "controller");
     }
-    assertEquals("1 1 ? no 0", toleranceRow(singly.proofOnHosts(60), Promise.WRITES));
+    assertEquals("1 1 ? no 0", toleranceRow(singly.proofOnHosts(60), Capability.WRITES));
   }
 }

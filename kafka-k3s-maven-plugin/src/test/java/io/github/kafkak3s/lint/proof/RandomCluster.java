@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.proof;
 
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -34,7 +34,7 @@ final class RandomCluster {
   private final boolean[][] zoneConflicts;
   private final int[] hostCap;
   private final boolean isErased;
-  private final List<Topics> topics = new ArrayList<>();
+  private final List<TopicGroup> topics = new ArrayList<>();
 
   RandomCluster(long seed, boolean isKnown) {
     this.random = new Random(seed);
@@ -73,8 +73,8 @@ final class RandomCluster {
     this.isErased = random.nextBoolean();
     int kindsOfTopics = 1 + random.nextInt(2);
     for (int i = 0; i < kindsOfTopics; i++) {
-      int factor = 1 + random.nextInt(brokers() + (random.nextInt(20) == 0 ? 1 : 0));
-      topics.add(new Topics("topics " + i, factor, 1 + random.nextInt(factor + 1)));
+      int factor = 1 + random.nextInt(countBrokers() + (random.nextInt(20) == 0 ? 1 : 0));
+      topics.add(new TopicGroup("topics " + i, factor, 1 + random.nextInt(factor + 1)));
     }
   }
 
@@ -89,17 +89,17 @@ final class RandomCluster {
     return relation;
   }
 
-  private int brokers() {
+  private int countBrokers() {
     return (int)
         pods.stream().filter(pod -> makers.get(pod.workloadIndex()).isBroker()).count();
   }
 
-  private int usedZones() {
+  private int countUsedZones() {
     return zoneOfHost.stream().mapToInt(zone -> zone + 1).max().orElse(0);
   }
 
   /** Returns the minimal failures that the failure model computes for this cluster. */
-  Map<Promise, Map<Failure, MinimalFailure>> computeWithFailureModel() {
+  Map<Capability, Map<FailureType, MinimalFailure>> computeWithFailureModel() {
     Map<Pod, List<String>> alike = new LinkedHashMap<>();
     pods.forEach(pod -> alike
         .computeIfAbsent(new Pod("", pod.workloadIndex(), pod.rack()), key -> new ArrayList<>())
@@ -147,7 +147,7 @@ final class RandomCluster {
     long[] runsOn = new long[podGroups.size()];
     long[] byHost = new long[podGroups.size()];
     long[] byZone = new long[podGroups.size()];
-    List<Topology.Cap> caps = new ArrayList<>();
+    List<Topology.PodLimit> caps = new ArrayList<>();
     for (int kind = 0; kind < podGroups.size(); kind++) {
       int maker = podGroups.get(kind).workload();
       for (int i = 0; i < hosts.size(); i++) {
@@ -161,28 +161,28 @@ final class RandomCluster {
         byZone[kind] |= zoneConflicts[maker][others] ? 1L << other : 0;
         same |= others == maker ? 1L << other : 0;
       }
-      caps.add(new Topology.Cap(same, hostCap[maker]));
+      caps.add(new Topology.PodLimit(same, hostCap[maker]));
     }
-    List<String> names = java.util.stream.IntStream.range(0, usedZones())
+    List<String> names = java.util.stream.IntStream.range(0, countUsedZones())
         .mapToObj(zone -> "z" + zone)
         .toList();
     return new Topology(hosts, names, isKnown, runsOn, byHost, byZone, caps, List.of());
   }
 
   /** Finds the minimal failures by brute force, on the cluster's known hosts. */
-  Map<Promise, Map<Failure, Integer>> bruteForce() {
-    return bruteForce(zoneOfHost);
+  Map<Capability, Map<FailureType, Integer>> computeByBruteForce() {
+    return computeByBruteForce(zoneOfHost);
   }
 
   /** Finds the minimal failures by brute force, on the given number of hosts. */
-  Map<Promise, Map<Failure, Integer>> bruteForceOn(int hosts) {
-    return bruteForce(java.util.Collections.nCopies(hosts, -1));
+  Map<Capability, Map<FailureType, Integer>> computeByBruteForceOnHosts(int hosts) {
+    return computeByBruteForce(java.util.Collections.nCopies(hosts, -1));
   }
 
-  private Map<Promise, Map<Failure, Integer>> bruteForce(List<Integer> zonesOfHosts) {
+  private Map<Capability, Map<FailureType, Integer>> computeByBruteForce(List<Integer> zonesOfHosts) {
     List<Boolean> isBroker =
         pods.stream().map(pod -> makers.get(pod.workloadIndex()).isBroker()).toList();
-    List<BruteForce.Topic> placed = new ArrayList<>();
+    List<BruteForceProver.Topic> placed = new ArrayList<>();
     List<Optional<String>> racks = new ArrayList<>();
     List<Integer> podOfBroker = new ArrayList<>();
     for (int pod = 0; pod < pods.size(); pod++) {
@@ -191,7 +191,7 @@ final class RandomCluster {
         podOfBroker.add(pod);
       }
     }
-    for (Topics each : topics) {
+    for (TopicGroup each : topics) {
       Set<Integer> sets = new LinkedHashSet<>();
       if (each.replicas() <= racks.size()) {
         for (int set : KafkaPlacer.placeReplicas(racks, each.replicas(), PARTITIONS, random)) {
@@ -202,9 +202,9 @@ final class RandomCluster {
           sets.add(bits);
         }
       }
-      placed.add(new BruteForce.Topic(each.minIsr(), sets));
+      placed.add(new BruteForceProver.Topic(each.minIsr(), sets));
     }
-    return new BruteForce(
+    return new BruteForceProver(
             toBitMask(pods.stream()
                 .map(pod -> makers.get(pod.workloadIndex()).isVoter())
                 .toList()),
@@ -214,7 +214,7 @@ final class RandomCluster {
                 .toList()),
             placed,
             isErased)
-        .findSmallestFailures(possibleRollingRestarts(), assignments(zonesOfHosts), zonesOfHosts);
+        .findSmallestFailures(possibleRollingRestarts(), validAssignments(zonesOfHosts), zonesOfHosts);
   }
 
   private static int toBitMask(List<Boolean> flags) {
@@ -253,28 +253,28 @@ final class RandomCluster {
   }
 
   /** Returns every valid assignment of pods to hosts, with the pods that a drain may evict. */
-  private List<BruteForce.Assignment> assignments(List<Integer> zonesOfHosts) {
-    List<BruteForce.Assignment> found = new ArrayList<>();
-    place(0, new int[zonesOfHosts.size()], zonesOfHosts, found);
+  private List<BruteForceProver.PodAssignment> validAssignments(List<Integer> zonesOfHosts) {
+    List<BruteForceProver.PodAssignment> found = new ArrayList<>();
+    collectAssignments(0, new int[zonesOfHosts.size()], zonesOfHosts, found);
     return found;
   }
 
-  private void place(
-      int pod, int[] podsByHost, List<Integer> zonesOfHosts, List<BruteForce.Assignment> found) {
+  private void collectAssignments(
+      int pod, int[] podsByHost, List<Integer> zonesOfHosts, List<BruteForceProver.PodAssignment> found) {
     if (pod == pods.size()) {
-      found.add(new BruteForce.Assignment(podsByHost.clone(), possibleEvictions(podsByHost)));
+      found.add(new BruteForceProver.PodAssignment(podsByHost.clone(), possibleEvictions(podsByHost)));
       return;
     }
     for (int host = 0; host < podsByHost.length; host++) {
-      if (mayRun(pod, host, podsByHost, zonesOfHosts)) {
+      if (mayRunOnHost(pod, host, podsByHost, zonesOfHosts)) {
         podsByHost[host] |= 1 << pod;
-        place(pod + 1, podsByHost, zonesOfHosts, found);
+        collectAssignments(pod + 1, podsByHost, zonesOfHosts, found);
         podsByHost[host] &= ~(1 << pod);
       }
     }
   }
 
-  private boolean mayRun(int pod, int host, int[] podsByHost, List<Integer> zonesOfHosts) {
+  private boolean mayRunOnHost(int pod, int host, int[] podsByHost, List<Integer> zonesOfHosts) {
     int maker = pods.get(pod).workloadIndex();
     int zone = zonesOfHosts.get(host);
     boolean mayRun = makers.get(maker).zone() < 0 || makers.get(maker).zone() == zone;

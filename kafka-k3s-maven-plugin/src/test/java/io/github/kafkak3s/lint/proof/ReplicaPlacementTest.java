@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class ReplicaPlacementTest {
   private static final int PARTITIONS = 4_000;
-  private static final List<int[]> RACKS = List.of(
+  private static final List<int[]> RACK_LAYOUTS = List.of(
       new int[] {1},
       new int[] {5},
       new int[] {1, 1, 1},
@@ -35,14 +35,14 @@ class ReplicaPlacementTest {
 
   @TestFactory
   Stream<DynamicTest> modelMatchesKafkaPlacer() {
-    return RACKS.stream()
+    return RACK_LAYOUTS.stream()
         .flatMap(racks -> Stream.of(true, false)
             .map(isNamed -> dynamicTest(
                 java.util.Arrays.toString(racks) + (isNamed ? "" : ", the first without a name"),
-                () -> check(racks, isNamed))));
+                () -> assertModelMatchesPlacer(racks, isNamed))));
   }
 
-  private static void check(int[] racks, boolean isNamed) {
+  private static void assertModelMatchesPlacer(int[] racks, boolean isNamed) {
     List<Optional<String>> brokers = new ArrayList<>();
     List<Integer> rackOf = new ArrayList<>();
     for (int rack = 0; rack < racks.length; rack++) {
@@ -59,7 +59,7 @@ class ReplicaPlacementTest {
         for (int broker = 0; broker < brokers.size(); broker++) {
           inRack[rackOf.get(broker)] += set >>> broker & 1;
         }
-        if (Integer.bitCount(set) == factor && placement.mayHold(inRack)) {
+        if (Integer.bitCount(set) == factor && placement.allowsReplicasPerRack(inRack)) {
           modelled.add(set);
         }
       }

@@ -28,7 +28,7 @@ class LintConsoleTest {
         .lines().stream().map(LintConsole.Line::text).toList();
   }
 
-  private static List<String> excerpt(String text, int line, int column, String object) {
+  private static List<String> renderExcerpt(String text, int line, int column, String object) {
     Rule rule =
         new Rule("KK7004", "short-grace", Impact.UNAVAILABLE, Severity.ERROR, "x", List.of());
     Finding finding =
@@ -60,7 +60,7 @@ class LintConsoleTest {
             "  help: set it to 2",
             "  caused by KK9001",
             "  kafka.yaml:3:1: replication factor 3"),
-        lines(Reports.withEveryKindOfFinding(), Map.of("deploy/a b&c/kafka.yaml", source))
+        lines(SampleReports.withEveryKindOfFinding(), Map.of("deploy/a b&c/kafka.yaml", source))
             .subList(0, 7));
   }
 
@@ -70,17 +70,17 @@ class LintConsoleTest {
         List.of(
             "To suppress a finding, add a comment above its line, with your reason:",
             "  orders/deploy/a b&c/kafka.yaml:14  # kafka-k3s:ignore KK3501 <reason>"),
-        SuppressionHint.lines(Reports.withEveryKindOfFinding(), "orders/"));
-    assertEquals(List.of(), SuppressionHint.lines(Reports.empty(), ""));
+        SuppressionHint.formatSuggestions(SampleReports.withEveryKindOfFinding(), "orders/"));
+    assertEquals(List.of(), SuppressionHint.formatSuggestions(SampleReports.empty(), ""));
     Finding json = new Finding(
-        Reports.withEveryKindOfFinding().findings().get(0).rule(),
+        SampleReports.withEveryKindOfFinding().findings().get(0).rule(),
         Severity.WARNING,
         new Place("a.json", 1, 9, ""),
         "m",
         "");
     assertEquals(
         "  a.json:1  \"annotations\": {\"kafka-k3s/ignore\": \"KK3501 <reason>\"}",
-        SuppressionHint.lines(
+        SuppressionHint.formatSuggestions(
                 new LintReport(
                     List.of(json),
                     Map.of(Severity.WARNING, 1),
@@ -101,7 +101,7 @@ class LintConsoleTest {
     return new Finding(rule, Severity.ERROR, new Place("f.yaml", line, 1, ""), "m" + line, "do it");
   }
 
-  private static LintReport errors(Finding... findings) {
+  private static LintReport reportWithErrors(Finding... findings) {
     return new LintReport(
         List.of(findings),
         Map.of(Severity.ERROR, findings.length),
@@ -114,7 +114,7 @@ class LintConsoleTest {
         List.of());
   }
 
-  private static List<String> ids(List<String> lines) {
+  private static List<String> extractErrorRuleIds(List<String> lines) {
     return lines.stream()
         .filter(line -> line.startsWith("f.yaml"))
         .map(line -> line.replaceAll(".* error (KK[0-9]+) .*", "$1"))
@@ -125,8 +125,8 @@ class LintConsoleTest {
   void sortsByImpactWithEachCauseBeforeItsConsequences() {
     assertEquals(
         List.of("KK6008", "KK8001", "KK2101", "KK2102", "KK1001", "KK7005", "KK9001"),
-        ids(lines(
-            errors(
+        extractErrorRuleIds(lines(
+            reportWithErrors(
                 error("KK9001", Impact.OTHER, 1),
                 error("KK2102", Impact.CANNOT_RUN, 2).causedBy("KK2101"),
                 error("KK7005", Impact.UNAVAILABLE, 3),
@@ -142,8 +142,8 @@ class LintConsoleTest {
   void ranksCauseByWorstEffectAndHandlesCycles() {
     assertEquals(
         List.of("KK9001", "KK6008", "KK2101", "KK2102", "KK2103"),
-        ids(lines(
-            errors(
+        extractErrorRuleIds(lines(
+            reportWithErrors(
                 error("KK2102", Impact.CANNOT_RUN, 1).causedBy("KK2103"),
                 error("KK2103", Impact.CANNOT_RUN, 2).causedBy("KK2102"),
                 error("KK2101", Impact.CANNOT_RUN, 0),
@@ -154,9 +154,9 @@ class LintConsoleTest {
   }
 
   @Test
-  void doesNotRankWarningAsRejectedObject() {
+  void ignoresRejectedImpactWhenRankingWarnings() {
     List<String> lines = lines(
-        errors(
+        reportWithErrors(
             error("KK8009", Impact.REJECTED, 1).withSeverity(Severity.WARNING),
             error("KK7004", Impact.UNAVAILABLE, 2).withSeverity(Severity.WARNING)),
         Map.of(),
@@ -172,7 +172,7 @@ class LintConsoleTest {
     }
     findings.add(error("KK2199", Impact.CANNOT_RUN, 30).causedBy("KK2101"));
     List<String> lines =
-        lines(errors(findings.toArray(Finding[]::new)), Map.of("f.yaml", "a: 1"), false);
+        lines(reportWithErrors(findings.toArray(Finding[]::new)), Map.of("f.yaml", "a: 1"), false);
     assertEquals(
         List.of(
             "f.yaml:1:1: error KK2101 rule-KK2101: m1; causes KK2199",
@@ -200,12 +200,12 @@ class LintConsoleTest {
             "f.yaml:1:1: warning KK8013 rule-KK8013: m1; causes KK8020",
             "  help: do it",
             "f.yaml:13:1: error KK8020 rule-KK8020: m13"),
-        lines(errors(findings.toArray(Finding[]::new)), Map.of(), false).subList(0, 3));
+        lines(reportWithErrors(findings.toArray(Finding[]::new)), Map.of(), false).subList(0, 3));
   }
 
   @Test
   void showsStartupBlockerFirstForSeedManifests() {
-    List<String> lines = lines(Reports.ofSeedManifests(), Map.of(), false);
+    List<String> lines = lines(SampleReports.ofSeedManifests(), Map.of(), false);
     assertTrue(lines.get(0).contains("error KK1001 secret-not-base64"), lines.get(0));
     assertTrue(lines.get(1).contains("the API server rejects the Secret"), lines.get(1));
     assertTrue(lines.size() <= 22, lines.toString());
@@ -283,13 +283,13 @@ class LintConsoleTest {
   void marksTheRightColumn() {
     assertEquals(
         List.of("  1 | 😀\u00e9 key: value", "    |    ^^^"),
-        excerpt("😀\u00e9 key: value", 1, 4, ""));
-    assertEquals(List.of("  2 |  b: 1", "    |  ^"), excerpt("a:\n\tb: 1\r\n", 2, 2, ""));
-    assertEquals(List.of("  1 | ", "    | ^"), excerpt("\n", 1, 5, ""));
-    assertEquals(List.of(), excerpt("a: 1", 7, 1, ""));
-    assertEquals(List.of(), excerpt("a: 1", 0, 0, ""));
+        renderExcerpt("😀\u00e9 key: value", 1, 4, ""));
+    assertEquals(List.of("  2 |  b: 1", "    |  ^"), renderExcerpt("a:\n\tb: 1\r\n", 2, 2, ""));
+    assertEquals(List.of("  1 | ", "    | ^"), renderExcerpt("\n", 1, 5, ""));
+    assertEquals(List.of(), renderExcerpt("a: 1", 7, 1, ""));
+    assertEquals(List.of(), renderExcerpt("a: 1", 0, 0, ""));
     String wide = "x".repeat(200) + " here " + "y".repeat(200);
-    List<String> cut = excerpt(wide, 1, 202, "");
+    List<String> cut = renderExcerpt(wide, 1, 202, "");
     assertEquals(
         "here", cut.get(0).substring(cut.get(1).indexOf('^'), cut.get(1).length()));
     assertTrue(cut.get(0).length() < 140, cut.get(0));
@@ -305,22 +305,22 @@ class LintConsoleTest {
         "  \"apiKey\": \"hunter2\"",
         "  -----BEGIN PRIVATE KEY hunter2",
         "  hunter2" + "A".repeat(80))) {
-      String shown = excerpt(line, 1, 3, "").get(0);
+      String shown = renderExcerpt(line, 1, 3, "").get(0);
       assertFalse(shown.contains("hunter2"), shown);
       assertTrue(shown.contains("***"), shown);
     }
     String split = "- name: DB_TOKEN\n  value: hunter2\n";
-    assertEquals("  2 |   value: ***", excerpt(split, 2, 3, "").get(0));
+    assertEquals("  2 |   value: ***", renderExcerpt(split, 2, 3, "").get(0));
     assertEquals(
         "  1 |   ssl.key: ***",
-        excerpt("  ssl.key: hunter2", 1, 3, "Secret a/b").get(0));
-    assertEquals("  1 |   ***", excerpt("  aHVudGVyMg==", 1, 3, "Secret a/b").get(0));
-    assertEquals("  1 |   ***", excerpt("  pass=hun: ter2", 1, 3, "Secret a/b").get(0));
+        renderExcerpt("  ssl.key: hunter2", 1, 3, "Secret a/b").get(0));
+    assertEquals("  1 |   ***", renderExcerpt("  aHVudGVyMg==", 1, 3, "Secret a/b").get(0));
+    assertEquals("  1 |   ***", renderExcerpt("  pass=hun: ter2", 1, 3, "Secret a/b").get(0));
     assertEquals(
-        "  1 | apiVersion: v1", excerpt("apiVersion: v1", 1, 1, "Secret a/b").get(0));
-    assertEquals("  1 | data:", excerpt("data:", 1, 1, "Secret a/b").get(0));
+        "  1 | apiVersion: v1", renderExcerpt("apiVersion: v1", 1, 1, "Secret a/b").get(0));
+    assertEquals("  1 | data:", renderExcerpt("data:", 1, 1, "Secret a/b").get(0));
     assertEquals(
         "  1 |   image: apache/kafka",
-        excerpt("  image: apache/kafka", 1, 3, "").get(0));
+        renderExcerpt("  image: apache/kafka", 1, 3, "").get(0));
   }
 }

@@ -3,11 +3,11 @@ package io.github.kafkak3s.lint.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.lint.proof.Cause;
-import io.github.kafkak3s.lint.proof.Failure;
+import io.github.kafkak3s.lint.proof.AffectedComponent;
+import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -22,26 +22,26 @@ class ProofTextTest {
   private static final String CLUSTER = "kafka/k (3 brokers, 3 controllers)";
 
   /** Returns the headline for a cluster that survives the given number of failures of each type. */
-  private static String headline(Map<Failure, Integer> toleratedFailures) {
+  private static String headline(Map<FailureType, Integer> toleratedFailures) {
     return lines(toleratedFailures).get(0);
   }
 
-  private static List<String> lines(Map<Failure, Integer> toleratedFailures) {
+  private static List<String> lines(Map<FailureType, Integer> toleratedFailures) {
     return ProofText.lines(proof(toleratedFailures));
   }
 
-  private static String condition(Map<Failure, Integer> toleratedFailures) {
+  private static String caveatFor(Map<FailureType, Integer> toleratedFailures) {
     return ProofText.headlineCaveat(proof(toleratedFailures));
   }
 
-  private static Proof proof(Map<Failure, Integer> toleratedFailures) {
-    Map<Failure, MinimalFailure> smallest = new EnumMap<>(Failure.class);
+  private static Proof proof(Map<FailureType, Integer> toleratedFailures) {
+    Map<FailureType, MinimalFailure> smallest = new EnumMap<>(FailureType.class);
     toleratedFailures.forEach((failure, number) -> smallest.put(
         failure,
         new MinimalFailure(
-            number + 1, List.of(), Collections.nCopies(number + 1, List.of("k-0")), Cause.QUORUM)));
-    Map<Promise, Map<Failure, MinimalFailure>> breaks = new EnumMap<>(Promise.class);
-    for (Promise promise : Promise.values()) {
+            number + 1, List.of(), Collections.nCopies(number + 1, List.of("k-0")), AffectedComponent.QUORUM)));
+    Map<Capability, Map<FailureType, MinimalFailure>> breaks = new EnumMap<>(Capability.class);
+    for (Capability promise : Capability.values()) {
       breaks.put(promise, smallest);
     }
     return new Proof("f.yaml", "kafka/k", 3, 3, 0, false, false, "", "", "", breaks);
@@ -51,20 +51,20 @@ class ProofTextTest {
   void headlineStatesToleratedFailures() {
     assertEquals(
         CLUSTER + " survives the loss of any one node",
-        headline(Map.of(Failure.POD, 1, Failure.NODE, 1, Failure.ZONE, 0)));
+        headline(Map.of(FailureType.POD, 1, FailureType.NODE, 1, FailureType.ZONE, 0)));
     assertEquals(
         CLUSTER + " survives the loss of any 2 nodes, and of any one zone",
-        headline(Map.of(Failure.POD, 2, Failure.NODE, 2, Failure.ZONE, 1)));
+        headline(Map.of(FailureType.POD, 2, FailureType.NODE, 2, FailureType.ZONE, 1)));
     assertEquals(
         List.of(CLUSTER + " may not survive the loss of a node", "  k-0 can run on the same node"),
-        lines(Map.of(Failure.POD, 1, Failure.NODE, 0)).subList(0, 2));
+        lines(Map.of(FailureType.POD, 1, FailureType.NODE, 0)).subList(0, 2));
     assertEquals(
         CLUSTER + " does not survive the loss of a pod",
-        headline(Map.of(Failure.POD, 0, Failure.ROLL, 0)));
+        headline(Map.of(FailureType.POD, 0, FailureType.ROLL, 0)));
     assertEquals(
         CLUSTER + " stops when a pod fails, and during each update",
-        headline(Map.of(Failure.POD, 0, Failure.ROLL, -1)));
-    assertEquals(CLUSTER + " cannot form a quorum", headline(Map.of(Failure.POD, -1)));
+        headline(Map.of(FailureType.POD, 0, FailureType.ROLL, -1)));
+    assertEquals(CLUSTER + " cannot form a quorum", headline(Map.of(FailureType.POD, -1)));
   }
 
   @Test
@@ -94,12 +94,12 @@ class ProofTextTest {
 
   @Test
   void statesToleranceDuringUpdateAndDrain() {
-    Map<Failure, Integer> survived = new EnumMap<>(Map.of(Failure.POD, 2, Failure.NODE, 2));
-    survived.put(Failure.ROLL, 1);
-    survived.put(Failure.DRAIN, 1);
+    Map<FailureType, Integer> survived = new EnumMap<>(Map.of(FailureType.POD, 2, FailureType.NODE, 2));
+    survived.put(FailureType.ROLL, 1);
+    survived.put(FailureType.DRAIN, 1);
     assertEquals(
         "  during an update or a drain one more pod may fail", lines(survived).get(1));
-    survived.put(Failure.DRAIN, 0);
+    survived.put(FailureType.DRAIN, 0);
     assertEquals(
         List.of(
             "  during an update one more pod may fail", "  during a drain no other pod may fail"),
@@ -108,17 +108,17 @@ class ProofTextTest {
 
   @Test
   void statesAssumptionBehindHeadline() {
-    assertTrue(condition(Map.of(Failure.POD, 1, Failure.NODE, 1)).contains("CoreDNS"));
-    assertTrue(condition(Map.of(Failure.POD, 1)).contains("-Dkafka-k3s.nodes=servers=1,agents=2"));
-    assertEquals("", condition(Map.of(Failure.POD, 0, Failure.NODE, 0)));
+    assertTrue(caveatFor(Map.of(FailureType.POD, 1, FailureType.NODE, 1)).contains("CoreDNS"));
+    assertTrue(caveatFor(Map.of(FailureType.POD, 1)).contains("-Dkafka-k3s.nodes=servers=1,agents=2"));
+    assertEquals("", caveatFor(Map.of(FailureType.POD, 0, FailureType.NODE, 0)));
     assertEquals(
-        "", ProofText.headlineCaveat(Reports.withEveryKindOfFinding().proofs().get(1)));
+        "", ProofText.headlineCaveat(SampleReports.withEveryKindOfFinding().proofs().get(1)));
   }
 
   @Test
   void printsKnownResultsOfPartialProof() {
     List<String> lines =
-        ProofText.lines(Reports.withEveryKindOfFinding().proofs().get(0));
+        ProofText.lines(SampleReports.withEveryKindOfFinding().proofs().get(0));
     assertEquals(
         "kafka/k (2 brokers, 1 controller): cannot tell which failures it survives; KK1015 says what is"
             + " unknown",
@@ -130,7 +130,7 @@ class ProofTextTest {
 
   @Test
   void explainsMissingProofInOneLine() {
-    List<Proof> proofs = Reports.withEveryKindOfFinding().proofs();
+    List<Proof> proofs = SampleReports.withEveryKindOfFinding().proofs();
     List<String> lines = ProofText.lines(proofs.get(1));
     assertEquals(1, lines.size());
     assertTrue(

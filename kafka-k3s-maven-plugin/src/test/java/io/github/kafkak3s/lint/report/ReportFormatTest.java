@@ -11,7 +11,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.brokers.report.RehearsalJson;
 import io.github.kafkak3s.brokers.report.Rehearsals;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -42,25 +42,25 @@ import org.junit.jupiter.api.io.TempDir;
  * golden files are in {@code lint/report}.
  */
 class ReportFormatTest {
-  private static final Tool TOOL = new Tool(
+  private static final ReportContext CONTEXT = new ReportContext(
       "1.2.3",
       "orders/",
       "platform/orders/",
       "",
       rule -> rule.id().equals("KK3501") ? Optional.of("# A \"page\"\n") : Optional.empty());
-  private static final Path EXPECTED = CaseFiles.groupDirectory("lint/report");
+  private static final Path GOLDEN_DIRECTORY = CaseFiles.groupDirectory("lint/report");
   private static final Path SCHEMAS = CaseFiles.groupDirectory("schemas");
 
   @TestFactory
   Stream<DynamicTest> reportConformsToSchema() {
-    return Stream.of(Reports.withEveryKindOfFinding(), Reports.empty(), Reports.ofSeedManifests())
+    return Stream.of(SampleReports.withEveryKindOfFinding(), SampleReports.empty(), SampleReports.ofSeedManifests())
         .flatMap(report -> Stream.of(ReportFormat.values())
             .map(format -> dynamicTest(
-                format.label() + " " + report.total(), () -> assertValid(format, report))));
+                format.label() + " " + report.totalFindings(), () -> assertValid(format, report))));
   }
 
   private static void assertValid(ReportFormat format, LintReport report) throws IOException {
-    String text = format.write(report, TOOL);
+    String text = format.write(report, CONTEXT);
     switch (format.label()) {
       case "checkstyle" -> assertValidXml("checkstyle.xsd", text);
       case "junit" -> assertValidXml("junit.xsd", text);
@@ -68,7 +68,7 @@ class ReportFormatTest {
         assertValidJson(Files.readString(SCHEMAS.resolve("gitlab-code-quality.schema.json")), text);
       case "json" ->
         assertValidJson(
-            Files.readString(CaseFiles.repository().resolve("docs/lint-report.schema.json")), text);
+            Files.readString(CaseFiles.repositoryRoot().resolve("docs/lint-report.schema.json")), text);
       case "sarif" -> assertValidJson(sarifSchema(), text);
       default -> throw new AssertionError("no schema for " + format.label());
     }
@@ -100,7 +100,7 @@ class ReportFormatTest {
   void schemaRejectsInvalidReport() throws IOException {
     Schema sarif = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
         .getSchema(sarifSchema(), InputFormat.JSON);
-    String text = ReportFormat.SARIF.write(Reports.withEveryKindOfFinding(), TOOL);
+    String text = ReportFormat.SARIF.write(SampleReports.withEveryKindOfFinding(), CONTEXT);
     assertFalse(sarif
         .validate(text.replace("\"startLine\": 14", "\"startLine\": 0"), InputFormat.JSON)
         .isEmpty());
@@ -110,10 +110,10 @@ class ReportFormatTest {
   Stream<DynamicTest> reportMatchesGoldenFile() {
     return Stream.of(ReportFormat.values())
         .map(format -> dynamicTest(format.fileName(), () -> {
-          String text = format.write(Reports.withEveryKindOfFinding(), TOOL);
+          String text = format.write(SampleReports.withEveryKindOfFinding(), CONTEXT);
           boolean isLong = format == ReportFormat.JSON || format == ReportFormat.SARIF;
-          Golden.check(
-              EXPECTED.resolve(format.fileName()), isLong ? Golden.compactJson(text) : text);
+          GoldenFiles.assertFileMatches(
+              GOLDEN_DIRECTORY.resolve(format.fileName()), isLong ? GoldenFiles.compactJson(text) : text);
         }));
   }
 
@@ -122,10 +122,10 @@ class ReportFormatTest {
     Locale before = Locale.getDefault();
     return Stream.of(ReportFormat.values())
         .map(format -> dynamicTest(format.label(), () -> {
-          String text = format.write(Reports.withEveryKindOfFinding(), TOOL);
+          String text = format.write(SampleReports.withEveryKindOfFinding(), CONTEXT);
           try {
             Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-            assertEquals(text, format.write(Reports.withEveryKindOfFinding(), TOOL));
+            assertEquals(text, format.write(SampleReports.withEveryKindOfFinding(), CONTEXT));
           } finally {
             Locale.setDefault(before);
           }
@@ -138,13 +138,13 @@ class ReportFormatTest {
         .map(format -> dynamicTest(
             format.label(),
             () -> assertEquals(
-                format.write(Reports.ofSeedManifests(), TOOL),
-                format.write(Reports.ofSeedManifests(), TOOL))));
+                format.write(SampleReports.ofSeedManifests(), CONTEXT),
+                format.write(SampleReports.ofSeedManifests(), CONTEXT))));
   }
 
   @Test
   void sarifIncludesPagesOfReportedRulesOnly() {
-    String text = ReportFormat.SARIF.write(Reports.ofSeedManifests(), new Tool("1", "", "", ""));
+    String text = ReportFormat.SARIF.write(SampleReports.ofSeedManifests(), new ReportContext("1", "", "", ""));
     assertTrue(text.contains("# KK9001 mutable-image\\n\\n## Problem"), text);
     assertFalse(text.contains("# KK3501 no-write-slack\\n"), text);
     assertFalse(text.contains("suppressions"), "code scanning would show them as open");
@@ -152,7 +152,7 @@ class ReportFormatTest {
 
   @Test
   void writesOneGitHubCommandPerFinding() {
-    List<String> lines = GitHubCommands.lines(Reports.withEveryKindOfFinding(), TOOL);
+    List<String> lines = GitHubCommands.formatCommands(SampleReports.withEveryKindOfFinding(), CONTEXT);
     assertEquals(
         List.of(
             "::error file=platform/orders/deploy/a b&c/kafka.yaml,line=14,col=7,title=KK3501 no-write-slack"
@@ -168,12 +168,12 @@ class ReportFormatTest {
 
   @Test
   void pathsAndCategoryAreRelativeToCheckoutRoot() {
-    Tool tool = new Tool("1", "orders/", "platform/orders/", "manifests=../../k8s");
-    assertEquals("k8s/kafka.yaml", tool.file(Place.ofFile("../../k8s/kafka.yaml")));
-    assertEquals("platform/orders/kafka.yaml", tool.file(Place.ofFile("kafka.yaml")));
-    assertEquals("../kafka.yaml", tool.file(Place.ofFile("../../../kafka.yaml")));
-    assertEquals("kafka-k3s/platform/orders/manifests=../../k8s/", tool.category());
-    assertEquals("kafka-k3s/", new Tool("1", "", "", "").category());
+    ReportContext tool = new ReportContext("1", "orders/", "platform/orders/", "manifests=../../k8s");
+    assertEquals("k8s/kafka.yaml", tool.repositoryPathOf(Place.ofFile("../../k8s/kafka.yaml")));
+    assertEquals("platform/orders/kafka.yaml", tool.repositoryPathOf(Place.ofFile("kafka.yaml")));
+    assertEquals("../kafka.yaml", tool.repositoryPathOf(Place.ofFile("../../../kafka.yaml")));
+    assertEquals("kafka-k3s/platform/orders/manifests=../../k8s/", tool.sarifCategory());
+    assertEquals("kafka-k3s/", new ReportContext("1", "", "", "").sarifCategory());
   }
 
   @Test
@@ -186,16 +186,16 @@ class ReportFormatTest {
   @Test
   void reportFilesAreNeverReadAsManifests(@TempDir Path folder) throws IOException {
     int number = 0;
-    for (LintReport report : List.of(Reports.empty(), Reports.withEveryKindOfFinding())) {
+    for (LintReport report : List.of(SampleReports.empty(), SampleReports.withEveryKindOfFinding())) {
       for (ReportFormat format : ReportFormat.values()) {
         Path own = Files.createDirectories(folder.resolve("reports-" + number++));
-        Files.writeString(own.resolve(format.fileName()), format.write(report, TOOL));
+        Files.writeString(own.resolve(format.fileName()), format.write(report, CONTEXT));
       }
     }
     Files.writeString(
         folder.resolve("moved.json"), RehearsalJson.write(Rehearsals.passingRehearsal()));
     Findings findings = new Findings();
-    assertEquals(List.of(), ManifestSource.find(folder, "k8s", findings));
+    assertEquals(List.of(), ManifestSource.findBundles(folder, "k8s", findings));
     assertEquals(List.of(), findings.sorted());
   }
 }

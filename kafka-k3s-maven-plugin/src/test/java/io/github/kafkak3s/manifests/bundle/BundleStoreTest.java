@@ -61,7 +61,7 @@ class BundleStoreTest {
   void secondRunWritesNothing(Configuration system) throws IOException {
     useProjectDirectory(Jimfs.newFileSystem(system).getPath("project").toAbsolutePath());
     GeneratedOutput emission = compiledOutput("one", "dev", "prod");
-    WriteResult first = generate(emission);
+    WriteResult first = writeOutput(emission);
     assertEquals(
         List.of(
             "deploy/dev/a.yaml",
@@ -71,13 +71,13 @@ class BundleStoreTest {
             "deploy/prod/b.yaml",
             "deploy/prod/kustomization.yaml",
             "deploy/images.txt"),
-        first.written());
+        first.writtenFiles());
     assertEquals(expectedFiles(emission), readFilesOnDisk());
     for (Path file : regularFiles()) {
       Files.setLastModifiedTime(file, FileTime.from(LONG_AGO));
     }
-    assertTrue(compare(emission).isClean());
-    WriteResult second = generate(emission);
+    assertTrue(compareWithDisk(emission).isUpToDate());
+    WriteResult second = writeOutput(emission);
     assertEquals(new WriteResult(List.of(), 7, List.of()), second);
     for (Path file : regularFiles()) {
       assertEquals(LONG_AGO, Files.getLastModifiedTime(file).toInstant(), file.toString());
@@ -86,10 +86,10 @@ class BundleStoreTest {
 
   @Test
   void writesChangedFilesAndRemovesOnlyGeneratedFiles() throws IOException {
-    generate(compiledOutput("one", "dev"));
-    Files.writeString(output.resolve("dev/b.yaml"), Ownership.HEADER + "\nedited: true\n");
+    writeOutput(compiledOutput("one", "dev"));
+    Files.writeString(output.resolve("dev/b.yaml"), GeneratedFileMarkers.HEADER + "\nedited: true\n");
     Files.delete(output.resolve("images.txt"));
-    Files.writeString(output.resolve("dev/stale.yaml"), Ownership.HEADER + "\n");
+    Files.writeString(output.resolve("dev/stale.yaml"), GeneratedFileMarkers.HEADER + "\n");
     Files.writeString(output.resolve("dev/mine.yaml"), "mine: true\n");
     Files.writeString(output.resolve("dev/.gitignore"), "*.log\n");
     Files.writeString(output.resolve("dev/kafka-ca.crt"), "-----BEGIN CERTIFICATE-----\n");
@@ -106,16 +106,16 @@ class BundleStoreTest {
             "deploy/dev/.a.yaml.kafka-k3s-tmp", FileState.LEFTOVER,
             "deploy/.images.txt.0123.kafka-k3s-tmp", FileState.LEFTOVER),
         driftByFileName(compiledOutput("one", "dev")));
-    WriteResult outcome = generate(compiledOutput("one", "dev"));
-    assertEquals(List.of("deploy/dev/b.yaml", "deploy/images.txt"), outcome.written());
-    assertEquals(2, outcome.unchanged());
+    WriteResult outcome = writeOutput(compiledOutput("one", "dev"));
+    assertEquals(List.of("deploy/dev/b.yaml", "deploy/images.txt"), outcome.writtenFiles());
+    assertEquals(2, outcome.unchangedCount());
     assertEquals(
         List.of(
             "deploy/dev/.a.yaml.0123.kafka-k3s-tmp",
             "deploy/dev/.a.yaml.kafka-k3s-tmp",
             "deploy/dev/stale.yaml",
             "deploy/.images.txt.0123.kafka-k3s-tmp"),
-        outcome.removed());
+        outcome.removedFiles());
     Map<String, String> expected = new TreeMap<>(expectedFiles(compiledOutput("one", "dev")));
     expected.put("dev/mine.yaml", "mine: true\n");
     expected.put("dev/.gitignore", "*.log\n");
@@ -125,7 +125,7 @@ class BundleStoreTest {
 
   @Test
   void reportsArgoCdOverrideDotfile() throws IOException {
-    generate(compiledOutput("one", "dev"));
+    writeOutput(compiledOutput("one", "dev"));
     Files.writeString(output.resolve("dev/.argocd-source.yaml"), "kustomize: {}\n");
     assertEquals(
         Map.of("deploy/dev/.argocd-source.yaml", FileState.OVERRIDE),
@@ -135,30 +135,30 @@ class BundleStoreTest {
   @Test
   void acceptsCrlfCheckoutButNotMixedLineEndings() throws IOException {
     GeneratedOutput emission = compiledOutput("one", "dev");
-    generate(emission);
+    writeOutput(emission);
     for (Path file : regularFiles()) {
       Files.writeString(file, Files.readString(file).replace("\n", "\r\n"));
     }
-    assertTrue(compare(emission).isClean());
-    assertEquals(List.of(), generate(emission).written());
+    assertTrue(compareWithDisk(emission).isUpToDate());
+    assertEquals(List.of(), writeOutput(emission).writtenFiles());
 
     Path mixed = output.resolve("dev/a.yaml");
     Files.writeString(mixed, Files.readString(mixed).replaceFirst("one\r\n", "one\n"));
     assertEquals(Map.of("deploy/dev/a.yaml", FileState.EDITED), driftByFileName(emission));
     assertTrue(new BundleStore(output, "deploy")
-        .diff(compare(emission), 50)
-        .contains("-" + Ownership.HEADER + "\\r"));
-    assertEquals(List.of("deploy/dev/a.yaml"), generate(emission).written());
+        .diff(compareWithDisk(emission), 50)
+        .contains("-" + GeneratedFileMarkers.HEADER + "\\r"));
+    assertEquals(List.of("deploy/dev/a.yaml"), writeOutput(emission).writtenFiles());
 
     // A stale generated file is recognized with either line ending.
-    Files.writeString(output.resolve("dev/stale.yaml"), Ownership.HEADER + "\r\nx: 1\r\n");
+    Files.writeString(output.resolve("dev/stale.yaml"), GeneratedFileMarkers.HEADER + "\r\nx: 1\r\n");
     assertEquals(Map.of("deploy/dev/stale.yaml", FileState.STALE), driftByFileName(emission));
   }
 
   @Test
   void treatsStrayCarriageReturnsAsEdit() throws IOException {
     GeneratedOutput emission = compiledOutput("one", "dev");
-    generate(emission);
+    writeOutput(emission);
     Path file = output.resolve("dev/kustomization.yaml");
     String text = Files.readString(file);
     long lines = text.chars().filter(c -> c == '\n').count();
@@ -173,9 +173,9 @@ class BundleStoreTest {
 
   @Test
   void writesNothingWhenUserFileConflicts() throws IOException {
-    generate(compiledOutput("one", "dev", "prod"));
+    writeOutput(compiledOutput("one", "dev", "prod"));
     Map<String, String> before = new HashMap<>(readFilesOnDisk());
-    String foreign = "# " + Ownership.HEADER
+    String foreign = "# " + GeneratedFileMarkers.HEADER
         + "\n"; // This line resembles the generated-file header but does not match it exactly.
     Files.writeString(output.resolve("prod/b.yaml"), foreign);
     before.put("prod/b.yaml", foreign);
@@ -192,13 +192,13 @@ class BundleStoreTest {
   @ValueSource(strings = {"\n", " ", "\uFEFF", "kind: Service\n"})
   void recognizesHeaderOnlyAsExactFirstLine(String start) throws IOException {
     Files.createDirectories(output.resolve("dev"));
-    Files.writeString(output.resolve("dev/a.yaml"), start + Ownership.HEADER);
+    Files.writeString(output.resolve("dev/a.yaml"), start + GeneratedFileMarkers.HEADER);
     assertEquals(
         FileState.FOREIGN, driftByFileName(compiledOutput("one", "dev")).get("deploy/dev/a.yaml"));
-    Files.writeString(output.resolve("dev/a.yaml"), Ownership.HEADER);
+    Files.writeString(output.resolve("dev/a.yaml"), GeneratedFileMarkers.HEADER);
     assertEquals(
         FileState.EDITED, driftByFileName(compiledOutput("one", "dev")).get("deploy/dev/a.yaml"));
-    Files.writeString(output.resolve("dev/a.yaml"), Ownership.HEADER + "!\n");
+    Files.writeString(output.resolve("dev/a.yaml"), GeneratedFileMarkers.HEADER + "!\n");
     assertEquals(
         FileState.FOREIGN, driftByFileName(compiledOutput("one", "dev")).get("deploy/dev/a.yaml"));
   }
@@ -216,7 +216,7 @@ class BundleStoreTest {
             "deploy/dev/other.yaml", FileState.EXTRA,
             "deploy/images.txt", FileState.MISSING),
         driftByFileName(compiledOutput("one", "dev")));
-    assertEquals(List.of(), generate(compiledOutput("one", "dev")).removed());
+    assertEquals(List.of(), writeOutput(compiledOutput("one", "dev")).removedFiles());
   }
 
   @Test
@@ -249,7 +249,7 @@ class BundleStoreTest {
       Files.writeString(output, "I was here\n");
       Findings findings = new Findings();
       BundleStore store = new BundleStore(output.resolve("below/it"), "deploy/below/it");
-      Optional<Comparison> comparison = store.compare(compiledOutput("one", "dev"), findings);
+      Optional<OutputComparison> comparison = store.compare(compiledOutput("one", "dev"), findings);
       comparison.ifPresent(found -> assertEquals(Optional.empty(), store.write(found, findings)));
       assertEquals(List.of("KK0014"), ruleIds(findings.sorted()));
       assertEquals("I was here\n", Files.readString(output));
@@ -267,7 +267,7 @@ class BundleStoreTest {
         if (!dangling && toDirectory) {
           Files.createDirectory(target);
         } else if (!dangling) {
-          Files.writeString(target, Ownership.HEADER + "\n");
+          Files.writeString(target, GeneratedFileMarkers.HEADER + "\n");
         }
         Files.createDirectories(project.resolve(path).getParent());
         Files.createSymbolicLink(project.resolve(path), target);
@@ -283,14 +283,14 @@ class BundleStoreTest {
 
   @Test
   void keepsUnrelatedSymlinks() throws IOException {
-    generate(compiledOutput("one", "dev"));
-    Path elsewhere = Files.writeString(project.resolve("elsewhere"), Ownership.HEADER + "\n");
+    writeOutput(compiledOutput("one", "dev"));
+    Path elsewhere = Files.writeString(project.resolve("elsewhere"), GeneratedFileMarkers.HEADER + "\n");
     Files.createSymbolicLink(output.resolve("dev/old.yaml"), elsewhere);
     Files.createSymbolicLink(output.resolve("old"), project);
     assertEquals(
         Map.of("deploy/dev/old.yaml", FileState.EXTRA),
         driftByFileName(compiledOutput("one", "dev")));
-    assertEquals(List.of(), generate(compiledOutput("two", "dev")).removed());
+    assertEquals(List.of(), writeOutput(compiledOutput("two", "dev")).removedFiles());
     assertTrue(Files.exists(elsewhere));
   }
 
@@ -299,25 +299,25 @@ class BundleStoreTest {
     Path link = Files.createSymbolicLink(
         project.resolve("link"), Files.createDirectory(project.resolve("real")));
     output = link.resolve("deploy");
-    assertEquals(4, generate(compiledOutput("one", "dev")).written().size());
-    assertTrue(compare(compiledOutput("one", "dev")).isClean());
+    assertEquals(4, writeOutput(compiledOutput("one", "dev")).writtenFiles().size());
+    assertTrue(compareWithDisk(compiledOutput("one", "dev")).isUpToDate());
   }
 
   @Test
   void reportsButKeepsDirectoriesOfRemovedEnvironments() throws IOException {
-    generate(compiledOutput("one", "dev", "prod"));
+    writeOutput(compiledOutput("one", "dev", "prod"));
     Files.createDirectories(output.resolve("gitops"));
-    Files.writeString(output.resolve("gitops/application.yaml"), Ownership.HEADER + "\n");
+    Files.writeString(output.resolve("gitops/application.yaml"), GeneratedFileMarkers.HEADER + "\n");
     Files.createDirectories(output.resolve("other"));
     Files.writeString(output.resolve("other/mine.yaml"), "mine: true\n");
     Map<String, String> before = readFilesOnDisk();
     assertEquals(
         Map.of("deploy/prod", FileState.GONE), driftByFileName(compiledOutput("one", "dev")));
-    generate(compiledOutput("one", "dev"));
+    writeOutput(compiledOutput("one", "dev"));
     assertEquals(before, readFilesOnDisk());
     GeneratedOutput part =
         new GeneratedOutput(compiledOutput("one", "dev").bundles(), "image-one\n", false);
-    assertTrue(compare(part).isClean());
+    assertTrue(compareWithDisk(part).isUpToDate());
   }
 
   @Test
@@ -325,8 +325,8 @@ class BundleStoreTest {
     Configuration small =
         Configuration.unix().toBuilder().setBlockSize(256).setMaxSize(256 * 40).build();
     useProjectDirectory(Jimfs.newFileSystem(small).getPath("/project"));
-    generate(compiledOutput("one", "dev"));
-    Files.writeString(output.resolve("dev/stale.yaml"), Ownership.HEADER + "\n");
+    writeOutput(compiledOutput("one", "dev"));
+    Files.writeString(output.resolve("dev/stale.yaml"), GeneratedFileMarkers.HEADER + "\n");
     Map<String, String> before = snapshotProject();
     Findings findings = new Findings();
     GeneratedOutput larger = compiledOutput("two " + "x".repeat(9_000), "dev", "prod");
@@ -339,8 +339,8 @@ class BundleStoreTest {
                 + " nothing was written"),
         findingTexts(findings.sorted()));
     assertEquals(before, snapshotProject());
-    generate(compiledOutput("two", "dev"));
-    assertTrue(compare(compiledOutput("two", "dev")).isClean());
+    writeOutput(compiledOutput("two", "dev"));
+    assertTrue(compareWithDisk(compiledOutput("two", "dev")).isUpToDate());
   }
 
   @ParameterizedTest
@@ -351,10 +351,10 @@ class BundleStoreTest {
     for (int nth = 1; nth <= 8; nth++) {
       useProjectDirectory(Jimfs.newFileSystem(Configuration.unix()).getPath("/project"));
       GeneratedOutput old = compiledOutput("one", "dev");
-      generate(old);
+      writeOutput(old);
       GeneratedOutput wanted = compiledOutput("two", "dev", "prod");
       int[] count = {nth};
-      Path faulty = FaultyFileSystem.wrapWithFault(output, (operation, path) -> {
+      Path faulty = FaultyFileSystem.wrapWithErrorInjector(output, (operation, path) -> {
         if (operation == failingOperation && --count[0] == 0) {
           throw new FileSystemException(path.toString(), null, "No space left on device");
         }
@@ -392,16 +392,16 @@ class BundleStoreTest {
           .forEach(name -> expected.put(name, expectedFiles(wanted).get(name)));
       assertEquals(expected, readFilesOnDisk());
       assertEquals(written > 2, Files.exists(output.resolve("prod")));
-      generate(wanted);
+      writeOutput(wanted);
       assertEquals(expectedFiles(wanted), readFilesOnDisk());
     }
   }
 
   @Test
   void reportsAllFilesWrittenWhenDeleteFails() throws IOException {
-    generate(compiledOutput("one", "dev"));
-    Files.writeString(output.resolve("dev/stale.yaml"), Ownership.HEADER + "\n");
-    Path faulty = FaultyFileSystem.wrapWithFault(output, (operation, path) -> {
+    writeOutput(compiledOutput("one", "dev"));
+    Files.writeString(output.resolve("dev/stale.yaml"), GeneratedFileMarkers.HEADER + "\n");
+    Path faulty = FaultyFileSystem.wrapWithErrorInjector(output, (operation, path) -> {
       if (operation == Operation.DELETE) {
         throw new AccessDeniedException(path.toString());
       }
@@ -423,9 +423,9 @@ class BundleStoreTest {
       value = Operation.class,
       names = {"READ", "LIST"})
   void reportsReadErrors(Operation failingOperation) throws IOException {
-    generate(compiledOutput("one", "dev"));
+    writeOutput(compiledOutput("one", "dev"));
     AtomicReference<Path> failed = new AtomicReference<>();
-    Path faulty = FaultyFileSystem.wrapWithFault(output, (operation, path) -> {
+    Path faulty = FaultyFileSystem.wrapWithErrorInjector(output, (operation, path) -> {
       if (operation == failingOperation) {
         failed.set(path);
         throw new AccessDeniedException(path.toString());
@@ -447,10 +447,10 @@ class BundleStoreTest {
     GeneratedOutput wanted = compiledOutput("one", "dev");
     int[] moves = {0};
     Files.createDirectories(output);
-    Path faulty = FaultyFileSystem.wrapWithFault(output, (operation, path) -> {
+    Path faulty = FaultyFileSystem.wrapWithErrorInjector(output, (operation, path) -> {
       if (operation == Operation.MOVE && moves[0]++ % 2 == 0) {
         for (Path file : regularFiles()) {
-          if (Ownership.isTemporary(file.getFileName().toString())) {
+          if (GeneratedFileMarkers.isTemporary(file.getFileName().toString())) {
             Files.delete(file);
           }
         }
@@ -492,14 +492,14 @@ class BundleStoreTest {
     }
     assertEquals(List.of(), findingTexts(unexpected));
     for (Map.Entry<String, String> file : readFilesOnDisk().entrySet()) {
-      if (!Ownership.isTemporary(file.getKey().replace("dev/", ""))) {
+      if (!GeneratedFileMarkers.isTemporary(file.getKey().replace("dev/", ""))) {
         assertTrue(
             wanted.stream()
                 .anyMatch(e -> file.getValue().equals(expectedFiles(e).get(file.getKey()))),
             file.getKey());
       }
     }
-    generate(wanted.get(0));
+    writeOutput(wanted.get(0));
     assertEquals(expectedFiles(wanted.get(0)), readFilesOnDisk());
   }
 
@@ -509,23 +509,23 @@ class BundleStoreTest {
     Files.createDirectories(output.resolve("dev"));
     Files.writeString(output.resolve("dev/A.yaml"), "mine: true\n");
     assertEquals(List.of("KK0015"), ruleIds(assertWriteRejected(compiledOutput("one", "dev"))));
-    Files.writeString(output.resolve("dev/A.yaml"), Ownership.HEADER + "\nold: true\n");
-    WriteResult outcome = generate(compiledOutput("one", "dev"));
-    assertEquals(List.of(), outcome.removed());
-    assertTrue(compare(compiledOutput("one", "dev")).isClean());
+    Files.writeString(output.resolve("dev/A.yaml"), GeneratedFileMarkers.HEADER + "\nold: true\n");
+    WriteResult outcome = writeOutput(compiledOutput("one", "dev"));
+    assertEquals(List.of(), outcome.removedFiles());
+    assertTrue(compareWithDisk(compiledOutput("one", "dev")).isUpToDate());
   }
 
   @Test
   void limitsTotalDiffLength() throws IOException {
-    generate(compiledOutput("one", "dev", "prod"));
-    Comparison comparison = compare(compiledOutput("two", "dev", "prod"));
+    writeOutput(compiledOutput("one", "dev", "prod"));
+    OutputComparison comparison = compareWithDisk(compiledOutput("two", "dev", "prod"));
     BundleStore store = new BundleStore(output, "deploy");
     assertEquals(
         List.of(
             "--- deploy/dev/a.yaml",
             "+++ deploy/dev/a.yaml (compiled)",
             "@@ -1 +1 @@",
-            " " + Ownership.HEADER,
+            " " + GeneratedFileMarkers.HEADER,
             "-a: dev one",
             "+a: dev two"),
         store.diff(comparison, 50).subList(0, 6));
@@ -554,15 +554,15 @@ class BundleStoreTest {
   void listsEachDirectoryAndReadsEachFileOnce() throws IOException {
     String[] names = IntStream.range(0, 1_000).mapToObj(i -> "env-" + i).toArray(String[]::new);
     GeneratedOutput emission = compiledOutput("one", names);
-    generate(emission);
+    writeOutput(emission);
     Map<Operation, Integer> counts = new HashMap<>();
-    Path counting = FaultyFileSystem.wrapWithFault(
+    Path counting = FaultyFileSystem.wrapWithErrorInjector(
         output, (operation, path) -> counts.merge(operation, 1, Integer::sum));
     Findings findings = new Findings();
     assertTrue(new BundleStore(counting, "deploy")
         .compare(emission, findings)
         .orElseThrow()
-        .isClean());
+        .isUpToDate());
     assertEquals(Map.of(Operation.LIST, 1_001, Operation.READ, 3_001), counts);
   }
 
@@ -578,23 +578,23 @@ class BundleStoreTest {
     return new GeneratedOutput(bundles, "image-" + value + "\n", true);
   }
 
-  private Comparison compare(GeneratedOutput generatedOutput) {
+  private OutputComparison compareWithDisk(GeneratedOutput generatedOutput) {
     Findings findings = new Findings();
-    Optional<Comparison> comparison =
+    Optional<OutputComparison> comparison =
         new BundleStore(output, "deploy").compare(generatedOutput, findings);
     assertEquals(List.of(), findingTexts(findings.sorted()));
     return comparison.orElseThrow();
   }
 
   private Map<String, FileState> driftByFileName(GeneratedOutput generatedOutput) {
-    return compare(generatedOutput).driftedFiles().stream()
-        .collect(Collectors.toMap(Comparison.Item::name, Comparison.Item::state));
+    return compareWithDisk(generatedOutput).driftedFiles().stream()
+        .collect(Collectors.toMap(OutputComparison.ComparedFile::name, OutputComparison.ComparedFile::state));
   }
 
-  private WriteResult generate(GeneratedOutput generatedOutput) {
+  private WriteResult writeOutput(GeneratedOutput generatedOutput) {
     Findings findings = new Findings();
     Optional<WriteResult> outcome =
-        new BundleStore(output, "deploy").write(compare(generatedOutput), findings);
+        new BundleStore(output, "deploy").write(compareWithDisk(generatedOutput), findings);
     assertEquals(List.of(), findingTexts(findings.sorted()));
     return outcome.orElseThrow();
   }
@@ -603,7 +603,7 @@ class BundleStoreTest {
     Findings findings = new Findings();
     assertEquals(
         Optional.empty(),
-        new BundleStore(output, "deploy").write(compare(generatedOutput), findings));
+        new BundleStore(output, "deploy").write(compareWithDisk(generatedOutput), findings));
     return findings.sorted();
   }
 
@@ -616,7 +616,7 @@ class BundleStoreTest {
   }
 
   private static Map<String, String> expectedFiles(GeneratedOutput generatedOutput) {
-    Map<String, String> files = new TreeMap<>(Map.of("images.txt", generatedOutput.images()));
+    Map<String, String> files = new TreeMap<>(Map.of("images.txt", generatedOutput.imageListText()));
     for (Bundle bundle : generatedOutput.bundles()) {
       bundle.files().forEach((name, text) -> files.put(bundle.directory() + "/" + name, text));
     }

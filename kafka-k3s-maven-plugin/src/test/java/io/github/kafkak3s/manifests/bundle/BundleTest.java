@@ -15,9 +15,9 @@ class BundleTest {
     Bundle bundle = Bundle.of("dev", Map.of("b.yaml", "b: 1\n", "a.yaml", "a: 1\n"));
     assertEquals(
         Map.of(
-            "a.yaml", Ownership.HEADER + "\na: 1\n",
-            "b.yaml", Ownership.HEADER + "\nb: 1\n",
-            "kustomization.yaml", Ownership.HEADER + """
+            "a.yaml", GeneratedFileMarkers.HEADER + "\na: 1\n",
+            "b.yaml", GeneratedFileMarkers.HEADER + "\nb: 1\n",
+            "kustomization.yaml", GeneratedFileMarkers.HEADER + """
 
                     apiVersion: kustomize.config.k8s.io/v1beta1
                     kind: Kustomization
@@ -31,9 +31,9 @@ class BundleTest {
   @Test
   void normalizesHeaderAndLineEndings() {
     Bundle bundle = Bundle.of(
-        "dev", Map.of("a.yaml", "a: 1\r\nb: 2", "b.yaml", Ownership.HEADER + "\r\na: 1\n"));
-    assertEquals(Ownership.HEADER + "\na: 1\nb: 2\n", bundle.files().get("a.yaml"));
-    assertEquals(Ownership.HEADER + "\na: 1\n", bundle.files().get("b.yaml"));
+        "dev", Map.of("a.yaml", "a: 1\r\nb: 2", "b.yaml", GeneratedFileMarkers.HEADER + "\r\na: 1\n"));
+    assertEquals(GeneratedFileMarkers.HEADER + "\na: 1\nb: 2\n", bundle.files().get("a.yaml"));
+    assertEquals(GeneratedFileMarkers.HEADER + "\na: 1\n", bundle.files().get("b.yaml"));
   }
 
   @Test

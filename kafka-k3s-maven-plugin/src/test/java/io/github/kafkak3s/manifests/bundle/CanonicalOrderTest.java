@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 class CanonicalOrderTest {
-  private static final String EXAMPLE = "released/extra-manifests/deploy/kafka";
+  private static final String EXAMPLE_BUNDLE_DIRECTORY = "released/extra-manifests/deploy/kafka";
   private static final Set<String> FREE_FORM_FIELDS_IN_EXAMPLE =
       Set.of("labels", "annotations", "matchLabels", "data", "requests", "limits");
 
@@ -37,11 +37,11 @@ class CanonicalOrderTest {
         "kustomization.yaml"
       })
   void restoresCanonicalOrderOfShuffledKeys(String file) throws IOException {
-    String expected = Files.readString(CaseFiles.groupDirectory(EXAMPLE).resolve(file));
+    String expected = Files.readString(CaseFiles.groupDirectory(EXAMPLE_BUNDLE_DIRECTORY).resolve(file));
     Map<String, Object> object = new Yaml().load(expected);
     for (int seed = 0; seed < 20; seed++) {
       Map<String, Object> shuffled = shuffleKeys(object, new Random(seed));
-      String written = Ownership.HEADER + "\n" + YamlWriter.write(CanonicalOrder.of(shuffled));
+      String written = GeneratedFileMarkers.HEADER + "\n" + YamlWriter.write(CanonicalOrder.sortKeys(shuffled));
       assertEquals(expected, written);
     }
   }
@@ -55,7 +55,7 @@ class CanonicalOrderTest {
     object.put("kind", "X");
     assertEquals(
         List.of("kind", "data", "Alpha", "zebra"),
-        new ArrayList<>(CanonicalOrder.of(object).keySet()));
+        new ArrayList<>(CanonicalOrder.sortKeys(object).keySet()));
   }
 
   @Test
@@ -65,7 +65,7 @@ class CanonicalOrderTest {
     data.put("kind", "2");
     data.put("a", "3");
     Map<String, Object> ordered =
-        CanonicalOrder.of(Map.of("stringData", data, "spec", Map.of("selector", data)));
+        CanonicalOrder.sortKeys(Map.of("stringData", data, "spec", Map.of("selector", data)));
     assertEquals(
         "spec: {}\n"
                 .replace("{}", "\n  selector:\n    z: \"1\"\n    kind: \"2\"\n    a: \"3\"")

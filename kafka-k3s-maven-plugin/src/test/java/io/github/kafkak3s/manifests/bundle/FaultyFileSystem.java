@@ -42,22 +42,22 @@ final class FaultyFileSystem extends FileSystem {
   }
 
   /** A hook that runs before each operation. */
-  interface Fault {
+  interface ErrorInjector {
     /** Throws to fail the operation, or returns normally to allow it. */
-    void check(Operation operation, Path path) throws IOException;
+    void beforeOperation(Operation operation, Path path) throws IOException;
   }
 
   private final FileSystem real;
-  private final Fault fault;
-  private final Provider provider = new Provider();
+  private final ErrorInjector fault;
+  private final ErrorInjectingProvider provider = new ErrorInjectingProvider();
 
-  private FaultyFileSystem(FileSystem real, Fault fault) {
+  private FaultyFileSystem(FileSystem real, ErrorInjector fault) {
     this.real = real;
     this.fault = fault;
   }
 
   /** Wraps a path in a fault-injecting file system. The hook receives the unwrapped path. */
-  static Path wrapWithFault(Path path, Fault fault) {
+  static Path wrapWithErrorInjector(Path path, ErrorInjector fault) {
     return new FaultyFileSystem(path.getFileSystem(), fault).wrap(path);
   }
 
@@ -104,13 +104,13 @@ final class FaultyFileSystem extends FileSystem {
     Path unwrapped();
   }
 
-  private final class Provider extends FileSystemProvider {
+  private final class ErrorInjectingProvider extends FileSystemProvider {
     private FileSystemProvider real() {
       return real.provider();
     }
 
     private Path runHookAndUnwrap(Operation operation, Path path) throws IOException {
-      fault.check(operation, unwrap(path));
+      fault.beforeOperation(operation, unwrap(path));
       return unwrap(path);
     }
 

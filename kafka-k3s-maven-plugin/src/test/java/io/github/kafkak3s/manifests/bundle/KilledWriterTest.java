@@ -36,7 +36,7 @@ class KilledWriterTest {
 
     public static void main(String[] args) {
       for (int i = 0; ; i++) {
-        write(Path.of(args[0]), compiledOutput(i % VARIANTS));
+        writeOutput(Path.of(args[0]), compiledOutput(i % VARIANTS));
         System.out.println(i);
       }
     }
@@ -48,7 +48,7 @@ class KilledWriterTest {
     Map<String, String> foreign = Map.of(
         "mine.txt", "mine\n",
         "a/mine.yaml", "mine: true\n",
-        "gitops/application.yaml", Ownership.HEADER + "\n",
+        "gitops/application.yaml", GeneratedFileMarkers.HEADER + "\n",
         "other/.b.yaml.kafka-k3s-tmp", "not in a directory of ours\n");
     for (Map.Entry<String, String> file : foreign.entrySet()) {
       Path path = output.resolve(file.getKey());
@@ -65,13 +65,13 @@ class KilledWriterTest {
     Random random = new Random();
     int interrupted = 0;
     for (int kill = 0; kill < KILLS; kill++) {
-      runAndKill(output, random);
+      startAndKillWriter(output, random);
       int temporary = 0;
       Map<String, String> found = readFilesOnDisk(output);
       for (Map.Entry<String, String> file : found.entrySet()) {
         Path name = Path.of(file.getKey());
         if (!foreign.containsKey(file.getKey())
-            && Ownership.isTemporary(name.getFileName().toString())) {
+            && GeneratedFileMarkers.isTemporary(name.getFileName().toString())) {
           temporary++;
         } else {
           assertTrue(
@@ -82,7 +82,7 @@ class KilledWriterTest {
       assertTrue(found.keySet().containsAll(foreign.keySet()));
       interrupted += temporary > 0 ? 1 : 0;
       GeneratedOutput next = compiledOutput(random.nextInt(VARIANTS));
-      write(output, next);
+      writeOutput(output, next);
       Map<String, String> repaired = new TreeMap<>(expectedFiles(next));
       repaired.putAll(foreign);
       assertEquals(repaired, readFilesOnDisk(output));
@@ -90,7 +90,7 @@ class KilledWriterTest {
     assertTrue(interrupted > 0, "no kill interrupted a write");
   }
 
-  private static void runAndKill(Path output, Random random) throws Exception {
+  private static void startAndKillWriter(Path output, Random random) throws Exception {
     Process child = new ProcessBuilder(
             JAVA.toString(),
             "-XX:TieredStopAtLevel=1",
@@ -110,7 +110,7 @@ class KilledWriterTest {
     }
   }
 
-  private static void write(Path output, GeneratedOutput generatedOutput) {
+  private static void writeOutput(Path output, GeneratedOutput generatedOutput) {
     Findings findings = new Findings();
     BundleStore store = new BundleStore(output, "deploy");
     boolean isWritten = store
@@ -136,7 +136,7 @@ class KilledWriterTest {
 
   private static Map<String, String> expectedFiles(GeneratedOutput generatedOutput) {
     Map<String, String> files =
-        new TreeMap<>(Map.of(GeneratedOutput.IMAGES, generatedOutput.images()));
+        new TreeMap<>(Map.of(GeneratedOutput.IMAGE_LIST_FILE, generatedOutput.imageListText()));
     for (Bundle bundle : generatedOutput.bundles()) {
       bundle.files().forEach((name, text) -> files.put(bundle.directory() + "/" + name, text));
     }

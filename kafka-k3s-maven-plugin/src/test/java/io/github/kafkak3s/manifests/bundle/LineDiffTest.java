@@ -74,7 +74,7 @@ class LineDiffTest {
           || shown.stream().filter(l -> l.startsWith("@@")).count() > 1);
       assertTrue(to.contains(joinLines(right))
           || shown.stream().filter(l -> l.startsWith("@@")).count() > 1);
-      int common = commonSubsequence(before, after);
+      int common = longestCommonSubsequenceLength(before, after);
       assertEquals(
           before.size() - common, shown.stream().filter(l -> l.charAt(0) == '-').count());
       assertEquals(
@@ -82,15 +82,15 @@ class LineDiffTest {
     }
   }
 
-  private static int commonSubsequence(List<Character> a, List<Character> b) {
+  private static int longestCommonSubsequenceLength(List<Character> a, List<Character> b) {
     if (a.isEmpty() || b.isEmpty()) {
       return 0;
     }
     List<Character> shortA = a.subList(1, a.size());
     List<Character> shortB = b.subList(1, b.size());
     return a.get(0).equals(b.get(0))
-        ? 1 + commonSubsequence(shortA, shortB)
-        : Math.max(commonSubsequence(shortA, b), commonSubsequence(a, shortB));
+        ? 1 + longestCommonSubsequenceLength(shortA, shortB)
+        : Math.max(longestCommonSubsequenceLength(shortA, b), longestCommonSubsequenceLength(a, shortB));
   }
 
   private static String oneCharacterPerLine(List<Character> characters) {

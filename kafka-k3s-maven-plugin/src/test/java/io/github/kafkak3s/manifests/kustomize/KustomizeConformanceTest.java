@@ -15,8 +15,8 @@ import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.lab.Kustomize;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestSource;
-import io.github.kafkak3s.manifests.files.Manifests;
-import io.github.kafkak3s.manifests.kustomize.Kustomized.Effect;
+import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome.BuildEffect;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +59,7 @@ class KustomizeConformanceTest {
   }
 
   @BeforeEach
-  void needsKubectl() {
+  void assumeKubectlIsInstalled() {
     assumeTrue(Kustomize.isAvailable(), "kubectl is not installed");
   }
 
@@ -68,8 +68,8 @@ class KustomizeConformanceTest {
   Stream<DynamicTest> matchesKustomizeForDirectories() throws IOException {
     return CaseFiles.cases("kustomize").stream()
         .map(directory -> dynamicTest(directory.getFileName().toString(), () -> {
-          for (ManifestSet set : Manifests.read(directory, "", new Findings())) {
-            assertEquals(Outcome.SAME, compare(directory.resolve(set.directory()), List.of()));
+          for (ManifestSet set : ManifestReader.readBundles(directory, "", new Findings())) {
+            assertEquals(Outcome.SAME, compareWithKustomize(directory.resolve(set.directory()), List.of()));
           }
         }));
   }
@@ -84,12 +84,12 @@ class KustomizeConformanceTest {
   Stream<DynamicTest> matchesKustomizeForOverlays(@TempDir Path root) throws IOException {
     String[] cases =
         Files.readString(CaseFiles.groupDirectory("kustomize/overlays.txt")).split("(?m)^== ", -1);
-    write(root.resolve("base"), cases[0]);
+    writeTestCaseFiles(root.resolve("base"), cases[0]);
     return IntStream.range(1, cases.length).mapToObj(i -> {
       String[] parts = cases[i].split("\n", 2);
       return dynamicTest(parts[0], () -> {
         Path directory = root.resolve("overlay-" + i);
-        Outcome found = compare(directory, write(directory, parts[1]));
+        Outcome found = compareWithKustomize(directory, writeTestCaseFiles(directory, parts[1]));
         assertEquals(
             parts[0].substring(0, parts[0].indexOf(':')), found.name().toLowerCase(Locale.ROOT));
       });
@@ -104,9 +104,9 @@ class KustomizeConformanceTest {
         start + "configMapGenerator:\r\n- {name: a, envs: [kafka.env], files: [kafka.env]}\r\n");
     String variables = start + "A=1\r\n\r\nB=2\r\n";
     Files.writeString(directory.resolve("kafka.env"), variables);
-    assertEquals(Outcome.SAME, compare(directory, List.of()));
+    assertEquals(Outcome.SAME, compareWithKustomize(directory, List.of()));
     Files.writeString(directory.resolve("kafka.env"), variables, StandardCharsets.UTF_16LE);
-    assertEquals(Outcome.REJECTED, compare(directory, List.of("k/kustomization.yaml:2")));
+    assertEquals(Outcome.REJECTED, compareWithKustomize(directory, List.of("k/kustomization.yaml:2")));
   }
 
   /** Compares every kustomization in the extra directories and prints a count for each outcome. */
@@ -123,7 +123,7 @@ class KustomizeConformanceTest {
             .sorted()
             .forEach(directory -> tests.add(dynamicTest(
                 directory.toString(),
-                () -> counts.merge(compare(directory, List.of()), 1, Integer::sum))));
+                () -> counts.merge(compareWithKustomize(directory, List.of()), 1, Integer::sum))));
       }
       tests.add(dynamicTest(root, () -> {
         System.out.println(root + ": " + counts);
@@ -137,7 +137,7 @@ class KustomizeConformanceTest {
    * Writes the files of a test case, and returns the lines marked with {@code # here} as
    * {@code file:line}.
    */
-  private static List<String> write(Path directory, String text) throws IOException {
+  private static List<String> writeTestCaseFiles(Path directory, String text) throws IOException {
     Map<String, String> files = new TreeMap<>();
     List<String> marked = new ArrayList<>();
     for (String file : ("kustomization.yaml\n" + text).split("(?m)^@ ", -1)) {
@@ -148,32 +148,32 @@ class KustomizeConformanceTest {
           .filter(i -> lines.get(i).endsWith(REJECTED_LINE_MARKER))
           .forEach(i -> marked.add(FileNames.resolve("k", parts[0]) + ":" + (i + 1)));
     }
-    CaseFiles.replace(directory, files);
+    CaseFiles.replaceContents(directory, files);
     return marked;
   }
 
-  private static Outcome compare(Path directory, List<String> markedLines) throws Exception {
+  private static Outcome compareWithKustomize(Path directory, List<String> markedLines) throws Exception {
     Findings unreadable = new Findings();
     String name = markedLines.isEmpty() ? directory.toAbsolutePath().toString() : "k";
-    ManifestSet set = ManifestSource.find(directory, name, unreadable).stream()
+    ManifestSet set = ManifestSource.findBundles(directory, name, unreadable).stream()
         .filter(source -> source.directory().equals(name))
         .findFirst()
-        .orElseGet(() -> ManifestSource.find(directory, name, unreadable).get(0))
-        .read(unreadable);
-    Kustomized built = set.kustomized();
+        .orElseGet(() -> ManifestSource.findBundles(directory, name, unreadable).get(0))
+        .readManifests(unreadable);
+    KustomizeOutcome built = set.kustomizeOutcome();
     List<String> reasons = expectedFailureReasons(set, unreadable);
     // Skip remote resources, which Kustomize would fetch, and components, which Argo CD and Flux
     // never build alone.
     boolean isComponent = set.kustomizations().stream()
         .anyMatch(
-            each -> each.is("Component") && FileNames.directory(each.file()).equals(name));
+            each -> each.hasKind("Component") && FileNames.parentDirectory(each.file()).equals(name));
     // Also skip objects without an apiVersion. Kustomize builds them, but kubectl then rejects them
     // (KK1008).
     boolean isIncomplete = set.otherDocuments().stream()
         .anyMatch(stray -> stray.at("kind") != null && stray.at("metadata", "name") != null);
     if (isComponent
         || isIncomplete
-        || !built.external().isEmpty() && reasons.isEmpty()
+        || !built.externalSources().isEmpty() && reasons.isEmpty()
         || built.unresolved().stream().anyMatch(gap -> gap.description().contains("not among"))) {
       return Outcome.GAP;
     }
@@ -188,9 +188,9 @@ class KustomizeConformanceTest {
     }
     Map<String, Object> expected = new TreeMap<>();
     YamlReader.readAll("out", real.out(), YamlLimits.MANIFESTS, unreadable)
-        .forEach(node -> add(new K8sObject((YamlMap) node), expected));
+        .forEach(node -> addNormalizedObject(new K8sObject((YamlMap) node), expected));
     Map<String, Object> followed = new TreeMap<>();
-    set.objects().forEach(object -> add(object, followed));
+    set.objects().forEach(object -> addNormalizedObject(object, followed));
     if (!built.unresolved().isEmpty() && (real.exitCode() != 0 || !expected.equals(followed))) {
       return Outcome.GAP;
     }
@@ -203,15 +203,15 @@ class KustomizeConformanceTest {
   /** Returns the linter's reasons why Kustomize would fail (KK9005, KK1005, KK1008, KK1013). */
   private static List<String> expectedFailureReasons(ManifestSet set, Findings readErrors) {
     List<String> reasons = new ArrayList<>();
-    set.kustomized().problems().stream()
-        .filter(fault -> fault.effect() != Effect.IGNORED)
+    set.kustomizeOutcome().problems().stream()
+        .filter(fault -> fault.effect() != BuildEffect.IGNORED)
         .forEach(fault -> reasons.add(fault.place() + ": " + fault.message()));
     Set<String> listed = new TreeSet<>();
     for (K8sObject each : set.kustomizations()) {
-      KustomizeFiles files = KustomizeFiles.of(FileNames.directory(each.file()), each.node());
+      KustomizeFiles files = KustomizeFiles.of(FileNames.parentDirectory(each.file()), each.node());
       listed.add(each.file());
-      listed.addAll(files.included());
-      listed.addAll(files.auxiliary());
+      listed.addAll(files.includedResources());
+      listed.addAll(files.auxiliaryFiles());
     }
     readErrors.sorted().stream()
         .filter(fault ->
@@ -227,8 +227,8 @@ class KustomizeConformanceTest {
     return reasons;
   }
 
-  private static void add(K8sObject object, Map<String, Object> objects) {
-    objects.put(object.id(), normalize(YamlTrees.of(object.node())));
+  private static void addNormalizedObject(K8sObject object, Map<String, Object> objects) {
+    objects.put(object.id(), normalize(YamlTrees.toSortedTree(object.node())));
   }
 
   /** Removes nulls and empty labels and annotations, which the API server ignores. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HostileScriptsTest {
   private static final int REPEATS = 20_000;
 
-  private static ScriptRun run(String text) {
+  private static ScriptRun simulateScript(String text) {
     ScriptInput input = new ScriptInput(
         ShellText.of("kafka-1"),
         ShellText.unknown(),
@@ -30,16 +30,16 @@ class HostileScriptsTest {
         Map.of("/f", LocatedText.at(new Place("f", 1, 1, ""), "a=b\nc=d\n")),
         path -> false);
     LocatedText script = LocatedText.of(ShellText.of(text), line -> new Place("sh", line, 1, ""));
-    return new Shell().run(script, ShellFlags.NONE, List.of(ShellText.of("x")), input);
+    return new ShellSimulator().run(script, ShellFlags.NONE, List.of(ShellText.of("x")), input);
   }
 
-  static void runAndCheckBounds(String text) {
-    ScriptRun run = run(text);
+  static void assertSimulationStaysWithinLimits(String text) {
+    ScriptRun run = simulateScript(text);
     int lines = (int) text.chars().filter(c -> c == '\n').count() + 1;
     for (ScriptRun.Issue gap : run.unresolved()) {
       assertTrue(gap.place().line() >= 1 && gap.place().line() <= lines + 1, gap::toString);
     }
-    run.files().values().forEach(file -> assertFalse(file.text().raw().length() > 1 << 21));
+    run.writtenFiles().values().forEach(file -> assertFalse(file.text().raw().length() > 1 << 21));
   }
 
   @ParameterizedTest
@@ -117,9 +117,9 @@ class HostileScriptsTest {
         "sed -e s/a/b/ "
       })
   void terminatesOnDeeplyNestedSyntax(String part) {
-    runAndCheckBounds(part.repeat(REPEATS));
-    runAndCheckBounds("if curl; then\n" + part.repeat(300));
-    runAndCheckBounds("x=" + part.repeat(300) + " true");
+    assertSimulationStaysWithinLimits(part.repeat(REPEATS));
+    assertSimulationStaysWithinLimits("if curl; then\n" + part.repeat(300));
+    assertSimulationStaysWithinLimits("x=" + part.repeat(300) + " true");
   }
 
   @ParameterizedTest
@@ -150,7 +150,7 @@ class HostileScriptsTest {
         "x=$((1<<9999999999)); y=$((9223372036854775807+1)); z=$((-9223372036854775808/-1))"
       })
   void terminatesOnExpensiveScripts(String script) {
-    runAndCheckBounds(script);
+    assertSimulationStaysWithinLimits(script);
   }
 
   /** After a resource limit is exceeded, no value may be reported as known. */
@@ -163,8 +163,8 @@ class HostileScriptsTest {
         "export A=1; f() { for i in 1 2 3 4 5 6 7 8 9; do $1 $2 $3 $4 $5 $6; done; }; f f f f f f; export A=2 ! steps"
       })
   void resultsAreUnknownWhenLimitIsExceeded(String script, String bound) {
-    ScriptRun run = run(script);
-    assertEquals(ScriptRun.End.UNKNOWN, run.end());
+    ScriptRun run = simulateScript(script);
+    assertEquals(ScriptRun.ScriptOutcome.UNKNOWN, run.outcome());
     assertEquals(ShellText.unknown(), run.environment().get("A"));
     List<String> gaps = new ArrayList<>();
     run.unresolved().forEach(gap -> gaps.add(gap.description()));

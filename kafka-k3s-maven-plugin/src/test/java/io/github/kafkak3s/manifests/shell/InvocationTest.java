@@ -27,15 +27,15 @@ class InvocationTest {
   })
   void findsProgramAfterWrappers(String line, String expected) {
     List<String> words = List.of(line.split(" "));
-    assertEquals(expected, words.get(Invocation.of(words).scriptIndex()));
+    assertEquals(expected, words.get(Invocation.parse(words).scriptIndex()));
   }
 
   @Test
   void parsesEnvAssignmentsAndRemovals() {
-    Invocation call = Invocation.of(List.of("env", "-u", "A", "B=c", "run", "D=e"));
-    assertEquals(Set.of("A"), call.unset());
-    assertEquals(List.of(3), call.assignments());
-    assertFalse(call.removes("X"));
-    assertTrue(Invocation.of(List.of("env", "-i", "run")).removes("X"));
+    Invocation call = Invocation.parse(List.of("env", "-u", "A", "B=c", "run", "D=e"));
+    assertEquals(Set.of("A"), call.unsetVariables());
+    assertEquals(List.of(3), call.assignmentIndexes());
+    assertFalse(call.removesVariable("X"));
+    assertTrue(Invocation.parse(List.of("env", "-i", "run")).removesVariable("X"));
   }
 }

@@ -53,7 +53,7 @@ class RealFiltersTest {
     LocatedText text =
         LocatedText.of(ShellText.of(script + "export OUT"), line -> new Place("sh", line, 1, ""));
     ShellText ours =
-        new Shell().run(text, ShellFlags.NONE, List.of(), input).environment().get("OUT");
+        new ShellSimulator().run(text, ShellFlags.NONE, List.of(), input).environment().get("OUT");
     for (String home : List.of("/bin/", "/bin/busybox ")) {
       assumeTrue(Files.exists(Path.of(home.strip())), home);
       String real = "sed() { %1$ssed \"$@\"; }\ngrep() { %1$sgrep \"$@\"; }\n".formatted(home)

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("slow")
 class RealShellsTest {
-  private static final int SCRIPTS = Integer.getInteger("kafka-k3s.shells.scripts", 40);
+  private static final int SCRIPTS_PER_SHELL = Integer.getInteger("kafka-k3s.shells.scripts", 40);
 
   private static final long SEED = Long.getLong("kafka-k3s.shells.seed", 1);
 
@@ -38,14 +38,14 @@ class RealShellsTest {
    * Constructs that may be unresolved even in a self-contained script, because shells differ or a
    * limit is exceeded.
    */
-  private static final List<String> ALLOWED_UNRESOLVED = List.of(
+  private static final List<String> ALLOWED_UNRESOLVED_CONSTRUCTS = List.of(
       "echo with a backslash", "a script that takes ", "the format of printf", "the arithmetic ");
 
   /**
    * The shells to test. Some variants also pass environment variables whose values are hidden from
    * the interpreter.
    */
-  enum Shells {
+  enum ShellVariant {
     DASH(false, false, "dash"),
     BUSYBOX(false, false, "busybox", "sh"),
     BASH(true, false, "bash"),
@@ -57,7 +57,7 @@ class RealShellsTest {
     private final boolean outside;
     private final List<String> command;
 
-    Shells(boolean isBash, boolean outside, String... command) {
+    ShellVariant(boolean isBash, boolean outside, String... command) {
       this.isBash = isBash;
       this.outside = outside;
       this.command = List.of(command);
@@ -66,18 +66,18 @@ class RealShellsTest {
 
   @ParameterizedTest
   @EnumSource
-  void matchesRealShellOnGeneratedScripts(Shells shell) throws IOException, InterruptedException {
-    assumeTrue(isPresent(shell.command.get(0)), shell.command.get(0));
+  void matchesRealShellOnGeneratedScripts(ShellVariant shell) throws IOException, InterruptedException {
+    assumeTrue(isInstalled(shell.command.get(0)), shell.command.get(0));
     Random seeds = new Random(SEED);
     int compared = 0;
-    for (int i = 0; i < SCRIPTS; i++) {
+    for (int i = 0; i < SCRIPTS_PER_SHELL; i++) {
       compared += compareWithRealShell(shell, seeds.nextLong()) ? 1 : 0;
     }
-    assertTrue(compared > SCRIPTS / 2, "most scripts run to their end");
+    assertTrue(compared > SCRIPTS_PER_SHELL / 2, "most scripts run to their end");
   }
 
   /** Compares the results for one script. Returns false if the real shell could not run it. */
-  private static boolean compareWithRealShell(Shells shell, long seed)
+  private static boolean compareWithRealShell(ShellVariant shell, long seed)
       throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("shell");
     try {
@@ -97,18 +97,18 @@ class RealShellsTest {
       if (real.isEmpty()) {
         return false;
       }
-      ScriptRun run = run(script, claimed, directory);
+      ScriptRun run = simulateScript(script, claimed, directory);
       boolean exactly = !shell.outside
           && run.unresolved().stream()
               .noneMatch(
-                  gap -> ALLOWED_UNRESOLVED.stream().anyMatch(gap.description()::startsWith));
+                  gap -> ALLOWED_UNRESOLVED_CONSTRUCTS.stream().anyMatch(gap.description()::startsWith));
       String difference = describeFirstMismatch(variablesAndFilesOf(run), real, exactly);
       assertTrue(
           difference.isEmpty(),
           () -> values + "\n" + script + run.unresolved() + "\n==> " + difference);
       return true;
     } finally {
-      delete(directory);
+      deleteFilesIn(directory);
     }
   }
 
@@ -130,7 +130,7 @@ class RealShellsTest {
       boolean holds = claim != null
           && (truth == null
               ? !requireExactMatch && !claim.isKnown()
-              : requireExactMatch ? claim.equals(ShellText.of(truth)) : covers(claim.raw(), truth));
+              : requireExactMatch ? claim.equals(ShellText.of(truth)) : matchesSimulatedText(claim.raw(), truth));
       if (!holds) {
         return name + " is <" + truth + "> and not <" + claim + ">";
       }
@@ -142,12 +142,12 @@ class RealShellsTest {
    * Returns whether an actual text matches the simulated text, in which an unknown line represents
    * any number of lines.
    */
-  private static boolean covers(String raw, String concreteText) {
+  private static boolean matchesSimulatedText(String raw, String concreteText) {
     String lines = raw.startsWith("\0\n") ? "\0" + raw.substring(2) : raw;
-    return PartlyKnownTest.covers(lines.replace("\n\0\n", "\n\0"), concreteText);
+    return PartlyKnownTextTest.isPossibleValue(lines.replace("\n\0\n", "\n\0"), concreteText);
   }
 
-  private static boolean isPresent(String program) {
+  private static boolean isInstalled(String program) {
     return Stream.of("/bin/", "/usr/bin/").anyMatch(path -> Files.exists(Path.of(path + program)));
   }
 
@@ -205,13 +205,13 @@ class RealShellsTest {
     return outcome;
   }
 
-  private static ScriptRun run(String script, Map<String, ShellText> environment, Path directory) {
+  private static ScriptRun simulateScript(String script, Map<String, ShellText> environment, Path directory) {
     Map<String, ShellText> all = new TreeMap<>(environment);
     all.put("T", ShellText.of(directory.toString()));
     ScriptInput input = new ScriptInput(
         ShellText.of("kafka-2"), ShellText.unknown(), all, name -> false, Map.of(), path -> false);
     LocatedText text = LocatedText.of(ShellText.of(script), line -> new Place("sh", line, 1, ""));
-    return new Shell().run(text, ShellFlags.NONE, List.of(), input);
+    return new ShellSimulator().run(text, ShellFlags.NONE, List.of(), input);
   }
 
   private static Map<String, ShellText> variablesAndFilesOf(ScriptRun run) {
@@ -221,13 +221,13 @@ class RealShellsTest {
         outcome.put(name, value);
       }
     });
-    run.files()
+    run.writtenFiles()
         .forEach((path, content) ->
             outcome.put("file " + path.substring(path.lastIndexOf('/') + 1), content.text()));
     return outcome;
   }
 
-  private static void delete(Path directory) throws IOException {
+  private static void deleteFilesIn(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
         Files.delete(file);

@@ -5,8 +5,8 @@ import java.util.Random;
 
 /** Generates random shell scripts with deterministic results. */
 final class ScriptGenerator {
-  private static final List<String> NAMES = List.of("A", "B", "C", "D");
-  private static final List<String> FILES = List.of("one", "two");
+  private static final List<String> VARIABLE_NAMES = List.of("A", "B", "C", "D");
+  private static final List<String> FILE_NAMES = List.of("one", "two");
   private static final List<String> TEXTS = List.of(
       "kafka-0",
       "kafka-12.svc.local",
@@ -89,11 +89,11 @@ final class ScriptGenerator {
   }
 
   private String randomVariableName() {
-    return pick(NAMES);
+    return pick(VARIABLE_NAMES);
   }
 
   private String randomFilePath() {
-    return "\"$T/" + pick(FILES) + "\"";
+    return "\"$T/" + pick(FILE_NAMES) + "\"";
   }
 
   private String randomSingleQuotedText() {
@@ -146,7 +146,7 @@ final class ScriptGenerator {
       case 20 -> randomPipeline() + " | { cat; echo end; } >> \"$T/out\"\n";
       default ->
         bash
-            ? bashStatement()
+            ? randomBashStatement()
             : "! { " + randomCondition(1) + "; } || " + randomSimpleCommand() + "\n";
     };
   }
@@ -189,7 +189,7 @@ final class ScriptGenerator {
         + "B=\"$" + own + ":$#\"\n}\n" + function + " " + randomWords() + "\nN=$((N + $?))\n";
   }
 
-  private String bashStatement() {
+  private String randomBashStatement() {
     String name = randomVariableName();
     return switch (randomIntBelow(usesEnvironmentInputs ? 5 : 2)) {
       case 0 -> name + "+=" + randomWord() + "\n";

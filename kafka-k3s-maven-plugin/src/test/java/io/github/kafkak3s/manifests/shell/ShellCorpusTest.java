@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +31,9 @@ class ShellCorpusTest {
   @ParameterizedTest
   @MethodSource("scripts")
   void resultMatchesGoldenFile(String script) throws IOException {
-    Golden.check(
+    GoldenFiles.assertFileMatches(
         CORPUS.resolve(script.replace(".sh", ".expected")),
-        ShellCase.formatResult(new ShellCase(Files.readString(CORPUS.resolve(script))).run()));
+        CorpusScript.formatResult(new CorpusScript(Files.readString(CORPUS.resolve(script))).run()));
   }
 
   @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BaseCommitTest {
   private static final String COMMIT = "0123456789abcdef0123456789abcdef01234567";
-  private static final String ZEROS = "0".repeat(40);
+  private static final String NULL_COMMIT_HASH = "0".repeat(40);
 
   private static final String MAIN = "origin/main";
 
@@ -30,9 +30,9 @@ class BaseCommitTest {
   /** CI systems often build a pull request as a plain branch build. */
   @Test
   void usesDefaultBranchForFeatureBranch(@TempDir Path directory) throws Exception {
-    assertBase(MAIN, gitlab("feature", COMMIT));
-    assertBase(MAIN, github(directory, "push", "feature"));
-    assertBase(MAIN, github(directory, "workflow_dispatch", "feature"));
+    assertBase(MAIN, gitLabVariables("feature", COMMIT));
+    assertBase(MAIN, gitHubVariables(directory, "push", "feature"));
+    assertBase(MAIN, gitHubVariables(directory, "workflow_dispatch", "feature"));
     assertBase(
         MAIN, Map.of("BUILDKITE_BRANCH", "feature", "BUILDKITE_PIPELINE_DEFAULT_BRANCH", "main"));
     assertBase(
@@ -46,14 +46,14 @@ class BaseCommitTest {
 
   @Test
   void usesPreviousCommitForPushToDefaultBranch(@TempDir Path directory) throws Exception {
-    assertBase(COMMIT, github(directory, "push", "main"));
-    assertBase(COMMIT, gitlab("main", COMMIT));
+    assertBase(COMMIT, gitHubVariables(directory, "push", "main"));
+    assertBase(COMMIT, gitLabVariables("main", COMMIT));
     assertBase(COMMIT, Map.of("BRANCH_IS_PRIMARY", "true", "GIT_PREVIOUS_COMMIT", COMMIT));
   }
 
   @Test
   void usesBaseShaForMergeQueue(@TempDir Path directory) throws Exception {
-    assertBase("f".repeat(40), github(directory, "merge_group", "gh-readonly-queue/main/pr-1"));
+    assertBase("f".repeat(40), gitHubVariables(directory, "merge_group", "gh-readonly-queue/main/pr-1"));
   }
 
   /**
@@ -61,7 +61,7 @@ class BaseCommitTest {
    */
   @Test
   void usesHeadWhenThereIsNoPreviousCommit() {
-    assertBase("HEAD", gitlab("main", ZEROS));
+    assertBase("HEAD", gitLabVariables("main", NULL_COMMIT_HASH));
     assertBase("HEAD", Map.of("BRANCH_IS_PRIMARY", "true"));
     assertBase("HEAD", Map.of("GITHUB_EVENT_NAME", "schedule"));
   }
@@ -71,12 +71,12 @@ class BaseCommitTest {
     assertEquals(true, new BaseCommit(environment).isCiBuild());
   }
 
-  private static Map<String, String> gitlab(String branch, String before) {
+  private static Map<String, String> gitLabVariables(String branch, String before) {
     return Map.of(
         "CI_COMMIT_BRANCH", branch, "CI_DEFAULT_BRANCH", "main", "CI_COMMIT_BEFORE_SHA", before);
   }
 
-  private static Map<String, String> github(Path directory, String name, String branch)
+  private static Map<String, String> gitHubVariables(Path directory, String name, String branch)
       throws IOException {
     Path event =
         Files.writeString(directory.resolve("event.json"), """

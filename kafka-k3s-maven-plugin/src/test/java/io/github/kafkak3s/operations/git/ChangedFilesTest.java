@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangedFilesTest {
   @Test
   void parsesOldContentOfEachFile() {
-    Map<String, Optional<String>> before = ChangedFiles.parse("""
+    Map<String, Optional<String>> before = ChangedFiles.parseOldContents("""
         diff --git a/kafka/changed.yaml b/kafka/changed.yaml
         index e32e7f2..97d7a97 100644
         --- a/kafka/changed.yaml
@@ -53,31 +53,31 @@ class ChangedFilesTest {
     Path missing = directory.resolve("missing");
     Files.createDirectory(missing);
     String fetch = "Run before Maven: git fetch origin";
-    assertEquals("", problem(List.of("git"), clone, "HEAD"));
+    assertEquals("", comparisonError(List.of("git"), clone, "HEAD"));
     assertEquals(
         "the files belong to another user, so Git refuses them. Run in this job, before Maven:"
             + " git config --global --add safe.directory " + clone.toRealPath(),
-        problem(List.of("env", "GIT_TEST_ASSUME_DIFFERENT_OWNER=1", "git"), clone, "HEAD"));
+        comparisonError(List.of("env", "GIT_TEST_ASSUME_DIFFERENT_OWNER=1", "git"), clone, "HEAD"));
     assertEquals(
         "Git is not installed here. Install it in the image, before the clone is made",
-        problem(List.of("git-that-is-missing"), clone, "HEAD"));
+        comparisonError(List.of("git-that-is-missing"), clone, "HEAD"));
     assertEquals(
         "there is no Git repository here. Install Git in the image before the clone is made, and"
             + " keep its directory .git",
-        problem(List.of("git"), missing, "HEAD"));
+        comparisonError(List.of("git"), missing, "HEAD"));
     assertEquals(
         "the clone does not have this commit. " + fetch
             + " +refs/heads/release/1:refs/remotes/origin/release/1",
-        problem(List.of("git"), clone, "origin/release/1"));
+        comparisonError(List.of("git"), clone, "origin/release/1"));
     assertEquals(
         "the clone does not have this commit. " + fetch,
-        problem(List.of("git"), clone, "--output=x"));
+        comparisonError(List.of("git"), clone, "--output=x"));
     assertEquals(
         "the clone does not have the merge base of the branches. " + fetch,
-        problem(List.of("git"), clone, "unrelated"));
+        comparisonError(List.of("git"), clone, "unrelated"));
   }
 
-  private static String problem(List<String> program, Path directory, String revision) {
+  private static String comparisonError(List<String> program, Path directory, String revision) {
     return ChangedFiles.of(new Git(program, directory), revision, "").problem();
   }
 

@@ -10,7 +10,7 @@ import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.yaml.JsonWriter;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.files.Manifests;
+import io.github.kafkak3s.manifests.files.ManifestReader;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class SourceInventoryTest {
    * Matches the paths of values that become irrelevant once the plugin generates the objects:
    * references between objects, and metadata added by the API server or deployment tools.
    */
-  private static final Pattern WIRING = Pattern.compile(String.join(
+  private static final Pattern IGNORED_PATHS = Pattern.compile(String.join(
       "|",
       "(.*\\.)?(apiVersion|kind|serviceName|broker|hostname|subdomain|publishNotReadyAddresses|clusterIP)",
       "(.*\\.)?(status|selector|podSelector|volumeMounts|valueFrom|envFrom|configMap)[.\\[].*",
@@ -56,38 +56,38 @@ class SourceInventoryTest {
   private record Mutation(String path, Object changed) {}
 
   @TestFactory
-  Stream<DynamicTest> everyObjectAndValueIsCarriedOverOrListed() throws IOException {
+  Stream<DynamicTest> everyObjectAndValueIsImportedOrListed() throws IOException {
     List<Path> cases = new ArrayList<>(CaseFiles.cases("lint/foreign"));
     cases.addAll(CaseFiles.cases("import"));
     cases.add(CaseFiles.groupDirectory("lint/seed").resolve("manifests"));
     return cases.stream()
         .map(each -> dynamicTest(
             each.getFileName().toString(),
-            () -> Manifests.read(each, "", new Findings()).forEach(this::check)));
+            () -> ManifestReader.readBundles(each, "", new Findings()).forEach(this::assertNothingIsSilentlyDropped)));
   }
 
-  private void check(ManifestSet set) {
+  private void assertNothingIsSilentlyDropped(ManifestSet set) {
     Map<String, String> files = new LinkedHashMap<>();
     for (K8sObject object : set.objects()) {
-      files.put(file(set, object), JsonWriter.write(YamlTrees.toOrderedTree(object.node())));
+      files.put(fileNameFor(set, object), JsonWriter.write(YamlTrees.toOrderedTree(object.node())));
     }
-    List<ForeignCluster> clusters = read(files);
+    List<ImportedCluster> clusters = importClusters(files);
     assertFalse(clusters.isEmpty());
     List<String> dropped = new ArrayList<>();
-    for (ForeignCluster cluster : clusters) {
+    for (ImportedCluster cluster : clusters) {
       for (K8sObject object : set.objects()) {
-        if (!comments(cluster, "").contains(object.displayName())) {
+        if (!commentsStartingWith(cluster, "").contains(object.displayName())) {
           dropped.add(object.displayName());
         }
         if (isReplaced(object, cluster)) {
           for (Mutation mutation : mutations("", YamlTrees.toOrderedTree(object.node()))) {
-            if (WIRING.matcher(mutation.path()).matches()
-                || isListed(mutation.path(), object, cluster)) {
+            if (IGNORED_PATHS.matcher(mutation.path()).matches()
+                || isMentionedInComment(mutation.path(), object, cluster)) {
               continue;
             }
             Map<String, String> changed = new LinkedHashMap<>(files);
-            changed.put(file(set, object), JsonWriter.write(mutation.changed()));
-            if (read(changed).contains(cluster)) {
+            changed.put(fileNameFor(set, object), JsonWriter.write(mutation.changed()));
+            if (importClusters(changed).contains(cluster)) {
               dropped.add(object.displayName() + ": " + mutation.path());
             }
           }
@@ -97,50 +97,50 @@ class SourceInventoryTest {
     assertEquals("", String.join("\n", dropped));
   }
 
-  private static String file(ManifestSet set, K8sObject object) {
+  private static String fileNameFor(ManifestSet set, K8sObject object) {
     return set.objects().indexOf(object) + 100 + ".yaml";
   }
 
-  private List<ForeignCluster> read(Map<String, String> files) {
-    return SourceTree.findClusters(List.of(Manifests.parse("", files, new Findings())), catalogues);
+  private List<ImportedCluster> importClusters(Map<String, String> files) {
+    return SourceTree.findClusters(List.of(ManifestReader.parse("", files, new Findings())), catalogues);
   }
 
-  private static boolean isReplaced(K8sObject object, ForeignCluster cluster) {
-    return K8sObject.maybeSameNamespace(object.namespace(), cluster.namespace())
-        && items(comments(cluster, "Replaced by this file")).contains(object.displayName());
+  private static boolean isReplaced(K8sObject object, ImportedCluster cluster) {
+    return K8sObject.mayBeSameNamespace(object.namespace(), cluster.namespace())
+        && parseListedItems(commentsStartingWith(cluster, "Replaced by this file")).contains(object.displayName());
   }
 
   /** Returns whether a comment names a field, one of its parents, or its variable or listener. */
-  private static boolean isListed(String path, K8sObject object, ForeignCluster cluster) {
+  private static boolean isMentionedInComment(String path, K8sObject object, ImportedCluster cluster) {
     String relative = path.replaceFirst("^spec\\.(template\\.(spec\\.)?)?", "");
     String name =
         path.replaceFirst("^data\\.(.*)|.*\\.(?:env|listeners)\\[(\\w+)\\]\\.\\w+", "$1$2");
-    String comments = comments(cluster, path.contains(".listeners[") ? "Left out" : "");
-    return items(comments(cluster, "Not carried over from " + object.displayName() + ":")).stream()
+    String comments = commentsStartingWith(cluster, path.contains(".listeners[") ? "Left out" : "");
+    return parseListedItems(commentsStartingWith(cluster, "Not carried over from " + object.displayName() + ":")).stream()
             .anyMatch(field -> (relative + ".").matches(Pattern.quote(field) + "[.\\[].*"))
-        || !name.equals(path) && (comments.contains(name) || isNamedSetting(name, cluster));
+        || !name.equals(path) && (comments.contains(name) || isReportedSetting(name, cluster));
   }
 
   /**
    * Returns whether an environment variable corresponds to a Kafka setting that the import reports
    * as omitted or as generated by the plugin.
    */
-  private static boolean isNamedSetting(String variable, ForeignCluster cluster) {
+  private static boolean isReportedSetting(String variable, ImportedCluster cluster) {
     Pattern setting = Pattern.compile(
         variable.replaceFirst("^KAFKA_(CFG_)?", "").replaceAll("_+", "."),
         Pattern.CASE_INSENSITIVE);
-    return setting.matcher(comments(cluster, "Left out")).find()
+    return setting.matcher(commentsStartingWith(cluster, "Left out")).find()
         || cluster.nodes().get(0).replacedOptions().stream().anyMatch(setting.asMatchPredicate());
   }
 
-  private static String comments(ForeignCluster cluster, String prefix) {
-    return cluster.remarks().values().stream()
+  private static String commentsStartingWith(ImportedCluster cluster, String prefix) {
+    return cluster.comments().values().stream()
         .flatMap(List::stream)
         .filter(comment -> comment.startsWith(prefix))
         .collect(Collectors.joining("\n"));
   }
 
-  private static List<String> items(String comment) {
+  private static List<String> parseListedItems(String comment) {
     return List.of(comment.replaceFirst("^[^:]*: (.*)\\.$", "$1").split(", ", -1));
   }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.LabKubectl;
 import io.github.kafkak3s.lab.Reproduces;
@@ -28,7 +28,7 @@ class LostDiskConsequences {
         nodePools: {orders: {replicas: 3, storage: {size: 10Gi}}}
       """;
 
-  private static final String SECURED = """
+  private static final String SECURITY_YAML = """
         tls: {secret: certificates}
         authentication: scram-sha-512
         users: {ops: {superUser: true}}
@@ -38,9 +38,9 @@ class LostDiskConsequences {
       value = {},
       from = "4.1")
   void replacesLostDisk(String release) throws Exception {
-    try (EmittedCluster cluster =
-        EmittedCluster.forScaleUp(release, yaml(release), yaml(release))) {
-      replace(cluster, release, "", cluster.plainClient(9092));
+    try (GeneratedCluster cluster =
+        GeneratedCluster.forScaleUp(release, yaml(release), yaml(release))) {
+      runDiskReplacement(cluster, release, "", cluster.plaintextClientConfig(9092));
     }
   }
 
@@ -48,9 +48,9 @@ class LostDiskConsequences {
       value = {},
       from = "4.1")
   void replacesLostDiskWithTls(String release) throws Exception {
-    try (EmittedCluster cluster =
-        EmittedCluster.forScaleUp(release, yaml(release) + SECURED, yaml(release) + SECURED)) {
-      replace(cluster, release, SECURED, cluster.client("orders-user-ops"));
+    try (GeneratedCluster cluster =
+        GeneratedCluster.forScaleUp(release, yaml(release) + SECURITY_YAML, yaml(release) + SECURITY_YAML)) {
+      runDiskReplacement(cluster, release, SECURITY_YAML, cluster.clientConfigFromSecret("orders-user-ops"));
     }
   }
 
@@ -58,11 +58,11 @@ class LostDiskConsequences {
     return KAFKA_YAML.formatted(release);
   }
 
-  private static void replace(
-      EmittedCluster cluster, String release, String extraYaml, Path options) throws Exception {
-    cluster.boot();
-    cluster.provision();
-    LabClient client = cluster.connectAs(options);
+  private static void runDiskReplacement(
+      GeneratedCluster cluster, String release, String extraYaml, Path options) throws Exception {
+    cluster.formatAndStartAll();
+    cluster.runProvisioner();
+    LabClient client = cluster.connectWithConfig(options);
     client.createTopic("old");
     assertEquals(RECORDS, client.produce("old", RECORDS));
     final LiveTraffic traffic = cluster.startTraffic("live", options);
@@ -91,11 +91,11 @@ class LostDiskConsequences {
     assertEquals(RECORDS, client.consume("old", "readers", RECORDS));
   }
 
-  private static void loseDisk(EmittedCluster cluster, Runbook page, LabKubectl kubectl)
+  private static void loseDisk(GeneratedCluster cluster, Runbook page, LabKubectl kubectl)
       throws Exception {
-    cluster.node(POD).kill().loseDisk();
-    cluster.add(List.of(POD));
-    EmittedCluster.awaitReady(cluster.node(POD));
+    cluster.node(POD).kill().wipeDisk();
+    cluster.startNewPods(List.of(POD));
+    GeneratedCluster.awaitReady(cluster.node(POD));
     awaitInSync(kubectl, page);
   }
 

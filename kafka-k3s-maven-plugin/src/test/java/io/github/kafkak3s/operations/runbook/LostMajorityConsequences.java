@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.InitContainer;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.LabKubectl;
@@ -27,23 +27,23 @@ import java.util.regex.Pattern;
  */
 class LostMajorityConsequences {
   private static final int RECORDS = 1000;
-  private static final List<String> LOST = List.of("kafka-1", "kafka-2");
-  private static final Pattern DIRECTORY = Pattern.compile("directoryId=([^)]+)\\)");
+  private static final List<String> PODS_WITH_LOST_DISK = List.of("kafka-1", "kafka-2");
+  private static final Pattern DIRECTORY_ID = Pattern.compile("directoryId=([^)]+)\\)");
 
-  private static LabClient startAndProduceRecords(EmittedCluster cluster) throws Exception {
-    cluster.boot();
-    LabClient client = cluster.connectAs(cluster.plainClient(9092));
+  private static LabClient startAndProduceRecords(GeneratedCluster cluster) throws Exception {
+    cluster.formatAndStartAll();
+    LabClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
     client.createTopic("old");
     assertEquals(RECORDS, client.produce("old", RECORDS));
     return client;
   }
 
-  private static void loseDisks(EmittedCluster cluster) throws Exception {
-    for (String pod : LOST) {
+  private static void loseDisks(GeneratedCluster cluster) throws Exception {
+    for (String pod : PODS_WITH_LOST_DISK) {
       cluster.node(pod).kill();
     }
-    for (String pod : LOST) {
-      cluster.node(pod).loseDisk();
+    for (String pod : PODS_WITH_LOST_DISK) {
+      cluster.node(pod).wipeDisk();
     }
   }
 
@@ -58,17 +58,17 @@ class LostMajorityConsequences {
    */
   @Reproduces({})
   void staticQuorumRecoversWithFirstReplacedDisk(String release) throws Exception {
-    if (Reproduces.Releases.compare(release, "4.1") >= 0) {
+    if (Reproduces.AffectedReleasesProvider.compareToMinorVersion(release, "4.1") >= 0) {
       return; // FormingConsequences covers this scenario for Kafka 4.1 and later.
     }
     String forming = GrowthConsequences.yaml(release, 3).replace("false", "true");
-    try (EmittedCluster cluster = EmittedCluster.of(release, forming)) {
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, forming)) {
       LabClient client = startAndProduceRecords(cluster);
       loseDisks(cluster);
-      for (String pod : LOST) {
-        cluster.change(GrowthConsequences.yaml(release, 3) + "  reformat: [" + pod + "]\n");
-        cluster.add(List.of(pod));
-        EmittedCluster.awaitReady(cluster.node(pod));
+      for (String pod : PODS_WITH_LOST_DISK) {
+        cluster.switchKafkaYaml(GrowthConsequences.yaml(release, 3) + "  reformat: [" + pod + "]\n");
+        cluster.startNewPods(List.of(pod));
+        GeneratedCluster.awaitReady(cluster.node(pod));
         assertEquals(1, client.partitions("old").size());
       }
       assertFullyRecovered(client);
@@ -84,28 +84,28 @@ class LostMajorityConsequences {
       from = "4.2")
   void dynamicQuorumNeedsDirectoryIdOfLostDisk(String release) throws Exception {
     String three = GrowthConsequences.yaml(release, 3);
-    try (EmittedCluster cluster =
-        EmittedCluster.forScaleUp(release, GrowthConsequences.yaml(release, 1), three)) {
+    try (GeneratedCluster cluster =
+        GeneratedCluster.forScaleUp(release, GrowthConsequences.yaml(release, 1), three)) {
       final LabClient client = startAndProduceRecords(cluster);
-      cluster.change(three);
-      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
-      cluster.add(LOST);
+      cluster.switchKafkaYaml(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      cluster.startNewPods(PODS_WITH_LOST_DISK);
       program.join();
       client.awaitQuorum(3, 3);
 
       loseDisks(cluster);
       InitContainer init = cluster.startInitContainer("kafka-1");
       init.awaitLastLine("waits until the others have a leader");
-      Files.createFile(cluster.node("kafka-1").disk().resolve("may-format"));
-      assertEquals(0, init.await().exitCode());
+      Files.createFile(cluster.node("kafka-1").dataDirectory().resolve("may-format"));
+      assertEquals(0, init.awaitExit().exitCode());
       BareNode first = cluster.node("kafka-1").start().awaitLog("sent a voter key");
       Thread.sleep(30_000);
       assertFalse(first.acceptsConnections(9092));
 
       Runbook page = Runbook.of("docs/replace-a-disk.md");
       LabKubectl kubectl = cluster.kubectl();
-      Path log = Files.writeString(cluster.volume("kafka-1").resolveSibling("log"), first.log());
-      Matcher lost = DIRECTORY.matcher(kubectl.run(page.findBlock(
+      Path log = Files.writeString(cluster.volumeDirectory("kafka-1").resolveSibling("log"), first.log());
+      Matcher lost = DIRECTORY_ID.matcher(kubectl.run(page.findBlock(
           "sent a voter key", "kubectl -n kafka logs kafka-1 -c kafka", "cat " + log)));
       assertTrue(lost.find());
       kubectl.run(page.findBlock(
@@ -113,11 +113,11 @@ class LostMajorityConsequences {
           "DIRECTORY_ID",
           lost.group(1),
           "/var/lib/kafka/data/kraft",
-          first.disk().toString(),
+          first.dataDirectory().toString(),
           "kubectl -n kafka delete pod kafka-1",
           ""));
       first.stop().start();
-      cluster.add(List.of("kafka-2"));
+      cluster.startNewPods(List.of("kafka-2"));
       assertFullyRecovered(client);
     }
   }

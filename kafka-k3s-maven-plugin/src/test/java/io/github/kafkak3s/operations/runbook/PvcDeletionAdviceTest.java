@@ -34,10 +34,10 @@ class PvcDeletionAdviceTest {
       Pattern.CASE_INSENSITIVE);
 
   @Test
-  void everySectionTakesPrecautionsBeforeItDeletesPvc() throws IOException {
+  void everyDocsSectionHasPrecautionBeforePvcDeletion() throws IOException {
     List<String> unguarded = new ArrayList<>();
     int deletions = 0;
-    for (Path page : files("docs", ".md")) {
+    for (Path page : findFiles("docs", ".md")) {
       for (String section : Files.readString(page).split("(?m)^##+ ", -1)) {
         Matcher deletion = DELETE_COMMAND.matcher(section);
         if (deletion.find()) {
@@ -58,10 +58,10 @@ class PvcDeletionAdviceTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"compiler", "lint", "mojo"})
-  void messagesThatDeletePvcReferToTheReplicaCheck(String javaPackage) throws IOException {
+  void pvcDeletionAdviceRefersToReplicaCheck(String javaPackage) throws IOException {
     List<String> unguarded = new ArrayList<>();
     for (Path source :
-        files("kafka-k3s-maven-plugin/src/main/java/io/github/kafkak3s/" + javaPackage, ".java")) {
+        findFiles("kafka-k3s-maven-plugin/src/main/java/io/github/kafkak3s/" + javaPackage, ".java")) {
       Files.readString(source)
           .replaceAll("\"\\s*\\+\\s*\"", "")
           .lines()
@@ -85,8 +85,8 @@ class PvcDeletionAdviceTest {
     assertTrue(DELETE_ADVICE.matcher(message).find());
   }
 
-  private static List<Path> files(String directory, String extension) throws IOException {
-    try (Stream<Path> all = Files.walk(CaseFiles.repository().resolve(directory))) {
+  private static List<Path> findFiles(String directory, String extension) throws IOException {
+    try (Stream<Path> all = Files.walk(CaseFiles.repositoryRoot().resolve(directory))) {
       List<Path> files = all.filter(file -> file.toString().endsWith(extension)).toList();
       assertFalse(files.isEmpty(), directory);
       return files;

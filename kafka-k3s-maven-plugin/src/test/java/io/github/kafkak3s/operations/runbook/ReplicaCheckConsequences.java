@@ -18,12 +18,12 @@ import java.util.List;
  * brokers.
  */
 public class ReplicaCheckConsequences {
-  private static final String SAFE = "Every partition is in sync on another broker.";
+  private static final String SAFE_TO_DELETE_MESSAGE = "Every partition is in sync on another broker.";
 
   @Reproduces({})
   void listsOnlyPartitionsThatWouldBeLost(String release) throws Exception {
-    LabKubectl.assumeTools(release);
-    String check = Runbook.of("docs/replace-a-disk.md").findBlock(SAFE);
+    LabKubectl.assumeToolsAvailable(release);
+    String check = Runbook.of("docs/replace-a-disk.md").findBlock(SAFE_TO_DELETE_MESSAGE);
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes.createNode(0, nodes.combinedNodeConfig(0, 0)).format().startAndAwaitClientPort();
       BareNode affected =
@@ -33,7 +33,7 @@ public class ReplicaCheckConsequences {
       LabKubectl kubectl = new LabKubectl(nodes.machine());
 
       client.createTopic("replicated", 2, 2);
-      assertEquals(SAFE, kubectl.run(check).strip());
+      assertEquals(SAFE_TO_DELETE_MESSAGE, kubectl.run(check).strip());
 
       // Kafka places one of the two partitions on each broker, so the check must list exactly one
       // partition.
@@ -45,7 +45,7 @@ public class ReplicaCheckConsequences {
 
       BareNode.ProcessResult failed = kubectl.tryRun(check.replace("--describe", "--unknown"));
       assertNotEquals(0, failed.exitCode());
-      assertFalse(failed.output().contains(SAFE), failed::output);
+      assertFalse(failed.output().contains(SAFE_TO_DELETE_MESSAGE), failed::output);
     }
   }
 
@@ -54,6 +54,6 @@ public class ReplicaCheckConsequences {
         output.lines().filter(line -> line.contains("Partition: ")).toList();
     assertEquals(1, listed.size(), output);
     assertTrue(listed.get(0).matches(".*Topic: single\\s.*Replicas: 2\\s.*"), output);
-    assertFalse(output.contains(SAFE), output);
+    assertFalse(output.contains(SAFE_TO_DELETE_MESSAGE), output);
   }
 }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.brokers.local.BareMachine;
+import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.BareOptions;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.LabBundles;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.LabKubectl;
@@ -24,9 +24,9 @@ import java.util.regex.Pattern;
  * given release; upgrade tests start on the previous minor version.
  */
 public class RunbookConsequences {
-  private static final String UPGRADES = "docs/kafka-upgrades.md";
-  private static final String DISK = "docs/replace-a-disk.md";
-  private static final Pattern LOST = Pattern.compile("(?m)^2\\s+(\\S+)\\s.*\\sFollower\\s*$");
+  private static final String UPGRADE_RUNBOOK = "docs/kafka-upgrades.md";
+  private static final String DISK_RUNBOOK = "docs/replace-a-disk.md";
+  private static final Pattern LOST_VOTER_ROW = Pattern.compile("(?m)^2\\s+(\\S+)\\s.*\\sFollower\\s*$");
 
   /**
    * Creates three nodes like those in the smallest bundle, with longer timeouts for busy machines.
@@ -34,12 +34,12 @@ public class RunbookConsequences {
   private static List<BareNode> createThreeNodes(BareNodes nodes) throws Exception {
     List<BareNode> three = new ArrayList<>();
     for (int id = 0; id < 3; id++) {
-      three.add(nodes.createNode(id, options(nodes, id)));
+      three.add(nodes.createNode(id, nodeConfig(nodes, id)));
     }
     return three;
   }
 
-  private static BareOptions options(BareNodes nodes, int id) {
+  private static PropertiesLines nodeConfig(BareNodes nodes, int id) {
     return nodes
         .combinedNodeConfig(id, 0, 1, 2)
         .with("controller.quorum.election.timeout.ms", "5000")
@@ -69,7 +69,7 @@ public class RunbookConsequences {
   }
 
   private static void awaitFullIsr(LabKubectl kubectl) throws Exception {
-    String lacking = Runbook.of(DISK).findBlock("--under-replicated-partitions");
+    String lacking = Runbook.of(DISK_RUNBOOK).findBlock("--under-replicated-partitions");
     for (int i = 0; i < 30; i++) {
       if (!kubectl.run(lacking).contains("Partition: ")) {
         return;
@@ -81,7 +81,7 @@ public class RunbookConsequences {
 
   @Reproduces(value = "KK9516", from = "4.0")
   void survivesUpgradeThenDiskLossThenRestart(String release) throws Exception {
-    LabKubectl.assumeTools(release);
+    LabKubectl.assumeToolsAvailable(release);
     try (BareNodes nodes = BareNodes.of(previousRelease(release))) {
       List<BareNode> three = createThreeNodes(nodes);
       for (BareNode node : three) {
@@ -90,18 +90,18 @@ public class RunbookConsequences {
       startAndAwaitClientPorts(three);
       LabClient client = clientWithLongTimeouts(nodes);
       client.awaitQuorum(3, 3);
-      write(client, "orders", 100);
+      createTopicAndProduce(client, "orders", 100);
 
-      BareMachine newer = nodes.machine().withRelease(release);
+      BareNodeEnvironment newer = nodes.machine().withRelease(release);
       for (int id = 2; id >= 0; id--) {
         three.get(id).stop();
-        write(client, "without-" + id, 10);
-        three.get(id).upgrade(newer).startAndAwaitClientPort();
+        createTopicAndProduce(client, "without-" + id, 10);
+        three.get(id).switchRelease(newer).startAndAwaitClientPort();
         client.awaitQuorum(3, 3);
       }
       LabKubectl kubectl = new LabKubectl(newer);
       awaitFullIsr(kubectl);
-      Runbook upgrades = Runbook.of(UPGRADES);
+      Runbook upgrades = Runbook.of(UPGRADE_RUNBOOK);
       String said = kubectl.run(
           upgrades.findBlock("upgrade --metadata", " 4.3", " " + minorVersion(release)));
       assertTrue(said.contains("metadata.version was upgraded"), said);
@@ -109,13 +109,13 @@ public class RunbookConsequences {
       assertTrue(
           finalizedFeatureLevel(kubectl, "metadata.version").startsWith(minorVersion(release)));
 
-      three.get(2).kill().loseDisk().format().startAndAwaitClientPort();
+      three.get(2).kill().wipeDisk().format().startAndAwaitClientPort();
       client.awaitQuorum(3, 3);
       assertFalse(describeQuorum(kubectl).contains("Observer"));
       awaitFullIsr(kubectl);
 
       three.get(0).stop();
-      write(client, "later", 10);
+      createTopicAndProduce(client, "later", 10);
       assertEquals(100, client.consume("orders", "all", 100));
       for (int id = 0; id < 3; id++) {
         assertEquals(10, client.consume("without-" + id, "all", 10));
@@ -125,7 +125,7 @@ public class RunbookConsequences {
 
   @Reproduces(value = "KK2103", from = "4.1")
   void dynamicQuorumNeedsVoterReaddedAfterDiskLoss(String release) throws Exception {
-    LabKubectl.assumeTools(release);
+    LabKubectl.assumeToolsAvailable(release);
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> three = createThreeNodes(nodes);
       for (BareNode node : three) {
@@ -134,29 +134,29 @@ public class RunbookConsequences {
       startAndAwaitClientPorts(three);
       LabClient client = clientWithLongTimeouts(nodes);
       client.awaitQuorum(3, 3);
-      write(client, "orders", 100);
+      createTopicAndProduce(client, "orders", 100);
       LabKubectl kubectl = new LabKubectl(nodes.machine());
-      Runbook upgrades = Runbook.of(UPGRADES);
+      Runbook upgrades = Runbook.of(UPGRADE_RUNBOOK);
       kubectl.run(upgrades.findBlock(
           "upgrade --metadata", "--metadata 4.3", "--release-version " + minorVersion(release)));
       assertEquals("1", finalizedFeatureLevel(kubectl, "kraft.version"));
 
-      three.get(2).kill().loseDisk().format().startAndAwaitClientPort();
+      three.get(2).kill().wipeDisk().format().startAndAwaitClientPort();
       awaitFullIsr(kubectl);
       String twice = describeQuorum(kubectl);
       assertTrue(twice.contains("Observer"), twice);
-      Matcher lost = LOST.matcher(twice);
+      Matcher lost = LOST_VOTER_ROW.matcher(twice);
       assertTrue(lost.find(), twice);
-      kubectl.mount(
-          "kafka-2", options(nodes, 2).with("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093"));
-      Runbook disk = Runbook.of(DISK);
+      kubectl.mountPropertiesFile(
+          "kafka-2", nodeConfig(nodes, 2).with("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093"));
+      Runbook disk = Runbook.of(DISK_RUNBOOK);
       runWithRetries(kubectl, disk.findBlock("remove-controller", "DIRECTORY_ID", lost.group(1)));
       String said = runWithRetries(kubectl, disk.findBlock("add-controller"));
       assertTrue(said.contains("CONTROLLER://kafka-2.kafka.kafka.svc.cluster.local:9093"), said);
       assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
 
       three.get(0).stop();
-      write(client, "later", 10);
+      createTopicAndProduce(client, "later", 10);
       assertEquals(100, client.consume("orders", "all", 100));
     }
   }
@@ -175,7 +175,7 @@ public class RunbookConsequences {
   private static LabClient clientWithLongTimeouts(BareNodes nodes) throws Exception {
     LabClient client = nodes.startClient(0, 1, 2);
     client.setTimeoutSeconds(150);
-    client.setConfigs(
+    client.setClientConfigs(
         "default.api.timeout.ms=120000",
         "request.timeout.ms=20000",
         "delivery.timeout.ms=120000",
@@ -184,17 +184,17 @@ public class RunbookConsequences {
   }
 
   /** Creates a topic with the cluster defaults and produces to it with acks=all. */
-  private static void write(LabClient client, String topic, int records) throws Exception {
+  private static void createTopicAndProduce(LabClient client, String topic, int records) throws Exception {
     assertEquals(3, client.createTopic(topic).replicationFactor());
     assertEquals(records, client.produce(topic, records));
   }
 
   private static String describeQuorum(LabKubectl kubectl) throws Exception {
-    return kubectl.run(Runbook.of(DISK).findBlock("describe --replication"));
+    return kubectl.run(Runbook.of(DISK_RUNBOOK).findBlock("describe --replication"));
   }
 
   private static String finalizedFeatureLevel(LabKubectl kubectl, String feature) throws Exception {
-    String all = kubectl.run(Runbook.of(UPGRADES).findBlock("9092 describe\n"));
+    String all = kubectl.run(Runbook.of(UPGRADE_RUNBOOK).findBlock("9092 describe\n"));
     Matcher level = Pattern.compile(
             "Feature: " + Pattern.quote(feature) + "\\s.*FinalizedVersionLevel: (\\S+)")
         .matcher(all);
@@ -204,7 +204,7 @@ public class RunbookConsequences {
 
   @Reproduces(value = "KK9510", from = "4.1")
   void documentedCommandChangesMinIsrImmediately(String release) throws Exception {
-    LabKubectl.assumeTools(release);
+    LabKubectl.assumeToolsAvailable(release);
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node =
           nodes.createNode(0, nodes.combinedNodeConfig(0, 0).with("min.insync.replicas", "1"));
@@ -214,11 +214,11 @@ public class RunbookConsequences {
       node.stop()
           .configure(node.options().with("min.insync.replicas", "2"))
           .startAndAwaitClientPort();
-      assertEquals("1", client.topicOptions("orders").get("min.insync.replicas").value());
+      assertEquals("1", client.topicConfigs("orders").get("min.insync.replicas").value());
       String command = Runbook.of("docs/rules/KK9510-min-isr-change-ignored.md")
           .findBlock("kafka-configs.sh", "mvn kafka-k3s:generate -Dkafka-k3s.accept=KK9510\n", "");
       new LabKubectl(nodes.machine()).run(command);
-      assertEquals("2", client.topicOptions("orders").get("min.insync.replicas").value());
+      assertEquals("2", client.topicConfigs("orders").get("min.insync.replicas").value());
     }
   }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that runbooks are adapted to the names, ports and settings of a cluster. */
 class RunbookPageTest {
-  private static final String DISK = "replace-a-disk";
+  private static final String DISK_RUNBOOK = "replace-a-disk";
 
   /** Matches the example cluster's names in runbook commands. */
   private static final Pattern EXAMPLE_NAMES = Pattern.compile(
@@ -33,14 +33,14 @@ class RunbookPageTest {
   }
 
   private static String page(String name) throws IOException {
-    return Files.readString(CaseFiles.repository().resolve("docs/" + name + ".md"));
+    return Files.readString(CaseFiles.repositoryRoot().resolve("docs/" + name + ".md"));
   }
 
-  private static String page(String name, String bundle, String pod) throws IOException {
-    return RunbookPage.of(name, page(name), cluster(bundle), Optional.ofNullable(pod));
+  private static String adaptedPage(String name, String bundle, String pod) throws IOException {
+    return RunbookPage.adaptRunbook(name, page(name), cluster(bundle), Optional.ofNullable(pod));
   }
 
-  private static void assertHas(String text, String... parts) {
+  private static void assertContainsAll(String text, String... parts) {
     for (String part : parts) {
       assertTrue(text.contains(part), () -> part + "\nis not in\n" + text);
     }
@@ -49,7 +49,7 @@ class RunbookPageTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        DISK,
+        DISK_RUNBOOK,
         "kafka-tools",
         "kafka-upgrades",
         "kubernetes-nodes",
@@ -67,13 +67,13 @@ class RunbookPageTest {
       })
   void replacesAllExampleNames(String name) throws IOException {
     assertTrue(RunbookPage.isRunbook(name, page(name)));
-    String own = page(name, "smallest", null);
-    assertHas(own, "\n\nThis is for the cluster `kafka` in the namespace `kafka`.\n\n");
+    String own = adaptedPage(name, "smallest", null);
+    assertContainsAll(own, "\n\nThis is for the cluster `kafka` in the namespace `kafka`.\n\n");
     assertFalse(own.contains("-Dpage=" + name));
     List<String> printed = own.lines().toList();
     assertTrue(page(name).lines().filter(line -> !printed.contains(line)).count() < 5, own);
     for (String bundle : List.of("secured", "cert-manager", "single")) {
-      String text = page(name, bundle, null);
+      String text = adaptedPage(name, bundle, null);
       assertFalse(
           EXAMPLE_NAMES.matcher(text).find(),
           () -> EXAMPLE_NAMES
@@ -86,15 +86,15 @@ class RunbookPageTest {
   }
 
   @Test
-  void onlyThePagesOwnExplainCommandMarksRunbook() {
+  void pageIsRunbookOnlyIfItsExplainCommandNamesIt() {
     assertTrue(RunbookPage.isRunbook("status", "Any text: `mvn kafka-k3s:explain -Dpage=status`"));
     assertFalse(RunbookPage.isRunbook("kafka", "`mvn kafka-k3s:explain -Dpage=kafka-tools`"));
   }
 
   @Test
   void addsClientConfigForSecuredCluster() throws IOException {
-    assertHas(
-        page(DISK, "secured", "orders-0"),
+    assertContainsAll(
+        adaptedPage(DISK_RUNBOOK, "secured", "orders-0"),
         """
         kubectl -n orders exec orders-1 -c kafka -- /opt/kafka/bin/kafka-topics.sh \\
           --bootstrap-server orders-1.orders.orders.svc.cluster.local:9094 --command-config /etc/kafka-k3s/client.properties --describe""",
@@ -105,37 +105,37 @@ class RunbookPageTest {
 
   @Test
   void usesClusterTlsSecretName() throws IOException {
-    assertHas(page("security", "secured", null), "tls: {secret: orders-tls}");
+    assertContainsAll(adaptedPage("security", "secured", null), "tls: {secret: orders-tls}");
   }
 
   @Test
   void runsToolsInBrokerWhenControllerIsAffected() throws IOException {
-    assertHas(
-        page(DISK, "cert-manager", null),
+    assertContainsAll(
+        adaptedPage(DISK_RUNBOOK, "cert-manager", null),
         "exec events-brokers-0 -c kafka -- /opt/kafka/bin/kafka-topics.sh",
         "reformat: [events-controllers-2]");
-    assertHas(page(DISK, "confluent-image", null), " -- /usr/bin/kafka-topics \\\n");
+    assertContainsAll(adaptedPage(DISK_RUNBOOK, "confluent-image", null), " -- /usr/bin/kafka-topics \\\n");
   }
 
   @Test
   void checksReplicasOfTheAffectedNodeId() throws IOException {
-    assertHas(
-        page(DISK, "cert-manager", "events-brokers-1"), "|Isr: 101(", "drain: [events-brokers-1]");
+    assertContainsAll(
+        adaptedPage(DISK_RUNBOOK, "cert-manager", "events-brokers-1"), "|Isr: 101(", "drain: [events-brokers-1]");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {DISK, "kubernetes-nodes"})
+  @ValueSource(strings = {DISK_RUNBOOK, "kubernetes-nodes"})
   void warnsThatSingleBrokerHoldsTheOnlyCopy(String name) throws IOException {
     String warning = "It has one broker, whose disk holds the only copy of every record.";
-    assertHas(page(name, "single", null), warning);
-    assertFalse(page(name, "smallest", null).contains(warning));
+    assertContainsAll(adaptedPage(name, "single", null), warning);
+    assertFalse(adaptedPage(name, "smallest", null).contains(warning));
   }
 
   @Test
   void replacesExampleNamesInCommandsOfAllRulePages() throws IOException {
     ManifestModel cluster = cluster("cert-manager");
     for (RuleTable.Row row : RuleTable.rows()) {
-      String page = RunbookPage.withCommandsFor(
+      String page = RunbookPage.adaptCommands(
           RuleTable.readPageBody(row.rule()), cluster, Optional.empty());
       assertFalse(page.contains("kubectl -n kafka "), page);
       page.lines()
@@ -146,26 +146,26 @@ class RunbookPageTest {
 
   @Test
   void usesRealNodeIdInRulePageCommand() throws IOException {
-    assertHas(rulePage("KK9520"), "exec events-brokers-0 -c kafka", "--entity-name 100 ");
+    assertContainsAll(rulePage("KK9520"), "exec events-brokers-0 -c kafka", "--entity-name 100 ");
   }
 
   @Test
   void usesRealStatefulSetInRulePageCommand() throws IOException {
-    assertHas(rulePage("KK9501"), "delete statefulset events-brokers --cascade=orphan");
+    assertContainsAll(rulePage("KK9501"), "delete statefulset events-brokers --cascade=orphan");
   }
 
   @Test
   void keepsExampleNamesInRulePageText() throws IOException {
-    assertHas(rulePage("KK9513"), "it restarts `kafka-2`", "-l kafka-k3s/cluster=events");
+    assertContainsAll(rulePage("KK9513"), "it restarts `kafka-2`", "-l kafka-k3s/cluster=events");
   }
 
   private static String rulePage(String id) throws IOException {
-    return RunbookPage.withCommandsFor(
+    return RunbookPage.adaptCommands(
         RuleTable.readPageBody(RuleTable.rule(id)), cluster("cert-manager"), Optional.empty());
   }
 
   @Test
   void usesFuturePodNamesForSingleNodeCluster() throws IOException {
-    assertHas(page("scaling", "single", null), "-1` and `", "-2`");
+    assertContainsAll(adaptedPage("scaling", "single", null), "-1` and `", "-2`");
   }
 }

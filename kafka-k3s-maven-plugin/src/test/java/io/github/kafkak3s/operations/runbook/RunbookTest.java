@@ -23,7 +23,7 @@ class RunbookTest {
   private static final Pattern TOOL = Pattern.compile("/opt/kafka/bin/([a-z-]+\\.sh)");
 
   static List<String> pages() throws Exception {
-    Path repository = CaseFiles.repository();
+    Path repository = CaseFiles.repositoryRoot();
     try (Stream<Path> files = Files.walk(repository.resolve("docs"))) {
       return files
           .filter(file -> file.toString().endsWith(".md"))

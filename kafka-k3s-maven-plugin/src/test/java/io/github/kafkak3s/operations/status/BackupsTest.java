@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
  * two hours and a restore, and the simulated time is 18:45.
  */
 class BackupsTest {
-  private static final String RESTORED = "restoreId=ebb577a9b54c\\nstate=succeeded";
+  private static final String SUCCESSFUL_RESTORE_REPORT = "restoreId=ebb577a9b54c\\nstate=succeeded";
 
   @Test
   void showsAgeAndRestorePointsOfTheNewestReport() throws Exception {
-    String output = status("""
+    String output = statusOutput("""
         changes: {CronJob/*: {status: {lastSuccessfulTime: "2026-12-20T18:00:00Z"}}}
         reports:
           kafka-0.backup.report: restorePoints=2026-12-20T17:00:00Z 2026-12-01T00:00:00Z
@@ -29,7 +29,7 @@ class BackupsTest {
 
   @Test
   void reportsOverdueBackupWithItsError() throws Exception {
-    String output = status("""
+    String output = statusOutput("""
         changes: {CronJob/kafka-1-backup: {status: {lastSuccessfulTime: "2026-12-20T14:00:00Z"}}}
         reports: {kafka-1.backup.report: "state=failed\\nmessage=The password does not open it"}
         """);
@@ -40,7 +40,7 @@ class BackupsTest {
 
   @Test
   void reportsBackupThatHasNeverRunAndMissingCronJob() throws Exception {
-    String output = status("""
+    String output = statusOutput("""
         changes:
           CronJob/kafka-0-backup: {metadata: {creationTimestamp: "2026-12-19T00:00:00Z"}}
           CronJob/kafka-2-backup: null
@@ -52,13 +52,13 @@ class BackupsTest {
   @Test
   void reportsFailedRestoreButNotAnEarlierRestore() throws Exception {
     String report = "reports: {kafka-0.restore.report: \"restoreId=%s\\nstate=failed\"}";
-    assertContains("error: The restore has failed", status(report.formatted("ebb577a9b54c")));
-    assertContains("The restore has not started", status(report.formatted("earlier")));
+    assertContains("error: The restore has failed", statusOutput(report.formatted("ebb577a9b54c")));
+    assertContains("The restore has not started", statusOutput(report.formatted("earlier")));
   }
 
   @Test
   void reportsRunningRestoreAsFailedIfItsJobIsGone() throws Exception {
-    String output = status("""
+    String output = statusOutput("""
         changes: {Job/*: null}
         reports:
           kafka-0.restore.report: "restoreId=ebb577a9b54c\\nstate=running\\nmessage=Downloading"
@@ -70,27 +70,27 @@ class BackupsTest {
   @Test
   void showsWarningsOfCompletedRestore() throws Exception {
     String report = "reports: {kafka-0.restore.report: \"%s\\nwarnings=Topic orders: a gap\"}";
-    assertContains("seen: Topic orders: a gap", status(report.formatted(RESTORED)));
+    assertContains("seen: Topic orders: a gap", statusOutput(report.formatted(SUCCESSFUL_RESTORE_REPORT)));
   }
 
   @Test
   void advisesRestoreForMissingTopic() throws Exception {
-    String output = status("""
+    String output = statusOutput("""
         partitions: The cluster has no topics.
         reports:
           kafka-0.backup.report: restorePoints=2026-12-20T18:00:00Z
           kafka-0.restore.report: "%s"
-        """.formatted(RESTORED));
+        """.formatted(SUCCESSFUL_RESTORE_REPORT));
     assertContains("The restore is complete, but still declared", output);
     assertContains("restore: {before: <time before the deletion>, topics: {orders: {}}}", output);
   }
 
-  private static String status(String state) throws Exception {
+  private static String statusOutput(String state) throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("with-backup");
     List<String> lines = new ArrayList<>();
-    Status status = Status.of(committed, new StateCase(committed, YamlNodes.of(state)), lines::add);
+    Status status = Status.queryAndDiagnose(committed, new SimulatedKubernetes(committed, YamlNodes.parse(state)), lines::add);
     for (Problem problem : status.problems()) {
-      lines.add(problem.severity().label() + ": " + String.join("\n", problem.lines()));
+      lines.add(problem.severity().label() + ": " + String.join("\n", problem.formatLines()));
     }
     return String.join("\n", lines) + "\n";
   }

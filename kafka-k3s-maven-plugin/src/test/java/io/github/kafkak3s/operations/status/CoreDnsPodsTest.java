@@ -21,7 +21,7 @@ class CoreDnsPodsTest {
   private static final String FAILING =
       "coredns-bc-m4v8d  0/1     CrashLoopBackOff   4 (9s ago)   5m   10.42.1.7   node-1   <none>\n";
 
-  private static Optional<String> problem(String... pods) throws Exception {
+  private static Optional<String> diagnoseDns(String... pods) throws Exception {
     LiveObjects nodes = LiveObjects.read("test", """
         {"kind": "List", "items": [
           {"kind": "Node", "metadata": {"name": "node-1"},
@@ -30,28 +30,28 @@ class CoreDnsPodsTest {
            "status": {"conditions": [{"type": "Ready", "status": "Unknown"}]}}]}
         """);
     return CoreDnsPods.of(new QueryResult(HEADER + String.join("", pods), ""))
-        .diagnoseDns(new KubernetesNodes(nodes), KafkaState.none(), word -> word)
+        .diagnoseDns(new KubernetesNodes(nodes), KafkaState.unavailable(), word -> word)
         .map(problem -> problem.cause().replaceFirst(": .*", ""));
   }
 
   @Test
   void reportsNothingWhenReplicaRunsOnHealthyNode() throws Exception {
-    assertEquals(Optional.empty(), problem(STALE, READY));
+    assertEquals(Optional.empty(), diagnoseDns(STALE, READY));
   }
 
   @Test
   void reportsMissingCoreDnsPods() throws Exception {
-    assertEquals(Optional.of("CoreDNS has no pod"), problem());
+    assertEquals(Optional.of("CoreDNS has no pod"), diagnoseDns());
   }
 
   @Test
   void ignoresStaleReadinessOnFailedNode() throws Exception {
-    assertEquals(Optional.of("CoreDNS ran only on node-3"), problem(STALE));
-    assertEquals(Optional.of("CoreDNS ran only on node-3"), problem(TERMINATING, PENDING));
+    assertEquals(Optional.of("CoreDNS ran only on node-3"), diagnoseDns(STALE));
+    assertEquals(Optional.of("CoreDNS ran only on node-3"), diagnoseDns(TERMINATING, PENDING));
   }
 
   @Test
   void reportsCrashingPodAsNotReady() throws Exception {
-    assertEquals(Optional.of("CoreDNS is not ready"), problem(FAILING));
+    assertEquals(Optional.of("CoreDNS is not ready"), diagnoseDns(FAILING));
   }
 }

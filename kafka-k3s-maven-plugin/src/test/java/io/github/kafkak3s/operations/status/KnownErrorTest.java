@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KnownErrorTest {
-  private static final String VALIDATOR =
+  private static final String JWT_VALIDATOR_ERROR_PREFIX =
       "The class org.apache.kafka.common.security.oauthbearer.DefaultJwtValidator defined in the"
           + " sasl.oauthbearer.jwt.validator.class configuration encountered an error on configure(): ";
 
@@ -35,9 +35,9 @@ class KnownErrorTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        VALIDATOR + "java.net.ConnectException: Connection refused",
-        VALIDATOR + "java.net.UnknownHostException: sso.example.org",
-        VALIDATOR + "java.io.IOException: Non 200 status code (503 Service Unavailable)",
+        JWT_VALIDATOR_ERROR_PREFIX + "java.net.ConnectException: Connection refused",
+        JWT_VALIDATOR_ERROR_PREFIX + "java.net.UnknownHostException: sso.example.org",
+        JWT_VALIDATOR_ERROR_PREFIX + "java.io.IOException: Non 200 status code (503 Service Unavailable)",
         "The OAuth validator configuration encountered an error when initializing the VerificationKeyResolver"
       })
   void recognizesUnreachableOauthProvider(String message) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.operations.kubectl.Kubectl;
-import io.github.kafkak3s.operations.kubectl.SavedAnswers;
+import io.github.kafkak3s.operations.kubectl.SavedKubectlOutput;
 import io.github.kafkak3s.operations.kubectl.ToolPod;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @DisabledOnOs(OS.WINDOWS)
 class KubectlTest {
-  private static final String KUBECTL = """
+  private static final String FAKE_KUBECTL_SCRIPT = """
       #!/bin/sh
       cd "$(dirname "$0")" || exit
       echo "$*" | head -n 1 >> calls
@@ -46,8 +46,8 @@ class KubectlTest {
   @TempDir
   private Path directory;
 
-  private Kubectl kubectl(String state, CommittedManifests committed) throws IOException {
-    StateCase saved = new StateCase(committed, YamlNodes.of(state));
+  private Kubectl createKubectlForState(String state, CommittedManifests committed) throws IOException {
+    SimulatedKubernetes saved = new SimulatedKubernetes(committed, YamlNodes.parse(state));
     Files.writeString(
         directory.resolve("objects.json"), saved.namespaceObjects().text());
     Files.writeString(directory.resolve("cluster.json"), saved.clusterObjects().text());
@@ -59,7 +59,7 @@ class KubectlTest {
         directory.resolve("quorum.txt"), saved.queryKafkaState(pod).text());
     Files.writeString(
         directory.resolve("log.txt"), saved.log("kafka-1", "kafka", false).text());
-    return createFakeKubectl(KUBECTL, committed);
+    return createFakeKubectl(FAKE_KUBECTL_SCRIPT, committed);
   }
 
   private Kubectl createFakeKubectl(String text, CommittedManifests committed) throws IOException {
@@ -69,12 +69,12 @@ class KubectlTest {
   }
 
   @Test
-  void liveAndSavedAnswersGiveTheSameResult() throws Exception {
+  void liveQueriesAndSavedOutputGiveTheSameResult() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     List<String> liveLines = new ArrayList<>();
     List<String> savedLines = new ArrayList<>();
-    Status live = Status.of(committed, kubectl("state: well", committed), liveLines::add);
-    Status saved = Status.of(committed, new SavedAnswers(directory), savedLines::add);
+    Status live = Status.queryAndDiagnose(committed, createKubectlForState("state: well", committed), liveLines::add);
+    Status saved = Status.queryAndDiagnose(committed, new SavedKubectlOutput(directory), savedLines::add);
     assertEquals(List.of(), live.problems());
     assertEquals(saved.problems(), live.problems());
     assertEquals(
@@ -88,7 +88,7 @@ class KubectlTest {
     String crash = "{state: crash, at: [kafka-1], log: 'java.io.IOException: No space left on"
         + " device', kafka: {restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}},"
         + " lastState: {terminated: {exitCode: 1}}}}";
-    Status status = Status.of(committed, kubectl(crash, committed), line -> {});
+    Status status = Status.queryAndDiagnose(committed, createKubectlForState(crash, committed), line -> {});
     assertEquals("The disk is full", status.problems().get(0).cause());
     for (String call : Files.readAllLines(directory.resolve("calls"))) {
       String verb = call.replace("--namespace=kafka ", "").split(" ")[0];
@@ -104,7 +104,7 @@ class KubectlTest {
   @Test
   void execsInOnlyOneBroker() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
-    Status.of(committed, kubectl("state: healthy", committed), line -> {});
+    Status.queryAndDiagnose(committed, createKubectlForState("state: healthy", committed), line -> {});
     List<String> pods = Files.readAllLines(directory.resolve("calls")).stream()
         .filter(call -> call.contains(" exec "))
         .map(call -> call.replaceFirst(".* exec -i (\\S+) .*", "$1"))
@@ -117,14 +117,14 @@ class KubectlTest {
   @Test
   void fallsBackToNextBrokerWhenExecFails() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
-    kubectl("state: well", committed);
+    createKubectlForState("state: well", committed);
     Kubectl kubectl = createFakeKubectl(
-        KUBECTL.replace(
+        FAKE_KUBECTL_SCRIPT.replace(
             "case",
             "case \" $* \" in *\" exec -i kafka-0 \"*) echo 'container not found' >&2; exit 1 ;; esac\ncase"),
         committed);
     List<String> lines = new ArrayList<>();
-    assertEquals(List.of(), Status.of(committed, kubectl, lines::add).problems());
+    assertEquals(List.of(), Status.queryAndDiagnose(committed, kubectl, lines::add).problems());
     assertTrue(lines.contains("  quorum: leader kafka-0, 3 voters"), lines::toString);
   }
 
@@ -137,7 +137,7 @@ class KubectlTest {
     CommittedManifests committed = StatesTest.loadCommittedManifests("secured");
     assertEquals(
         List.of(),
-        Status.of(committed, kubectl("state: well", committed), line -> {}).problems());
+        Status.queryAndDiagnose(committed, createKubectlForState("state: well", committed), line -> {}).problems());
     String options = Files.readString(directory.resolve("stdin"));
     assertTrue(options.contains("\nsecurity.protocol=SSL\n"), options);
     assertTrue(options.contains("ssl.keystore.key=${tls:/etc/kafka-k3s-tls:tls.key}\n"), options);
@@ -150,7 +150,7 @@ class KubectlTest {
   @Test
   void toolsAllowOnlyBrokerCertificatePath() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("own-certificate");
-    Status.of(committed, kubectl("state: well", committed), line -> {});
+    Status.queryAndDiagnose(committed, createKubectlForState("state: well", committed), line -> {});
     String options = Files.readString(directory.resolve("stdin"));
     assertTrue(options.contains(".allowed.paths=/etc/kafka-k3s-tls\n"), options);
   }
@@ -177,7 +177,7 @@ class KubectlTest {
     Kubectl kubectl =
         createFakeKubectl("#!/bin/sh\ncat \"$(dirname \"$0\")/error\" >&2; exit 1\n", committed);
     ClusterUnreachableException none = assertThrows(
-        ClusterUnreachableException.class, () -> Status.of(committed, kubectl, line -> {}));
+        ClusterUnreachableException.class, () -> Status.queryAndDiagnose(committed, kubectl, line -> {}));
     assertEquals("The cluster cannot be queried: " + error, none.getMessage());
     assertTrue(none.help().startsWith(help), none.help());
   }
@@ -186,8 +186,8 @@ class KubectlTest {
   @Test
   void allQueriesShareOneTimeLimit() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
-    kubectl("state: well", committed);
-    Kubectl kubectl = createFakeKubectl(KUBECTL.replace("cat log.txt", "sleep 999"), committed)
+    createKubectlForState("state: well", committed);
+    Kubectl kubectl = createFakeKubectl(FAKE_KUBECTL_SCRIPT.replace("cat log.txt", "sleep 999"), committed)
         .withSharedTimeout(Duration.ofSeconds(1));
     assertTrue(kubectl.log("kafka-0", "kafka", false).isTimeout());
     Files.deleteIfExists(directory.resolve("calls"));
@@ -202,12 +202,12 @@ class KubectlTest {
   @Test
   void printsFirstLineBeforeApiServerResponds() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
-    kubectl("state: well", committed);
+    createKubectlForState("state: well", committed);
     Kubectl kubectl = createFakeKubectl(
-        KUBECTL.replace("cat cluster.json", "until [ -d go ]; do sleep 1; done; cat cluster.json"),
+        FAKE_KUBECTL_SCRIPT.replace("cat cluster.json", "until [ -d go ]; do sleep 1; done; cat cluster.json"),
         committed);
     List<String> lines = new ArrayList<>();
-    Status status = Status.of(committed, kubectl, line -> {
+    Status status = Status.queryAndDiagnose(committed, kubectl, line -> {
       lines.add(line);
       directory.resolve("go").toFile().mkdir();
     });
@@ -220,7 +220,7 @@ class KubectlTest {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     Kubectl absent = new Kubectl(directory.resolve("none").toString(), "", "");
     ClusterUnreachableException none = assertThrows(
-        ClusterUnreachableException.class, () -> Status.of(committed, absent, line -> {}));
+        ClusterUnreachableException.class, () -> Status.queryAndDiagnose(committed, absent, line -> {}));
     assertTrue(none.getMessage().endsWith("on the PATH"), none.getMessage());
     assertTrue(none.help().startsWith("install kubectl"), none.help());
   }
@@ -234,7 +234,7 @@ class KubectlTest {
             + "echo 'error: current-context is not set' >&2; exit 1\n",
         committed);
     assertThrows(
-        ClusterUnreachableException.class, () -> Status.of(committed, kubectl, line -> {}));
+        ClusterUnreachableException.class, () -> Status.queryAndDiagnose(committed, kubectl, line -> {}));
     assertEquals(
         List.of("--namespace=kafka config current-context"),
         Files.readAllLines(directory.resolve("calls")));
@@ -244,11 +244,11 @@ class KubectlTest {
   @Test
   void continuesWhenSomeKindsAreForbidden() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
-    kubectl("state: well", committed);
+    createKubectlForState("state: well", committed);
     Kubectl kubectl = createFakeKubectl(
-        KUBECTL.replace("cat cluster.json", "echo 'nodes is forbidden' >&2; exit 1"), committed);
+        FAKE_KUBECTL_SCRIPT.replace("cat cluster.json", "echo 'nodes is forbidden' >&2; exit 1"), committed);
     List<String> lines = new ArrayList<>();
-    assertEquals(List.of(), Status.of(committed, kubectl, lines::add).problems());
+    assertEquals(List.of(), Status.queryAndDiagnose(committed, kubectl, lines::add).problems());
     assertTrue(lines.contains("  not queried: nodes is forbidden"), lines::toString);
   }
 }

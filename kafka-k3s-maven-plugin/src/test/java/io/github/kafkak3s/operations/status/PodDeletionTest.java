@@ -16,22 +16,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that no help message suggests deleting a pod that the cluster needs. */
 class PodDeletionTest {
-  private static final Pattern IN_SOURCE = Pattern.compile("(?i)delete pods? |delete[^\\n]* pod/"
+  private static final Pattern DISRUPTIVE_COMMAND_IN_SOURCE = Pattern.compile("(?i)delete pods? |delete[^\\n]* pod/"
       + "|rollout restart|set restart |restart (all pods|them)|and restart the pods|\\{pods}");
 
-  private static final Pattern IN_HELP = Pattern.compile("delete pod ([a-z0-9][a-z0-9 -]*)");
+  private static final Pattern DELETE_COMMAND_IN_HELP = Pattern.compile("delete pod ([a-z0-9][a-z0-9 -]*)");
 
   private final List<String> harmful = new ArrayList<>();
   private int commands;
 
   @Test
-  void onlyPodDeletionBuildsDeleteAndRestartCommands() throws Exception {
+  void deleteAndRestartCommandsAppearOnlyInPodDeletionClass() throws Exception {
     for (String directory : List.of("java", "resources")) {
       try (Stream<Path> sources =
           Files.list(Path.of("src/main", directory, "io/github/kafkak3s/operations/status"))) {
         for (Path source :
             sources.filter(each -> !each.endsWith("PodDeletion.java")).toList()) {
-          IN_SOURCE
+          DISRUPTIVE_COMMAND_IN_SOURCE
               .matcher(Files.readString(source))
               .results()
               .forEach(found -> harmful.add(source.getFileName() + ": " + found.group()));
@@ -44,7 +44,7 @@ class PodDeletionTest {
   @Test
   void helpForSavedStatesDeletesNoRequiredPod(@TempDir Path directory) throws Exception {
     for (String name : SavedStatesTest.names()) {
-      check(name, SavedStatesTest.committed(name, directory), SavedStatesTest.answers(name));
+      assertHelpDeletesNoRequiredPod(name, SavedStatesTest.loadCommittedManifests(name, directory), SavedStatesTest.savedOutput(name));
     }
     assertEquals(List.of(), harmful);
   }
@@ -57,20 +57,20 @@ class PodDeletionTest {
   void helpForSimulatedStatesDeletesNoRequiredPod() throws Exception {
     CommittedManifests smallest = StatesTest.loadCommittedManifests("smallest");
     int next = 0;
-    for (YamlNode state : StatesTest.states()) {
+    for (YamlNode state : StatesTest.loadStates()) {
       String bundle = state.textAt("bundle");
       CommittedManifests committed =
           bundle.isEmpty() ? smallest : StatesTest.loadCommittedManifests(bundle);
-      check(state.textAt("state"), committed, new StateCase(committed, state));
-      YamlNode starting = YamlNodes.of("""
+      assertHelpDeletesNoRequiredPod(state.textAt("state"), committed, new SimulatedKubernetes(committed, state));
+      YamlNode starting = YamlNodes.parse("""
           {at: [kafka-%1$s], kafka: {state: {running: {startedAt: '2026-12-20T18:44:00Z'}}},
            changes: {StatefulSet/*: {status: {updateRevision: new}},
                      Pod/*: {metadata: {labels: {controller-revision-hash: old}}}}}""".formatted(next++ % 3));
       if (bundle.isEmpty()) {
-        check(
+        assertHelpDeletesNoRequiredPod(
             state.textAt("state") + ", in a rollout",
             smallest,
-            new StateCase(smallest, state, starting));
+            new SimulatedKubernetes(smallest, state, starting));
       }
     }
     assertEquals(List.of(), harmful);
@@ -81,18 +81,18 @@ class PodDeletionTest {
    * Checks that the help messages are safe, given the pod states and the other problems. The check
    * deliberately does not use {@code PodDeletion}.
    */
-  private void check(String name, CommittedManifests committed, ClusterQueries queries)
+  private void assertHelpDeletesNoRequiredPod(String name, CommittedManifests committed, ClusterQueries queries)
       throws Exception {
-    List<Problem> problems = Status.of(committed, queries, line -> {}).problems();
+    List<Problem> problems = Status.queryAndDiagnose(committed, queries, line -> {}).problems();
     List<PodState> pods =
-        committed.selectKafkaPods(StatusContext.read(queries.namespaceObjects()).pods());
-    Controllers controllers = Controllers.of(committed, pods);
+        committed.selectKafkaPods(StatusContext.parseNamespaceObjects(queries.namespaceObjects()).pods());
+    ControllerPods controllers = ControllerPods.of(committed, pods);
     List<String> starting = problems.stream()
         .filter(each -> each.isInfo() && each.cause().matches(".*(is starting|are terminating).*"))
         .flatMap(each -> each.pods().stream())
         .toList();
     for (Problem problem : problems) {
-      List<String> deleted = IN_HELP
+      List<String> deleted = DELETE_COMMAND_IN_HELP
           .matcher(problem.help())
           .results()
           .flatMap(found -> Stream.of(found.group(1).split(" ")))

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.operations.kubectl.SavedAnswers;
+import io.github.kafkak3s.operations.kubectl.SavedKubectlOutput;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -38,11 +38,11 @@ class SavedStatesTest {
     }
   }
 
-  static SavedAnswers answers(String name) {
-    return new SavedAnswers(SAVED.resolve(name));
+  static SavedKubectlOutput savedOutput(String name) {
+    return new SavedKubectlOutput(SAVED.resolve(name));
   }
 
-  static CommittedManifests committed(String name, Path directory) throws Exception {
+  static CommittedManifests loadCommittedManifests(String name, Path directory) throws Exception {
     Path deploy = Files.createDirectories(directory.resolve(name));
     for (Path source : List.of(SAVED.resolve("committed"), SAVED.resolve(name + "/committed"))) {
       try (Stream<Path> files = Files.exists(source) ? Files.list(source) : Stream.empty()) {
@@ -67,7 +67,7 @@ class SavedStatesTest {
           """)
   void reportsRootCauseFirst(String name, String severity, String cause, String help)
       throws Exception {
-    Problem first = Status.of(committed(name, directory), answers(name), line -> {})
+    Problem first = Status.queryAndDiagnose(loadCommittedManifests(name, directory), savedOutput(name), line -> {})
         .problems()
         .get(0);
     assertEquals(severity, first.severity().name(), first::toString);
@@ -85,7 +85,7 @@ class SavedStatesTest {
     Files.writeString(
         answers.resolve("exec-error.txt"),
         "error: Internal error occurred: error sending request: Post \"https://10.89.0.11:10250/exec\"\n");
-    String report = StateCase.text(name, committed(name, directory), new SavedAnswers(answers));
+    String report = SimulatedKubernetes.statusMessages(name, loadCommittedManifests(name, directory), new SavedKubectlOutput(answers));
     assertTrue(report.contains("unknown whether clients can write"), report);
   }
 
@@ -93,9 +93,9 @@ class SavedStatesTest {
   void messagesMatchGoldenFile() throws Exception {
     StringBuilder messages = new StringBuilder();
     for (String name : names()) {
-      messages.append(StateCase.text(name, committed(name, directory), answers(name)));
+      messages.append(SimulatedKubernetes.statusMessages(name, loadCommittedManifests(name, directory), savedOutput(name)));
       messages.append('\n');
     }
-    Golden.check(SAVED.resolve("messages.txt"), messages.toString());
+    GoldenFiles.assertFileMatches(SAVED.resolve("messages.txt"), messages.toString());
   }
 }

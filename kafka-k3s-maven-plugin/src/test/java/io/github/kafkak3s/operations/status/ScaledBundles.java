@@ -25,11 +25,11 @@ final class ScaledBundles {
           %s
       """;
 
-  private static final String POOL =
+  private static final String EXTRA_BROKER_POOL =
       "more: {roles: [broker], firstNodeId: 100, replicas: 1, storage: {size: 10Gi}}";
 
-  private static final String THREE = KAFKA_YAML.formatted("topics: {t: {partitions: 1}}", "");
-  private static final String FOUR = KAFKA_YAML.formatted("topics: {t: {partitions: 1}}", POOL);
+  private static final String THREE_BROKERS_YAML = KAFKA_YAML.formatted("topics: {t: {partitions: 1}}", "");
+  private static final String FOUR_BROKERS_YAML = KAFKA_YAML.formatted("topics: {t: {partitions: 1}}", EXTRA_BROKER_POOL);
 
   private static final String TOPICS = "topics: {notes: {partitions: 2, replicationFactor: 2,"
       + " config: {min.insync.replicas: 1, min.cleanable.dirty.ratio: '0.50', cleanup.policy: 'compact,delete'}}}";
@@ -55,19 +55,19 @@ final class ScaledBundles {
   private static final Map<String, Source> SOURCES = Map.of(
       "one-topic", new Source(KAFKA_YAML.formatted(TOPICS, ""), ""),
       "routed", new Source(KAFKA_YAML.formatted(ROUTE, ""), ""),
-      "broker-added", new Source(FOUR, "added 100"),
-      "broker-draining", new Source(FOUR, "drain 100"),
-      "broker-removed", new Source(THREE, "removed 100"),
-      "controller-draining", new Source(THREE, "drain 2"));
+      "broker-added", new Source(FOUR_BROKERS_YAML, "added 100"),
+      "broker-draining", new Source(FOUR_BROKERS_YAML, "drain 100"),
+      "broker-removed", new Source(THREE_BROKERS_YAML, "removed 100"),
+      "controller-draining", new Source(THREE_BROKERS_YAML, "drain 2"));
 
   private ScaledBundles() {}
 
-  static boolean has(String name) {
+  static boolean hasBundle(String name) {
     return SOURCES.containsKey(name);
   }
 
   /** Compiles a bundle and returns the directory that contains its manifests. */
-  static Path deploy(String name) throws IOException {
+  static Path compileToDirectory(String name) throws IOException {
     Source source = SOURCES.get(name);
     Path project =
         Files.createDirectories(Jimfs.newFileSystem(Configuration.unix()).getPath("/" + name));
@@ -78,7 +78,7 @@ final class ScaledBundles {
         .bundles()
         .get(0);
     Path deploy = project.resolve("deploy");
-    CaseFiles.replace(deploy, bundle.files());
+    CaseFiles.replaceContents(deploy, bundle.files());
     Path state = deploy.resolve("kafka-provision-configmap.yaml");
     String key = "cluster.state: |\n";
     Files.writeString(

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Golden;
+import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -38,17 +38,17 @@ class StatesTest {
   void messagesMatchGoldenFile() throws Exception {
     Path cases = CaseFiles.groupDirectory("status");
     StringBuilder messages = new StringBuilder();
-    for (YamlNode state : states()) {
+    for (YamlNode state : loadStates()) {
       String bundle = state.textAt("bundle");
       messages
           .append(
-              new StateCase(loadCommittedManifests(bundle.isEmpty() ? "smallest" : bundle), state)
-                  .text())
+              new SimulatedKubernetes(loadCommittedManifests(bundle.isEmpty() ? "smallest" : bundle), state)
+                  .statusMessages())
           .append('\n');
     }
     // Normalize the content hash in the names of provisioning Jobs.
     String text = messages.toString().replaceAll("-provision-[0-9a-f]+", "-provision-0");
-    Golden.check(cases.resolve("messages.txt"), text);
+    GoldenFiles.assertFileMatches(cases.resolve("messages.txt"), text);
   }
 
   /** Each error must still be reported while another pod is in a transient state. */
@@ -57,9 +57,9 @@ class StatesTest {
     CommittedManifests committed = loadCommittedManifests("smallest");
     List<String> hidden = new ArrayList<>();
     int next = 0;
-    for (YamlNode state : states()) {
+    for (YamlNode state : loadStates()) {
       String affected =
-          YamlTrees.of(state.at("at") == null ? state : state.at("at")).toString();
+          YamlTrees.toSortedTree(state.at("at") == null ? state : state.at("at")).toString();
       Optional<String> pod = Stream.of("kafka-0", "kafka-1", "kafka-2")
           .filter(name -> !affected.contains(name))
           .findFirst();
@@ -67,16 +67,16 @@ class StatesTest {
         continue;
       }
       YamlNode info =
-          YamlNodes.of(TRANSIENT_STATES.get(next++ % TRANSIENT_STATES.size()).formatted(pod.get()));
-      List<Problem> together = new StateCase(committed, state, info).problems();
-      new StateCase(committed, state)
+          YamlNodes.parse(TRANSIENT_STATES.get(next++ % TRANSIENT_STATES.size()).formatted(pod.get()));
+      List<Problem> together = new SimulatedKubernetes(committed, state, info).problems();
+      new SimulatedKubernetes(committed, state)
           .problems().stream()
               .filter(each -> !each.isInfo() && !each.cause().startsWith("Outage: "))
               .filter(each -> together.stream()
                   .noneMatch(found -> found.isAsSevereAs(each.severity())
                       && (found.cause().equals(each.cause())
                           || found.rule().equals("KK5014") && each.rule().equals("KK5014")
-                          || hasOthers(found.pods(), each.pods(), pod.get()))))
+                          || allOtherPodsHaveProblems(found.pods(), each.pods(), pod.get()))))
               .map(each -> state.textAt("state") + ": " + each + " (" + together + ")")
               .forEach(hidden::add);
     }
@@ -84,7 +84,7 @@ class StatesTest {
     assertEquals("", String.join("\n", hidden));
   }
 
-  private static boolean hasOthers(
+  private static boolean allOtherPodsHaveProblems(
       List<String> podsWithProblems, List<String> pods, String except) {
     List<String> others = pods.stream().filter(pod -> !pod.equals(except)).toList();
     return !others.isEmpty() && podsWithProblems.containsAll(others);
@@ -105,9 +105,9 @@ class StatesTest {
   @Test
   void ignoresOldEventsAndLogsAfterRecovery() throws Exception {
     List<String> outlived = new ArrayList<>();
-    for (YamlNode state : states()) {
+    for (YamlNode state : loadStates()) {
       String bundle = state.textAt("bundle");
-      StateCase after = StateCase.recoveredFrom(
+      SimulatedKubernetes after = SimulatedKubernetes.recoveredFrom(
           loadCommittedManifests(bundle.isEmpty() ? "smallest" : bundle), state);
       after.problems().stream()
           // Exclude the problems that persist after recovery: lost records, and a broker that
@@ -120,8 +120,8 @@ class StatesTest {
     assertEquals(List.of(), outlived);
   }
 
-  static List<YamlNode> states() throws Exception {
-    return YamlNodes.all(
+  static List<YamlNode> loadStates() throws Exception {
+    return YamlNodes.parseAll(
         Files.readString(CaseFiles.groupDirectory("status").resolve("states.yaml")));
   }
 
@@ -134,8 +134,8 @@ class StatesTest {
           controllers: {roles: [controller], firstNodeId: 0, replicas: 3, storage: {size: 1Gi}},
               brokers: {roles: [broker], firstNodeId: 100, replicas: %s, storage: {size: 10Gi}}""");
       default ->
-        ScaledBundles.has(name)
-            ? ScaledBundles.deploy(name)
+        ScaledBundles.hasBundle(name)
+            ? ScaledBundles.compileToDirectory(name)
             : Files.exists(own) ? own : GoldenBundles.compileToDirectory(name);
     };
     return CommittedManifests.find(deploy, "deploy", new Findings()).get(0);

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Classpath;
-import io.github.kafkak3s.brokers.local.BareMachine;
+import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.lab.EmittedCluster;
+import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabBundles;
 import io.github.kafkak3s.operations.kubectl.Kubectl;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
 @Tag("slow")
 class StatusTest {
-  private static final String CLUSTER = """
+  private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: kafka}
@@ -39,7 +39,7 @@ class StatusTest {
         topics: {orders: {partitions: 3}}
       """;
 
-  private static final String KUBECTL = """
+  private static final String FAKE_KUBECTL_SCRIPT = """
       #!/bin/sh
       here=$(dirname "$0")
       case " $* " in
@@ -79,8 +79,8 @@ class StatusTest {
   }
 
   /** Creates the parts of the image that the goal needs: Java and Kafka's libraries. */
-  private void createFakeImage(BareMachine machine) throws IOException {
-    List<String> java = machine.command("-Xmx64m", "", List.of());
+  private void createFakeImage(BareNodeEnvironment machine) throws IOException {
+    List<String> java = machine.buildCommandLine("-Xmx64m", "", List.of());
     writeScript(
         "bin/java",
         "#!/bin/sh\necho \"$*\" >> \"$(dirname \"$0\")/started\"\nexec '" + java.get(0) + "' '"
@@ -97,19 +97,19 @@ class StatusTest {
 
   @Test
   void queriesKafkaWithSingleJvm() throws Exception {
-    try (EmittedCluster cluster = EmittedCluster.of(LabBundles.RELEASE, CLUSTER)) {
-      cluster.boot();
-      cluster.provision();
-      writeScript("kubectl", KUBECTL);
+    try (GeneratedCluster cluster = GeneratedCluster.of(LabBundles.RELEASE, KAFKA_YAML)) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
+      writeScript("kubectl", FAKE_KUBECTL_SCRIPT);
       createFakeImage(cluster.machine());
       Files.writeString(directory.resolve("objects.json"), PODS);
       Path deploy = directory.resolve("deploy");
-      CaseFiles.replace(deploy, cluster.bundle().files());
+      CaseFiles.replaceContents(deploy, cluster.bundle().files());
       CommittedManifests committed =
           CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
       Kubectl kubectl = new Kubectl(directory.resolve("kubectl").toString(), "", "kafka");
       List<String> lines = new ArrayList<>();
-      Status.of(committed, kubectl, lines::add);
+      Status.queryAndDiagnose(committed, kubectl, lines::add);
       String text = String.join("\n", lines);
       assertTrue(text.contains("clients can write"), text);
       assertTrue(text.contains("quorum: leader kafka-0, 1 voter"), text);
@@ -124,7 +124,7 @@ class StatusTest {
   /** When kubectl exits, the program in the pod loses its stdin and must exit too. */
   @Test
   void inspectorExitsWhenStdinCloses() throws Exception {
-    try (BareMachine machine = BareMachine.of(LabBundles.RELEASE, List.of("kafka-0"))) {
+    try (BareNodeEnvironment machine = BareNodeEnvironment.of(LabBundles.RELEASE, List.of("kafka-0"))) {
       Path jar = directory.resolve("program.jar");
       Files.copy(Kubectl.class.getResourceAsStream("/io/github/kafkak3s/inspect/inspect.jar"), jar);
       createFakeImage(machine);

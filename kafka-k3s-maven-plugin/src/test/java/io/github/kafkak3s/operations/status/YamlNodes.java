@@ -12,11 +12,11 @@ import java.util.List;
 final class YamlNodes {
   private YamlNodes() {}
 
-  static YamlNode of(String yaml) {
-    return all(yaml).get(0);
+  static YamlNode parse(String yaml) {
+    return parseAll(yaml).get(0);
   }
 
-  static List<YamlNode> all(String yaml) {
+  static List<YamlNode> parseAll(String yaml) {
     Findings faults = new Findings();
     List<YamlNode> all = YamlReader.readAll("test", yaml, YamlLimits.MANIFESTS, faults);
     assertEquals(List.of(), faults.sorted());

@@ -17,13 +17,13 @@ final class ClientOptions {
   /**
    * Merges the client properties of the release on the class path into the existing table lines.
    */
-  static String text(List<String> before, Set<String> serverNames) {
+  static String mergeIntoTable(List<String> before, Set<String> serverNames) {
     SortedMap<String, Set<String>> clients = new TreeMap<>();
     for (String line : before) {
       String[] fields = line.split("\t");
       clients.put(fields[0], new TreeSet<>(List.of(fields[1].split(","))));
     }
-    KafkaDefinitions.clients()
+    KafkaDefinitions.clientConfigDefs()
         .forEach((client, definition) -> definition
             .names()
             .forEach(

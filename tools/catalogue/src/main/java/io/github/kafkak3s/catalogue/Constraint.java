@@ -13,7 +13,7 @@ import org.apache.kafka.common.config.ConfigException;
  * documented and parsed in the plugin's {@code io.github.kafkak3s.core.kafka.Constraint}.
  */
 final class Constraint {
-  private static final Pattern PLAIN = Pattern.compile("[\\w.-]+");
+  private static final Pattern CHOICE_WITHOUT_DELIMITER = Pattern.compile("[\\w.-]+");
   private static final long PROBE_LIMIT = 10_000;
 
   private Constraint() {}
@@ -27,19 +27,19 @@ final class Constraint {
     String type = validator.getClass().getName().replaceAll("^.*[.$](?=[A-Za-z])", "");
     return switch (type) {
       case "Range" ->
-        interval((Number) KafkaDefinitions.field(validator.getClass(), validator, "min"), (Number)
-            KafkaDefinitions.field(validator.getClass(), validator, "max"));
-      case "ValidString" -> "one-of:" + join(choices(validator));
+        formatInterval((Number) KafkaDefinitions.readField(validator.getClass(), validator, "min"), (Number)
+            KafkaDefinitions.readField(validator.getClass(), validator, "max"));
+      case "ValidString" -> "one-of:" + joinChoices(validStringsOf(validator));
       case "CaseInsensitiveValidString" ->
-        "one-of-any-case:" + join(new TreeSet<>(choices(validator)));
-      case "ValidList" -> list(validator);
+        "one-of-any-case:" + joinChoices(new TreeSet<>(validStringsOf(validator)));
+      case "ValidList" -> listConstraintOf(validator);
       case "NonEmptyString" -> "non-empty";
       case "NonNullValidator" -> "";
       case "ControllerQuorumVotersValidator" -> "voters";
       case "ControllerQuorumBootstrapServersValidator" -> "addresses";
       case "ThrottledReplicaListValidator" -> "throttled-replicas";
       case "MetadataVersionValidator" ->
-        "metadata-version:" + join(KafkaDefinitions.metadataVersions());
+        "metadata-version:" + joinChoices(KafkaDefinitions.metadataVersions());
       default ->
         validator.getClass().getName().endsWith("ShareGroupAutoOffsetResetStrategy$Validator")
             ? "offset-reset"
@@ -47,36 +47,36 @@ final class Constraint {
     };
   }
 
-  private static String list(ConfigDef.Validator validator) {
+  private static String listConstraintOf(ConfigDef.Validator validator) {
     Class<?> type = validator.getClass();
-    Object choice = KafkaDefinitions.field(type, validator, "validString");
-    String choices = join(choices(choice));
+    Object choice = KafkaDefinitions.readField(type, validator, "validString");
+    String choices = joinChoices(validStringsOf(choice));
     boolean strict = // Since Kafka 4.2, list validators reject empty entries.
         List.of(type.getDeclaredFields()).stream()
             .anyMatch(field -> field.getName().equals("isEmptyAllowed"));
     if (!strict) {
       return "list::" + choices;
     }
-    boolean emptyAllowed = (boolean) KafkaDefinitions.field(type, validator, "isEmptyAllowed");
+    boolean emptyAllowed = (boolean) KafkaDefinitions.readField(type, validator, "isEmptyAllowed");
     return "list:" + (emptyAllowed ? "e:" : "en:") + choices;
   }
 
   @SuppressWarnings("unchecked")
-  private static Collection<String> choices(Object validator) {
+  private static Collection<String> validStringsOf(Object validator) {
     return (Collection<String>)
-        KafkaDefinitions.field(validator.getClass(), validator, "validStrings");
+        KafkaDefinitions.readField(validator.getClass(), validator, "validStrings");
   }
 
-  private static String join(Collection<String> words) {
+  private static String joinChoices(Collection<String> words) {
     for (String word : words) {
-      if (!PLAIN.matcher(word).matches()) {
+      if (!CHOICE_WITHOUT_DELIMITER.matcher(word).matches()) {
         throw new IllegalStateException("choice with a delimiter: " + word);
       }
     }
     return String.join(",", words);
   }
 
-  private static String interval(Number min, Number max) {
+  private static String formatInterval(Number min, Number max) {
     return (min == null ? "" : min) + ".." + (max == null ? "" : max);
   }
 
@@ -90,28 +90,28 @@ final class Constraint {
     long lowest = isInt ? Integer.MIN_VALUE : Long.MIN_VALUE;
     long highest = isInt ? Integer.MAX_VALUE : Long.MAX_VALUE;
     boolean below = accepts(key, lowest);
-    if (below != accepts(key, -PROBE_LIMIT) || accepts(key, highest) != accepts(key, DENSE)) {
+    if (below != accepts(key, -PROBE_LIMIT) || accepts(key, highest) != accepts(key, PROBE_LIMIT)) {
       throw new IllegalStateException(key.name + " has a bound outside ±" + PROBE_LIMIT);
     }
     StringBuilder intervals = new StringBuilder();
     String start = below ? "" : null;
-    for (long n = -PROBE_LIMIT; n <= DENSE; n++) {
+    for (long n = -PROBE_LIMIT; n <= PROBE_LIMIT; n++) {
       boolean now = accepts(key, n);
       if (now && start == null) {
         start = Long.toString(n);
       } else if (!now && start != null) {
         String end = Long.toString(n - 1);
-        append(intervals, start.equals(end) ? end : start + ".." + end);
+        appendInterval(intervals, start.equals(end) ? end : start + ".." + end);
         start = null;
       }
     }
     if (start != null) {
-      append(intervals, start + "..");
+      appendInterval(intervals, start + "..");
     }
     return intervals.toString();
   }
 
-  private static void append(StringBuilder intervals, String interval) {
+  private static void appendInterval(StringBuilder intervals, String interval) {
     intervals.append(intervals.isEmpty() ? "" : "|").append(interval);
   }
 

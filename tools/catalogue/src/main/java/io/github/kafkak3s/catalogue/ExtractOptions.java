@@ -28,28 +28,28 @@ public final class ExtractOptions {
    */
   public static void main(String[] arguments) throws IOException {
     Path directory = Path.of(arguments[1]);
-    OptionTable table = options(directory, arguments[0]);
+    OptionTable table = readAndUpdateTable(directory, arguments[0]);
     Path clients = directory.resolve("client-options.tsv");
     Files.writeString(directory.resolve("options.tsv"), table.text());
-    Files.writeString(clients, ClientOptions.text(Files.readAllLines(clients), table.names()));
+    Files.writeString(clients, ClientOptions.mergeIntoTable(Files.readAllLines(clients), table.propertyNames()));
   }
 
   /** Reads the table from a directory and updates it with the release on the class path. */
-  static OptionTable options(Path directory, String release) throws IOException {
+  static OptionTable readAndUpdateTable(Path directory, String release) throws IOException {
     OptionTable table = new OptionTable(Files.readAllLines(directory.resolve("options.tsv")));
-    table.put(release, definitions());
+    table.replaceDefinitions(release, definitionLines());
     return table;
   }
 
-  private static List<String> definitions() {
+  private static List<String> definitionLines() {
     List<String> lines = new ArrayList<>();
-    append(lines, 'b', KafkaDefinitions.broker(), Map.of());
-    KafkaDefinitions.group().ifPresent(group -> append(lines, 'g', group, Map.of()));
-    append(lines, 't', KafkaDefinitions.topic(), KafkaDefinitions.brokerNames());
+    appendDefinitionLines(lines, 'b', KafkaDefinitions.brokerConfigDef(), Map.of());
+    KafkaDefinitions.groupConfigDef().ifPresent(group -> appendDefinitionLines(lines, 'g', group, Map.of()));
+    appendDefinitionLines(lines, 't', KafkaDefinitions.topicConfigDef(), KafkaDefinitions.brokerSynonymsByTopicProperty());
     return lines;
   }
 
-  private static void append(
+  private static void appendDefinitionLines(
       List<String> lines, char kind, ConfigDef definition, Map<String, String> brokerNames) {
     for (ConfigKey key : new TreeMap<>(definition.configKeys()).values()) {
       String line = String.join(

@@ -17,31 +17,31 @@ final class KafkaDefinitions {
   private KafkaDefinitions() {}
 
   /** Returns the broker config definition, which controllers also use. */
-  static ConfigDef broker() {
-    return (ConfigDef) field("org.apache.kafka.server.config.AbstractKafkaConfig", "CONFIG_DEF");
+  static ConfigDef brokerConfigDef() {
+    return (ConfigDef) readStaticField("org.apache.kafka.server.config.AbstractKafkaConfig", "CONFIG_DEF");
   }
 
-  static ConfigDef topic() {
+  static ConfigDef topicConfigDef() {
     return (ConfigDef)
-        call("org.apache.kafka.storage.internals.log.LogConfig", "configDefCopy", null);
+        invokeMethod("org.apache.kafka.storage.internals.log.LogConfig", "configDefCopy", null);
   }
 
   /**
    * Returns the group config definition, or empty for Kafka 3.9, which has no {@code GroupConfig}
    * class.
    */
-  static Optional<ConfigDef> group() {
+  static Optional<ConfigDef> groupConfigDef() {
     String owner = "org.apache.kafka.coordinator.group.GroupConfig";
-    if (!exists(owner)) {
+    if (!classExists(owner)) {
       return Optional.empty();
     }
     boolean asMethod = hasMethod(owner, "configDef"); // Removed after Kafka 4.2.
     return Optional.of(
-        (ConfigDef) (asMethod ? call(owner, "configDef", null) : field(owner, "CONFIG_DEF")));
+        (ConfigDef) (asMethod ? invokeMethod(owner, "configDef", null) : readStaticField(owner, "CONFIG_DEF")));
   }
 
   /** Returns the config definitions of the admin client, consumer and producer, by client name. */
-  static Map<String, ConfigDef> clients() {
+  static Map<String, ConfigDef> clientConfigDefs() {
     Map<String, ConfigDef> clients = new LinkedHashMap<>();
     clients.put("admin", AdminClientConfig.configDef());
     clients.put("consumer", ConsumerConfig.configDef());
@@ -51,21 +51,21 @@ final class KafkaDefinitions {
 
   /** Maps each topic property to the broker property that supplies its default. */
   @SuppressWarnings("unchecked")
-  static Map<String, String> brokerNames() {
+  static Map<String, String> brokerSynonymsByTopicProperty() {
     return (Map<String, String>)
-        field("org.apache.kafka.server.config.ServerTopicConfigSynonyms", "TOPIC_CONFIG_SYNONYMS");
+        readStaticField("org.apache.kafka.server.config.ServerTopicConfigSynonyms", "TOPIC_CONFIG_SYNONYMS");
   }
 
   /** Returns the metadata version that this release formats new clusters with. */
   static Object metadataVersion() {
-    return field("org.apache.kafka.server.common.MetadataVersion", "LATEST_PRODUCTION");
+    return readStaticField("org.apache.kafka.server.common.MetadataVersion", "LATEST_PRODUCTION");
   }
 
   /**
    * Returns this release's metadata versions from oldest to newest, including unstable versions.
    */
   static List<?> metadataVersionsByAge() {
-    return List.of(type("org.apache.kafka.server.common.MetadataVersion").getEnumConstants());
+    return List.of(loadClass("org.apache.kafka.server.common.MetadataVersion").getEnumConstants());
   }
 
   /**
@@ -73,13 +73,13 @@ final class KafkaDefinitions {
    */
   static List<String> metadataVersions() {
     String owner = "org.apache.kafka.server.common.MetadataVersion";
-    return ((Map<?, ?>) field(owner, "IBP_VERSIONS"))
+    return ((Map<?, ?>) readStaticField(owner, "IBP_VERSIONS"))
         .keySet().stream().map(Object::toString).sorted().toList();
   }
 
   /** Returns the {@code metadata.version} feature level of new clusters. */
   static int metadataLevel() {
-    return ((Number) call(
+    return ((Number) invokeMethod(
             "org.apache.kafka.server.common.MetadataVersion", "featureLevel", metadataVersion()))
         .intValue();
   }
@@ -88,13 +88,13 @@ final class KafkaDefinitions {
   static int defaultFeatureLevel(String constant) {
     for (String owner : List.of(
         "org.apache.kafka.server.common.Feature", "org.apache.kafka.server.common.Features")) {
-      if (!exists(owner)) {
+      if (!classExists(owner)) {
         continue;
       }
-      for (Object feature : type(owner).getEnumConstants()) {
+      for (Object feature : loadClass(owner).getEnumConstants()) {
         if (feature.toString().equals(constant)) {
           String method = owner.endsWith("s") ? "defaultValue" : "defaultLevel";
-          return ((Number) call(owner, method, feature, metadataVersion())).intValue();
+          return ((Number) invokeMethod(owner, method, feature, metadataVersion())).intValue();
         }
       }
     }
@@ -102,9 +102,9 @@ final class KafkaDefinitions {
   }
 
   /** Returns whether a class is on the class path. */
-  static boolean exists(String name) {
+  static boolean classExists(String name) {
     try {
-      type(name);
+      loadClass(name);
       return true;
     } catch (IllegalStateException e) {
       return false;
@@ -112,12 +112,12 @@ final class KafkaDefinitions {
   }
 
   /** Reads a static field, even if it is private. */
-  static Object field(String owner, String name) {
-    return field(type(owner), null, name);
+  static Object readStaticField(String owner, String name) {
+    return readField(loadClass(owner), null, name);
   }
 
   /** Reads an instance field, even if it is private. */
-  static Object field(Class<?> owner, Object target, String name) {
+  static Object readField(Class<?> owner, Object target, String name) {
     try {
       var field = owner.getDeclaredField(name);
       field.setAccessible(true);
@@ -128,7 +128,7 @@ final class KafkaDefinitions {
   }
 
   private static boolean hasMethod(String owner, String name) {
-    for (var method : type(owner).getMethods()) {
+    for (var method : loadClass(owner).getMethods()) {
       if (method.getName().equals(name)) {
         return true;
       }
@@ -136,9 +136,9 @@ final class KafkaDefinitions {
     return false;
   }
 
-  private static Object call(String owner, String name, Object target, Object... arguments) {
+  private static Object invokeMethod(String owner, String name, Object target, Object... arguments) {
     try {
-      for (var method : type(owner).getMethods()) {
+      for (var method : loadClass(owner).getMethods()) {
         if (method.getName().equals(name) && method.getParameterCount() == arguments.length) {
           return method.invoke(target, arguments);
         }
@@ -149,7 +149,7 @@ final class KafkaDefinitions {
     throw new IllegalStateException(owner + "." + name + " has moved");
   }
 
-  private static Class<?> type(String name) {
+  private static Class<?> loadClass(String name) {
     try {
       return Class.forName(name);
     } catch (ClassNotFoundException e) {

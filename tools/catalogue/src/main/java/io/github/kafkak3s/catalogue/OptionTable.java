@@ -48,7 +48,7 @@ final class OptionTable {
   }
 
   /** Replaces the definitions of one release. */
-  void put(String version, List<String> newDefinitions) {
+  void replaceDefinitions(String version, List<String> newDefinitions) {
     Version release = Version.parse(version);
     releases.add(release);
     definitions.values().forEach(owners -> owners.remove(release));
@@ -58,7 +58,7 @@ final class OptionTable {
     definitions.values().removeIf(Set::isEmpty);
   }
 
-  Set<String> names() {
+  Set<String> propertyNames() {
     return definitions.keySet().stream()
         .map(line -> line.split("\t")[1])
         .collect(Collectors.toSet());
@@ -68,11 +68,11 @@ final class OptionTable {
     StringBuilder text = new StringBuilder("#");
     releases.forEach(release -> text.append(' ').append(release));
     definitions.forEach((definition, owners) ->
-        text.append('\n').append(definition).append('\t').append(ranges(owners)));
+        text.append('\n').append(definition).append('\t').append(formatReleaseRanges(owners)));
     return text.append('\n').toString();
   }
 
-  private String ranges(Set<Version> owners) {
+  private String formatReleaseRanges(Set<Version> owners) {
     List<String> ranges = new ArrayList<>();
     Version first = null;
     Version last = null;

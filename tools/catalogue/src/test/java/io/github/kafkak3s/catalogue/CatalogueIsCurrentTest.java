@@ -14,7 +14,7 @@ class CatalogueIsCurrentTest {
   @Test
   void serverOptionsMatchKafka() throws IOException {
     assertEquals(
-        ExtractOptions.options(data, System.getProperty("kafka")).text(),
+        ExtractOptions.readAndUpdateTable(data, System.getProperty("kafka")).text(),
         Files.readString(data.resolve("options.tsv")));
   }
 
@@ -23,6 +23,6 @@ class CatalogueIsCurrentTest {
     Path file = data.resolve("client-options.tsv");
     OptionTable table = new OptionTable(Files.readAllLines(data.resolve("options.tsv")));
     assertEquals(
-        ClientOptions.text(Files.readAllLines(file), table.names()), Files.readString(file));
+        ClientOptions.mergeIntoTable(Files.readAllLines(file), table.propertyNames()), Files.readString(file));
   }
 }

@@ -54,15 +54,15 @@ class ReleaseFactsTest {
   }
 
   @Test
-  void hasShareCoordinatorOptions() {
+  void shareGroupSupportMatchesKafka() {
     String option = "share.coordinator.state.topic.replication.factor";
-    assertEquals(release.has(Threshold.SHARE_GROUPS), KafkaDefinitions.broker().names().contains(option));
+    assertEquals(release.isAtLeast(Threshold.SHARE_GROUPS), KafkaDefinitions.brokerConfigDef().names().contains(option));
   }
 
   @Test
-  void turnsEligibleLeaderReplicasOnInNewClusters() {
+  void eligibleLeaderReplicasDefaultMatchesKafka() {
     int level = KafkaDefinitions.defaultFeatureLevel("ELIGIBLE_LEADER_REPLICAS_VERSION");
-    assertEquals(release.has(Threshold.ELIGIBLE_LEADERS), level > 0);
+    assertEquals(release.isAtLeast(Threshold.ELIGIBLE_LEADERS), level > 0);
   }
 
   /**
@@ -95,6 +95,6 @@ class ReleaseFactsTest {
   @Test
   void log4jVersionMatchesKafka() {
     String yaml = "/kafka/docker/Log4jConfiguration.class";
-    assertEquals(release.has(Threshold.LOG4J2), getClass().getResource(yaml) != null);
+    assertEquals(release.isAtLeast(Threshold.LOG4J2), getClass().getResource(yaml) != null);
   }
 }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
-import io.github.kafkak3s.core.kafka.OptionKind;
-import io.github.kafkak3s.core.kafka.StartChecks;
+import io.github.kafkak3s.core.kafka.OptionScope;
+import io.github.kafkak3s.core.kafka.StartupConfigChecks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ class StartChecksTest {
       "listeners", "PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093",
       "log.dirs", "/var/lib/kafka/data/kraft");
 
-  private static final List<Long> NUMBERS = List.of(
+  private static final List<Long> TEST_VALUES = List.of(
       -2L,
       -1L,
       0L,
@@ -51,7 +51,7 @@ class StartChecksTest {
    * checks {@code replica.lag.time.max.ms}, and Kafka 4.0 removed {@code
    * offsets.commit.required.acks}.
    */
-  private static final Set<String> EXCLUDED = Set.of(
+  private static final Set<String> EXCLUDED_PROPERTIES = Set.of(
       "node.id", "broker.id", "replica.lag.time.max.ms", "offsets.commit.required.acks");
 
   private final OptionCatalogue catalogue =
@@ -62,17 +62,17 @@ class StartChecksTest {
     assertTrue(kafkaAccepts(VALID_CONFIG));
     List<String> wrong = new ArrayList<>();
     int refused = 0;
-    for (KafkaOption option : catalogue.options(OptionKind.BROKER)) {
-      for (Long number : NUMBERS) {
+    for (KafkaOption option : catalogue.options(OptionScope.BROKER)) {
+      for (Long number : TEST_VALUES) {
         String text = number.toString();
-        if (!option.isNumber() || EXCLUDED.contains(option.name()) || option.findProblem(text).isPresent()) {
+        if (!option.isNumber() || EXCLUDED_PROPERTIES.contains(option.name()) || option.findProblem(text).isPresent()) {
           continue;
         }
         Map<String, String> options = new HashMap<>(VALID_CONFIG);
         options.put(option.name(), text);
         boolean accepts = kafkaAccepts(options);
         refused += accepts ? 0 : 1;
-        if (accepts != StartChecks.of(name -> number(options, name), options::containsKey)
+        if (accepts != StartupConfigChecks.findFailures(name -> numericValueOf(options, name), options::containsKey)
             .isEmpty()) {
           wrong.add(option.name() + "=" + text + (accepts ? " is accepted" : " is refused"));
         }
@@ -82,7 +82,7 @@ class StartChecksTest {
     assertTrue(refused > 50, refused + " refused");
   }
 
-  private Optional<Long> number(Map<String, String> options, String name) {
+  private Optional<Long> numericValueOf(Map<String, String> options, String name) {
     String text = options.getOrDefault(
         name, catalogue.findBrokerProperty(name).flatMap(KafkaOption::defaultValue).orElse(""));
     return text.matches("-?[0-9]+") ? Optional.of(Long.parseLong(text)) : Optional.empty();

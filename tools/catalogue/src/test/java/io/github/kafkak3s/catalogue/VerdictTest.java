@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
-import io.github.kafkak3s.core.kafka.OptionKind;
+import io.github.kafkak3s.core.kafka.OptionScope;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * addresses, which Kafka 4.2 and later validate more strictly.
  */
 class VerdictTest {
-  private static final List<String> TEXTS = List.of(
+  private static final List<String> TEST_VALUES = List.of(
       "",
       " ",
       "true",
@@ -170,30 +170,30 @@ class VerdictTest {
 
   @Test
   void brokerValidationMatchesKafka() {
-    compare(OptionKind.BROKER, KafkaDefinitions.broker());
+    assertValidationMatchesKafka(OptionScope.BROKER, KafkaDefinitions.brokerConfigDef());
   }
 
   @Test
   void topicValidationMatchesKafka() {
-    compare(OptionKind.TOPIC, KafkaDefinitions.topic());
+    assertValidationMatchesKafka(OptionScope.TOPIC, KafkaDefinitions.topicConfigDef());
   }
 
   @Test
   void groupValidationMatchesKafka() {
-    Optional<ConfigDef> groups = KafkaDefinitions.group();
-    assertEquals(groups.isEmpty(), catalogue.names(OptionKind.GROUP).isEmpty());
-    groups.ifPresent(definition -> compare(OptionKind.GROUP, definition));
+    Optional<ConfigDef> groups = KafkaDefinitions.groupConfigDef();
+    assertEquals(groups.isEmpty(), catalogue.names(OptionScope.GROUP).isEmpty());
+    groups.ifPresent(definition -> assertValidationMatchesKafka(OptionScope.GROUP, definition));
   }
 
-  private void compare(OptionKind kind, ConfigDef definition) {
+  private void assertValidationMatchesKafka(OptionScope kind, ConfigDef definition) {
     List<String> wrong = new ArrayList<>();
     int refused = 0;
     int accepted = 0;
     for (KafkaOption option : catalogue.options(kind)) {
       ConfigKey key = definition.configKeys().get(option.name());
-      for (String text : texts(option)) {
+      for (String text : testValuesFor(option)) {
         Optional<String> ours = option.findProblem(text);
-        boolean kafkaRefuses = refuses(key, text);
+        boolean kafkaRefuses = kafkaRejects(key, text);
         refused += kafkaRefuses ? 1 : 0;
         accepted += kafkaRefuses ? 0 : 1;
         boolean mayBeMilder = option.type() == KafkaOption.Type.CLASS || ADDRESSES.contains(text);
@@ -204,10 +204,10 @@ class VerdictTest {
     }
     assertEquals(List.of(), wrong);
     assertTrue(
-        refused > 1000 && accepted > 500 || kind == OptionKind.GROUP, refused + " " + accepted);
+        refused > 1000 && accepted > 500 || kind == OptionScope.GROUP, refused + " " + accepted);
   }
 
-  private static Set<String> texts(KafkaOption option) {
+  private static Set<String> testValuesFor(KafkaOption option) {
     Set<String> texts = new LinkedHashSet<>();
     if (option.constraint().equals("voters") || option.constraint().equals("addresses")) {
       texts.addAll(ADDRESSES);
@@ -215,7 +215,7 @@ class VerdictTest {
       texts.add("many");
       return texts;
     }
-    texts.addAll(TEXTS);
+    texts.addAll(TEST_VALUES);
     for (String bound : option.constraint().split("[^0-9-]+")) {
       if (bound.matches("-?[0-9]{1,17}")) {
         long number = Long.parseLong(bound);
@@ -226,12 +226,12 @@ class VerdictTest {
     Random random = new Random(option.name().hashCode());
     for (int i = 0; i < 40; i++) {
       texts.add(Long.toString(random.nextLong() >> random.nextInt(64)));
-      texts.add(TEXTS.get(random.nextInt(TEXTS.size())) + "," + TEXTS.get(random.nextInt(10)));
+      texts.add(TEST_VALUES.get(random.nextInt(TEST_VALUES.size())) + "," + TEST_VALUES.get(random.nextInt(10)));
     }
     return texts;
   }
 
-  private static boolean refuses(ConfigKey key, String text) {
+  private static boolean kafkaRejects(ConfigKey key, String text) {
     try {
       new ConfigDef().define(key).parse(Map.of(key.name, text));
       return false;

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * client.
  */
 public final class ExtractFields {
-  private static final String MODELS = "io.kubernetes.client.openapi.models.";
+  private static final String MODEL_PACKAGE_PREFIX = "io.kubernetes.client.openapi.models.";
 
   /**
    * The Kubernetes kinds to list, keyed by their newest API version. Older API versions are
@@ -80,26 +80,26 @@ public final class ExtractFields {
   }
 
   static String generateFieldList() throws ReflectiveOperationException {
-    return new ExtractFields().write();
+    return new ExtractFields().renderKindsAndTypes();
   }
 
-  private String write() throws ReflectiveOperationException {
+  private String renderKindsAndTypes() throws ReflectiveOperationException {
     StringBuilder out = new StringBuilder();
     for (Map.Entry<String, List<String>> version : KINDS.entrySet()) {
       for (String kind : version.getValue()) {
         String number = version.getKey().endsWith("v2") ? "V2" : "V1";
         Class<?> type = loadModelClass(number + kind);
         out.append("kind ").append(version.getKey()).append(' ').append(kind).append(' ');
-        out.append(name(type)).append('\n');
+        out.append(registerType(type)).append('\n');
       }
     }
     for (int before = 0; before < types.size(); ) {
       before = types.size();
-      List.copyOf(types.values()).forEach(this::fields);
+      List.copyOf(types.values()).forEach(this::fieldTypesOf);
     }
     for (Class<?> type : types.values()) {
       out.append("type ").append(type.getSimpleName()).append('\n');
-      for (Map.Entry<String, String> field : fields(type).entrySet()) {
+      for (Map.Entry<String, String> field : fieldTypesOf(type).entrySet()) {
         out.append(' ')
             .append(field.getKey())
             .append(' ')
@@ -112,13 +112,13 @@ public final class ExtractFields {
 
   private static Class<?> loadModelClass(String name) throws ClassNotFoundException {
     try {
-      return Class.forName(MODELS + name);
+      return Class.forName(MODEL_PACKAGE_PREFIX + name);
     } catch (ClassNotFoundException e) {
-      return Class.forName(MODELS + "Core" + name);
+      return Class.forName(MODEL_PACKAGE_PREFIX + "Core" + name);
     }
   }
 
-  private Map<String, String> fields(Class<?> type) {
+  private Map<String, String> fieldTypesOf(Class<?> type) {
     Map<String, String> fields = new TreeMap<>();
     for (Field field : type.getDeclaredFields()) {
       SerializedName name = field.getAnnotation(SerializedName.class);
@@ -137,10 +137,10 @@ public final class ExtractFields {
           : "[" + formatType(arguments[0]) + "]";
     }
     String scalar = SCALARS.get(type);
-    return scalar == null ? name((Class<?>) type) : scalar;
+    return scalar == null ? registerType((Class<?>) type) : scalar;
   }
 
-  private String name(Class<?> type) {
+  private String registerType(Class<?> type) {
     types.put(type.getSimpleName(), type);
     return type.getSimpleName();
   }

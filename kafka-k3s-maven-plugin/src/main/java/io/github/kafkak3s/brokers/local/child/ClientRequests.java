@@ -40,7 +40,7 @@ import org.apache.kafka.common.serialization.LongSerializer;
 /** Handles the requests that {@link RehearsalClient} receives. */
 final class ClientRequests {
   private static final int REQUEST_TIMEOUT_MS = 5_000;
-  private static final int RETRY_MS = 200;
+  private static final int RETRY_BACKOFF_MS = 200;
 
   private final RehearsalClient client;
   private Admin admin;
@@ -66,9 +66,9 @@ final class ClientRequests {
       case "group" -> List.of(commitAndReadGroupOffset(arguments.get(0), deadline));
       case "transaction" -> List.of(commitTestTransaction(arguments.get(0), deadline));
       case "refusal" ->
-        List.of(describeTopicAsOtherClient(arguments.get(0), arguments.get(1), deadline));
+        List.of(describeTopicWithClientConfig(arguments.get(0), arguments.get(1), deadline));
       case "traffic" -> startTraffic(arguments);
-      case "stop" -> List.of(List.of(traffic().stop(deadline)));
+      case "stop" -> List.of(List.of(traffic().stopProducer(deadline)));
       case "verify" -> traffic().readAllPartitions(deadline);
       default -> throw new IllegalArgumentException(verb);
     };
@@ -78,7 +78,7 @@ final class ClientRequests {
     if (admin == null) {
       // Use a short backoff to detect restarted brokers quickly. The other clients keep the default
       // backoff, as applications do.
-      admin = Admin.create(client.options("reconnect.backoff.max.ms=" + RETRY_MS));
+      admin = Admin.create(client.configWithOverrides("reconnect.backoff.max.ms=" + RETRY_BACKOFF_MS));
       watch = new ClusterWatch(client, admin);
     }
     return admin;
@@ -234,7 +234,7 @@ final class ClientRequests {
    * Describes a topic using the client config in the given file. Returns the class name and message
    * of the resulting exception, or two empty strings on success.
    */
-  private List<Object> describeTopicAsOtherClient(String file, String topic, long deadline)
+  private List<Object> describeTopicWithClientConfig(String file, String topic, long deadline)
       throws Exception {
     Properties options = RehearsalClient.read(Path.of(file));
     try (Admin other = Admin.create(options)) {
@@ -254,7 +254,7 @@ final class ClientRequests {
     TopicPartition partition = new TopicPartition(topic, 0);
     Duration timeout = Duration.ofMillis(Math.max(1, deadline - client.now()));
     try (KafkaConsumer<Long, Long> consumer = new KafkaConsumer<>(
-        client.options("group.id=" + topic, "enable.auto.commit=false"),
+        client.configWithOverrides("group.id=" + topic, "enable.auto.commit=false"),
         new LongDeserializer(),
         new LongDeserializer())) {
       consumer.assign(List.of(partition));
@@ -268,7 +268,7 @@ final class ClientRequests {
   private List<Object> commitTestTransaction(String topic, long deadline) {
     long timeout = Math.max(1, deadline - client.now());
     try (KafkaProducer<Long, Long> producer = new KafkaProducer<>(
-        client.options(
+        client.configWithOverrides(
             "transactional.id=" + topic,
             "max.block.ms=" + timeout,
             "request.timeout.ms=" + Math.min(timeout, REQUEST_TIMEOUT_MS),

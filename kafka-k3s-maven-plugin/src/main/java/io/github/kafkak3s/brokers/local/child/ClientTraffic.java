@@ -32,9 +32,9 @@ import org.apache.kafka.common.serialization.LongSerializer;
  * </ul>
  */
 final class ClientTraffic {
-  private static final long PAUSE_NANOS = 10_000_000;
+  private static final long SEND_INTERVAL_NANOS = 10_000_000;
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
-  private static final long ROUND_MS = 1_000;
+  private static final long REREAD_TIMEOUT_MS = 1_000;
 
   private final RehearsalClient client;
   private final List<TopicPartition> partitions;
@@ -45,8 +45,8 @@ final class ClientTraffic {
   ClientTraffic(RehearsalClient client, Collection<TopicPartition> partitions) {
     this.client = client;
     this.partitions = List.copyOf(partitions);
-    startThread("drill-producer", this::send);
-    startThread("drill-reader", this::read);
+    startThread("drill-producer", this::runProducer);
+    startThread("drill-reader", this::runConsumer);
     startThread("drill-rereader", this::rereadOldestRecords);
   }
 
@@ -61,24 +61,24 @@ final class ClientTraffic {
     });
   }
 
-  private void send() {
+  private void runProducer() {
     // Keep the default timeouts, like an application that only sets acks=all.
     try (KafkaProducer<Long, Long> producer = new KafkaProducer<>(
-        client.options("acks=all", "enable.idempotence=true", "linger.ms=0"),
+        client.configWithOverrides("acks=all", "enable.idempotence=true", "linger.ms=0"),
         new LongSerializer(),
         new LongSerializer())) {
       long next = System.nanoTime();
       for (long number = 0; isSending; number++) {
         TopicPartition partition = partitions.get((int) (number % partitions.size()));
-        send(producer, partition, number / partitions.size());
-        next = Math.max(next + PAUSE_NANOS, System.nanoTime() - 10 * PAUSE_NANOS);
+        sendRecord(producer, partition, number / partitions.size());
+        next = Math.max(next + SEND_INTERVAL_NANOS, System.nanoTime() - 10 * SEND_INTERVAL_NANOS);
         LockSupport.parkNanos(next - System.nanoTime());
       }
       producer.flush();
     }
   }
 
-  private void send(KafkaProducer<Long, Long> producer, TopicPartition partition, long number) {
+  private void sendRecord(KafkaProducer<Long, Long> producer, TopicPartition partition, long number) {
     long sent = client.now();
     waiting.incrementAndGet();
     client.emit("sent", partition, number, sent);
@@ -105,7 +105,7 @@ final class ClientTraffic {
     }
   }
 
-  private void read() {
+  private void runConsumer() {
     try (KafkaConsumer<Long, Long> consumer = createConsumer("max.poll.records=500")) {
       consumer.assign(partitions);
       consumer.seekToBeginning(partitions);
@@ -125,7 +125,7 @@ final class ClientTraffic {
         consumer.seekToBeginning(partitions);
         Set<TopicPartition> missing = new HashSet<>(partitions);
         long asked = client.now();
-        while (!missing.isEmpty() && client.now() < asked + ROUND_MS) {
+        while (!missing.isEmpty() && client.now() < asked + REREAD_TIMEOUT_MS) {
           for (ConsumerRecord<Long, Long> each : poll(consumer)) {
             if (missing.remove(partition(each))) {
               // Pause the partition, so that it is read only once per round.
@@ -135,7 +135,7 @@ final class ClientTraffic {
           }
         }
         consumer.resume(partitions);
-        LockSupport.parkNanos(15 * PAUSE_NANOS);
+        LockSupport.parkNanos(15 * SEND_INTERVAL_NANOS);
       }
     }
   }
@@ -153,7 +153,7 @@ final class ClientTraffic {
    * Stops the producer and waits for in-flight records until the deadline. Returns the number of
    * records that are still pending.
    */
-  long stop(long deadline) throws InterruptedException {
+  long stopProducer(long deadline) throws InterruptedException {
     isSending = false;
     while (waiting.get() > 0 && client.now() < deadline) {
       Thread.sleep(50);
@@ -213,7 +213,7 @@ final class ClientTraffic {
         new ArrayList<>(List.of("auto.offset.reset=earliest", "enable.auto.commit=false"));
     options.addAll(List.of(overrides));
     return new KafkaConsumer<>(
-        client.options(options.toArray(String[]::new)),
+        client.configWithOverrides(options.toArray(String[]::new)),
         new LongDeserializer(),
         new LongDeserializer());
   }

@@ -28,7 +28,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
  */
 final class ClusterWatch {
   private static final int TIMEOUT_MS = 2_000;
-  private static final long PAUSE_MS = 250;
+  private static final long POLL_INTERVAL_MS = 250;
 
   private final RehearsalClient client;
   private final Admin admin;
@@ -46,11 +46,11 @@ final class ClusterWatch {
   }
 
   /** A query that runs repeatedly. */
-  private interface Poll {
+  private interface PollingTask {
     void poll() throws Exception;
   }
 
-  private static void startPollingThread(String name, Poll query) {
+  private static void startPollingThread(String name, PollingTask query) {
     RehearsalClient.startDaemonThread(name, () -> {
       while (true) {
         try {
@@ -58,7 +58,7 @@ final class ClusterWatch {
         } catch (Exception e) {
           // Keep the last known state: requests are expected to fail while brokers are down.
         }
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_INTERVAL_MS));
       }
     });
   }

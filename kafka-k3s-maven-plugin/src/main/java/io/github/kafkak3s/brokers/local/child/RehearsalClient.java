@@ -115,7 +115,7 @@ public final class RehearsalClient {
   }
 
   /** Returns the client config with the given {@code key=value} overrides applied. */
-  Properties options(String... overrides) {
+  Properties configWithOverrides(String... overrides) {
     Properties all = new Properties();
     all.putAll(options);
     all.putAll(parseKeyValuePairs(List.of(overrides)));

@@ -1,9 +1,9 @@
 package io.github.kafkak3s.brokers.local.secure;
 
-import static io.github.kafkak3s.manifests.nodes.Authorizer.USER_PREFIX;
+import static io.github.kafkak3s.manifests.nodes.AuthorizerSettings.USER_PREFIX;
 
-import io.github.kafkak3s.manifests.nodes.Authorizer;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,20 +15,20 @@ import javax.security.auth.x500.X500Principal;
  *
  * @param authorizer the Kafka node's authorizer settings
  */
-record Authorization(Authorizer authorizer) {
+record Authorization(AuthorizerSettings authorizer) {
   /** The brokers' principal name if the bundle does not specify one. */
   static final String DEFAULT_BROKER_PRINCIPAL = "kafka-k3s-broker";
 
-  private static final String ANONYMOUS = Authorizer.ANONYMOUS.substring(USER_PREFIX.length());
+  private static final String ANONYMOUS = AuthorizerSettings.ANONYMOUS_PRINCIPAL.substring(USER_PREFIX.length());
 
-  Authorization(Options options) {
-    this(new Authorizer(options));
+  Authorization(KafkaNodeConfig options) {
+    this(new AuthorizerSettings(options));
   }
 
   /** Returns whether users without an ACL are denied. */
-  boolean isRestricted() {
-    return authorizer.isSet()
-        && !authorizer.options().flag(Authorizer.ALLOW_EVERYONE_PROPERTY).orElse(false);
+  boolean deniesByDefault() {
+    return authorizer.isConfigured()
+        && !authorizer.options().booleanValue(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY).orElse(false);
   }
 
   private List<String> configuredSuperUsers() {
@@ -76,8 +76,8 @@ record Authorization(Authorizer authorizer) {
       List<ListenerSecurity> listeners,
       Optional<X500Principal> certificate,
       List<ListenerSecurity> clientListeners,
-      ReplacedOptions overrides) {
-    if (!isRestricted()) {
+      SecurityOverrides overrides) {
+    if (!deniesByDefault()) {
       return;
     }
     Set<String> users = new LinkedHashSet<>(configuredSuperUsers());
@@ -86,14 +86,14 @@ record Authorization(Authorizer authorizer) {
           peerUserName(listener, certificate).ifPresent(name -> users.add(USER_PREFIX + name)));
     }
     for (ListenerSecurity listener : clientListeners) {
-      if (listener.isAuthenticated() || mayAllowAnonymous(listeners, clientListeners)) {
-        principal(listener, TestCredentials.CLIENT)
+      if (listener.authenticatesClients() || mayMakeAnonymousSuperUser(listeners, clientListeners)) {
+        principal(listener, TestCredentials.SUPER_USER_CLIENT)
             .ifPresent(name -> users.add(USER_PREFIX + name));
       }
     }
     String text = String.join(";", users);
     if (!users.equals(new LinkedHashSet<>(configuredSuperUsers()))) {
-      overrides.put(Authorizer.SUPER_USERS, text, text, "the client of this run is a super user");
+      overrides.put(AuthorizerSettings.SUPER_USERS_PROPERTY, text, text, "the client of this run is a super user");
     }
   }
 
@@ -102,14 +102,14 @@ record Authorization(Authorizer authorizer) {
    * client listener requires authentication and the Kafka nodes authenticate to each other. If the
    * nodes were anonymous too, the change could hide a misconfiguration that locks them out.
    */
-  private static boolean mayAllowAnonymous(
+  private static boolean mayMakeAnonymousSuperUser(
       List<ListenerSecurity> listeners, List<ListenerSecurity> clientListeners) {
     boolean canSay = clientListeners.stream()
         .anyMatch(listener ->
-            listener.use() == ListenerSecurity.Use.CLIENTS && listener.isAuthenticated());
+            listener.use() == ListenerSecurity.PeerType.CLIENTS && listener.authenticatesClients());
     boolean areNodesKnown = listeners.stream()
         .allMatch(listener ->
-            listener.use() == ListenerSecurity.Use.CLIENTS || listener.isAuthenticated());
+            listener.use() == ListenerSecurity.PeerType.CLIENTS || listener.authenticatesClients());
     return !canSay && areNodesKnown;
   }
 
@@ -119,7 +119,7 @@ record Authorization(Authorizer authorizer) {
     if (mechanism.isPresent()) {
       return Optional.of(peerUserName(listener, mechanism.get()));
     }
-    return listener.use() != ListenerSecurity.Use.CLIENTS && listener.acceptsClientCertificate()
+    return listener.use() != ListenerSecurity.PeerType.CLIENTS && listener.acceptsClientCertificate()
         ? certificate.flatMap(listener.principalMappingRules()::principalNameOf)
         : Optional.empty();
   }
@@ -129,10 +129,10 @@ record Authorization(Authorizer authorizer) {
    */
   boolean deniesClient(ListenerSecurity listener, String client) {
     Optional<String> principal = principal(listener, client);
-    return isRestricted()
-        && listener.isAuthenticated()
+    return deniesByDefault()
+        && listener.authenticatesClients()
         && principal.isPresent()
-        && !principal.equals(principal(listener, TestCredentials.CLIENT))
+        && !principal.equals(principal(listener, TestCredentials.SUPER_USER_CLIENT))
         && !superUsers().contains(principal.get());
   }
 
@@ -147,7 +147,7 @@ record Authorization(Authorizer authorizer) {
     return listener.acceptsClientCertificate()
         ? listener
             .principalMappingRules()
-            .subjectWith(client)
+            .findSubjectContaining(client)
             .flatMap(listener.principalMappingRules()::principalNameOf)
         : Optional.of(ANONYMOUS);
   }

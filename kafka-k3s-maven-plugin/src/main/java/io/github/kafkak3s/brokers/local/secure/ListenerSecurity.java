@@ -5,12 +5,12 @@ import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.PrincipalRules;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
-import io.github.kafkak3s.manifests.nodes.ClientCertificate;
+import io.github.kafkak3s.manifests.nodes.SslClientAuth;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.ListenerReader;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,9 +26,9 @@ import java.util.Optional;
  * @param options the Kafka node's config
  */
 record ListenerSecurity(
-    String name, Optional<SecurityProtocol> protocol, Use use, Options options) {
+    String name, Optional<SecurityProtocol> protocol, PeerType use, KafkaNodeConfig options) {
   /** The kind of peer that connects to a listener. */
-  enum Use {
+  enum PeerType {
     /** The controller listener, used by controllers and by brokers that connect to them. */
     CONTROLLERS,
     /** The inter-broker listener, which clients may also use. */
@@ -50,23 +50,23 @@ record ListenerSecurity(
    * Returns a Kafka node's own listeners in order, followed by the controller listeners it uses as
    * a client.
    */
-  static List<ListenerSecurity> of(KafkaNode node) {
-    Options options = node.effective();
+  static List<ListenerSecurity> listenersOf(KafkaNode node) {
+    KafkaNodeConfig options = node.effectiveConfig();
     List<ListenerSecurity> listeners = new ArrayList<>();
     for (NodeListener each : node.listeners()) {
-      Use use = each.isController()
-          ? Use.CONTROLLERS
-          : options.isInterBrokerListener(each.name()) ? Use.BROKERS : Use.CLIENTS;
+      PeerType use = each.isController()
+          ? PeerType.CONTROLLERS
+          : options.isInterBrokerListener(each.name()) ? PeerType.BROKERS : PeerType.CLIENTS;
       listeners.add(new ListenerSecurity(each.name(), each.protocol(), use, options));
     }
-    for (String name : options.list("controller.listener.names").orElse(List.of())) {
+    for (String name : options.listValue("controller.listener.names").orElse(List.of())) {
       String upper = name.toUpperCase(Locale.ROOT);
       if (!node.isController()
           && listeners.stream().noneMatch(each -> each.name().equals(upper))) {
         listeners.add(new ListenerSecurity(
             upper,
             Optional.ofNullable(ListenerReader.parseProtocolMap(options).get(upper)),
-            Use.CONTROLLERS,
+            PeerType.CONTROLLERS,
             options));
       }
     }
@@ -74,7 +74,7 @@ record ListenerSecurity(
   }
 
   /** Returns the prefix of listener-specific config properties. */
-  String prefix() {
+  String configPrefix() {
     return ListenerOption.prefix(name);
   }
 
@@ -82,14 +82,14 @@ record ListenerSecurity(
    * Returns a config property for this listener. A listener-specific setting takes precedence over
    * the node-wide setting.
    */
-  Optional<NodeOption> option(String option) {
-    return options.ofListener(name, option);
+  Optional<NodeProperty> option(String option) {
+    return options.findForListener(name, option);
   }
 
   /** Returns a property's value for this listener, or Kafka's default if the value is unknown. */
   private String value(String option) {
     return option(option)
-        .flatMap(NodeOption::value)
+        .flatMap(NodeProperty::value)
         .orElse(options.catalogue().defaultOf(option))
         .trim();
   }
@@ -105,20 +105,20 @@ record ListenerSecurity(
 
   /** Returns whether clients can authenticate with a certificate. */
   boolean acceptsClientCertificate() {
-    return requiresClientCertificate() || certificate() == ClientCertificate.REQUESTED;
+    return requiresClientCertificate() || clientCertificateRequirement() == SslClientAuth.REQUESTED;
   }
 
   boolean requiresClientCertificate() {
-    return certificate() == ClientCertificate.REQUIRED;
+    return clientCertificateRequirement() == SslClientAuth.REQUIRED;
   }
 
-  private ClientCertificate certificate() {
+  private SslClientAuth clientCertificateRequirement() {
     return isTls() && !isSasl()
-        ? ClientCertificate.of(options, name, protocol)
-        : ClientCertificate.NONE;
+        ? SslClientAuth.of(options, name, protocol)
+        : SslClientAuth.NONE;
   }
 
-  boolean isAuthenticated() {
+  boolean authenticatesClients() {
     return isSasl() || acceptsClientCertificate();
   }
 
@@ -142,18 +142,18 @@ record ListenerSecurity(
 
   private boolean isSupported(String mechanism) {
     if (mechanism.equals(OAUTH_MECHANISM)) {
-      return use == Use.CLIENTS;
+      return use == PeerType.CLIENTS;
     }
-    String own = prefix() + mechanism.toLowerCase(Locale.ROOT) + ".sasl.";
+    String own = configPrefix() + mechanism.toLowerCase(Locale.ROOT) + ".sasl.";
     return SUPPORTED_MECHANISMS.contains(mechanism)
-        && options.withImageDefaults(own + "server.callback.handler.class").isEmpty()
-        && options.withImageDefaults(own + "login.callback.handler.class").isEmpty();
+        && options.findExplicitOrImageDefault(own + "server.callback.handler.class").isEmpty()
+        && options.findExplicitOrImageDefault(own + "login.callback.handler.class").isEmpty();
   }
 
   /** Returns the SASL mechanism that Kafka nodes use on this listener, if any. */
   Optional<String> peerMechanism() {
     String option = peerMechanismProperty();
-    return isSasl() && use != Use.CLIENTS
+    return isSasl() && use != PeerType.CLIENTS
         ? Optional.of(
             options.toBrokerConfigWithDefaults().stringValue(option).toUpperCase(Locale.ROOT))
         : Optional.empty();
@@ -162,14 +162,14 @@ record ListenerSecurity(
   /** Returns the source location of the property named by {@link #peerMechanismProperty}. */
   Place peerMechanismLocation() {
     return options
-        .withDefaults(peerMechanismProperty())
-        .map(NodeOption::valuePlace)
-        .orElse(options.placeOfAbsent());
+        .findOrDefault(peerMechanismProperty())
+        .map(NodeProperty::valuePlace)
+        .orElse(options.placeForMissingProperty());
   }
 
   /** Returns the name of the property that sets the SASL mechanism between Kafka nodes. */
   String peerMechanismProperty() {
-    return use == Use.CONTROLLERS
+    return use == PeerType.CONTROLLERS
         ? "sasl.mechanism.controller.protocol"
         : "sasl.mechanism.inter.broker.protocol";
   }
@@ -179,18 +179,18 @@ record ListenerSecurity(
    * its SASL mechanisms has test credentials.
    */
   boolean isOmitted() {
-    return use == Use.CLIENTS && isSasl() && supportedMechanisms().isEmpty();
+    return use == PeerType.CLIENTS && isSasl() && supportedMechanisms().isEmpty();
   }
 
   /** Returns the name of the {@code sasl.jaas.config} property for a mechanism. */
-  String jaasOption(String mechanism) {
-    return prefix() + mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config";
+  String jaasPropertyName(String mechanism) {
+    return configPrefix() + mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config";
   }
 
   /** Returns the user names in the JAAS config for a mechanism. */
-  LoginModules parseJaasUsers(String mechanism) {
-    return LoginModules.parse(options
-        .withImageDefaults(jaasOption(mechanism))
+  JaasUsers parseJaasUsers(String mechanism) {
+    return JaasUsers.parse(options
+        .findExplicitOrImageDefault(jaasPropertyName(mechanism))
         .map(fact -> fact.text().raw())
         .orElse(""));
   }

@@ -31,7 +31,7 @@ final class ScramUsers {
   /**
    * Adds a listener's SCRAM users: the users from the bundle's format step and the test clients.
    */
-  void add(KafkaNode node, ListenerSecurity listener) {
+  void addListenerUsers(KafkaNode node, ListenerSecurity listener) {
     for (String mechanism :
         listener.isSasl() ? listener.supportedMechanisms() : List.<String>of()) {
       if (mechanism.startsWith("SCRAM-")) {
@@ -41,10 +41,10 @@ final class ScramUsers {
         // Add the inter-broker user, because brokers need it to authenticate to each other, both
         // locally and in the real cluster.
         if (isPeers && mayCreateUsersElsewhere(node)) {
-          all.add(new Authorization(node.effective()).peerUserName(listener, mechanism));
+          all.add(new Authorization(node.effectiveConfig()).peerUserName(listener, mechanism));
         }
-        all.add(TestCredentials.CLIENT);
-        all.add(TestCredentials.UNAUTHORIZED);
+        all.add(TestCredentials.SUPER_USER_CLIENT);
+        all.add(TestCredentials.UNAUTHORIZED_CLIENT);
       }
     }
   }
@@ -52,7 +52,7 @@ final class ScramUsers {
   /** Returns the SCRAM users in a Kafka node's format command, by mechanism. */
   private static Map<String, Set<String>> usersInFormatCommand(KafkaNode node) {
     Map<String, Set<String>> written = new TreeMap<>();
-    for (String word : node.format().arguments()) {
+    for (String word : node.formatCommand().displayArguments()) {
       Matcher matcher = ADD_SCRAM_ARGUMENT.matcher(word);
       if (matcher.find() && !matcher.group(2).contains(ShellText.PLACEHOLDER)) {
         written
@@ -67,13 +67,13 @@ final class ScramUsers {
    * Returns whether the bundle may create SCRAM users that are not visible in the format command.
    */
   private boolean mayCreateUsersElsewhere(KafkaNode node) {
-    FormatCommand format = node.format();
+    FormatCommand format = node.formatCommand();
     return format.formatter() == FormatCommand.Formatter.UNKNOWN
         || format.formatter() == FormatCommand.Formatter.IMAGE && node.image() == KafkaImage.BITNAMI
-        || format.arguments().stream()
+        || format.displayArguments().stream()
             .anyMatch(word -> word.contains(ShellText.PLACEHOLDER)
                 && !ADD_SCRAM_ARGUMENT.matcher(word).find())
-        || bundle.hasScriptWith("kafka-configs", "SCRAM-");
+        || bundle.hasCommandContaining("kafka-configs", "SCRAM-");
   }
 
   /** Returns the {@code --add-scram} arguments for {@code kafka-storage format}. */

@@ -22,10 +22,10 @@ record SecretFiles(Path path) {
   /** Writes a binary file unless it already exists. */
   Path write(String name, byte[] content) throws IOException {
     PrivateDirectory directory = PrivateDirectory.openOrCreate(path);
-    if (!Files.exists(directory.file(name))) {
+    if (!Files.exists(directory.pathOf(name))) {
       directory.create(name, content);
     }
-    return directory.file(name);
+    return directory.pathOf(name);
   }
 
   /** Writes a text file unless it already exists. */

@@ -4,16 +4,16 @@ import io.github.kafkak3s.brokers.local.LocalChange;
 import io.github.kafkak3s.brokers.local.LocalChanges;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.RunDirectory;
-import io.github.kafkak3s.core.certificates.Authority;
-import io.github.kafkak3s.core.certificates.Authority.KeyKind;
-import io.github.kafkak3s.core.certificates.Identity;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
+import io.github.kafkak3s.core.certificates.CertificateAuthority.KeyType;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.certificates.Passwords;
 import io.github.kafkak3s.core.kafka.CertificateReload;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -36,10 +36,10 @@ import javax.security.auth.x500.X500Principal;
  */
 public final class TestCredentials implements AutoCloseable {
   /** The user name and certificate common name of the super user test client. */
-  public static final String CLIENT = "kafka-k3s-client";
+  public static final String SUPER_USER_CLIENT = "kafka-k3s-client";
 
   /** The user name and certificate common name of an authenticated test client without ACLs. */
-  public static final String UNAUTHORIZED = "kafka-k3s-unauthorized";
+  public static final String UNAUTHORIZED_CLIENT = "kafka-k3s-unauthorized";
 
   /** The value that denotes certificate authentication in the provisioner's state file. */
   public static final String MUTUAL_TLS = "mutual-tls";
@@ -61,7 +61,7 @@ public final class TestCredentials implements AutoCloseable {
   /** Passwords by user name. A user has the same password on every listener. */
   private final Map<String, String> passwords = new LinkedHashMap<>();
 
-  private final Subjects subjects;
+  private final CertificateSubjectChooser subjects;
   private final ScramUsers scram;
   private final Map<String, ListenerSecurity> forClients = new LinkedHashMap<>();
   private final List<SecretFiles> written = new ArrayList<>();
@@ -69,7 +69,7 @@ public final class TestCredentials implements AutoCloseable {
   private final SecretFiles userFiles;
   private final SecretFiles passwordFiles;
   private final LocalChanges replacements;
-  private Authority authority;
+  private CertificateAuthority authority;
 
   private TestCredentials(ManifestModel bundle, List<KafkaNode> nodes, Path directory) {
     this.nodes = nodes;
@@ -78,7 +78,7 @@ public final class TestCredentials implements AutoCloseable {
     this.passwordFiles = new SecretFiles(directory.resolveSibling("passwords"));
     this.written.addAll(List.of(clientFiles, userFiles, passwordFiles));
     this.replacements = new LocalChanges(directory);
-    this.subjects = new Subjects(bundle);
+    this.subjects = new CertificateSubjectChooser(bundle);
     this.scram = new ScramUsers(bundle);
   }
 
@@ -93,10 +93,10 @@ public final class TestCredentials implements AutoCloseable {
       throws LocalException {
     TestCredentials credentials = new TestCredentials(bundle, nodes, directory);
     for (KafkaNode node : nodes) {
-      for (ListenerSecurity listener : ListenerSecurity.of(node)) {
+      for (ListenerSecurity listener : ListenerSecurity.listenersOf(node)) {
         rejectUnsupportedSecurity(node, listener);
-        credentials.scram.add(node, listener);
-        if (node.isBroker() && listener.use() != ListenerSecurity.Use.CONTROLLERS) {
+        credentials.scram.addListenerUsers(node, listener);
+        if (node.isBroker() && listener.use() != ListenerSecurity.PeerType.CONTROLLERS) {
           credentials.forClients.putIfAbsent(listener.name(), listener);
         }
       }
@@ -120,11 +120,11 @@ public final class TestCredentials implements AutoCloseable {
                       + " to a mechanism of sasl.enabled.mechanisms."));
     }
     for (String option : CUSTOM_CLASS_PROPERTIES) {
-      Optional<NodeOption> fact = listener.option(option);
-      String name = fact.flatMap(NodeOption::value).orElse("").trim();
+      Optional<NodeProperty> fact = listener.option(option);
+      String name = fact.flatMap(NodeProperty::value).orElse("").trim();
       boolean isOfKafka =
           name.isEmpty() || name.startsWith("org.apache.kafka.") || name.startsWith("kafka.");
-      if (!isOfKafka && !name.equals(CertificateReload.CLASS)) {
+      if (!isOfKafka && !name.equals(CertificateReload.ENGINE_FACTORY_CLASS)) {
         throw new LocalException(fact.get().valuePlace() + ": " + option + " of pod "
             + node.podName() + " is " + name + ", which is not part of Kafka, so the pod cannot run"
             + " here. Use an environment without it.");
@@ -144,9 +144,9 @@ public final class TestCredentials implements AutoCloseable {
         .isPresent();
   }
 
-  public boolean isAuthenticated(String listener) {
+  public boolean authenticatesClients(String listener) {
     return findClientListener(listener)
-        .filter(ListenerSecurity::isAuthenticated)
+        .filter(ListenerSecurity::authenticatesClients)
         .isPresent();
   }
 
@@ -178,24 +178,24 @@ public final class TestCredentials implements AutoCloseable {
    * @param addresses the pod's IP addresses
    * @param directory a new directory for the pod's secrets, deleted on close
    */
-  public Map<String, String> write(
+  public Map<String, String> writePodCredentials(
       KafkaNode node, Collection<String> names, Collection<String> addresses, Path directory)
       throws LocalException {
-    List<ListenerSecurity> listeners = ListenerSecurity.of(node);
-    ReplacedOptions replaced = new ReplacedOptions(node, replacements);
+    List<ListenerSecurity> listeners = ListenerSecurity.listenersOf(node);
+    SecurityOverrides replaced = new SecurityOverrides(node, replacements);
     SecretFiles files = new SecretFiles(directory);
     written.add(files);
     return writeSecrets(files, () -> {
-      Options options = node.effective();
+      KafkaNodeConfig options = node.effectiveConfig();
       Optional<X500Principal> subject = Optional.empty();
-      if (Stores.areNeeded(options, listeners)) {
-        Identity identity = issueNodeCertificate(node, listeners, names, addresses);
+      if (KeyStoreRewriter.areStoresNeeded(options, listeners)) {
+        TlsIdentity identity = issueNodeCertificate(node, listeners, names, addresses);
         subject = Optional.of(identity.chain().get(0).getSubjectX500Principal());
         String password = password("the stores of " + node.podName());
         // Bitnami's image generates its own TLS properties and files, so it needs a key store even
         // if the config does not name one.
-        new Stores(options, replaced, files, password, identity, authority().certificate())
-            .replace(listeners, node.image() == KafkaImage.BITNAMI);
+        new KeyStoreRewriter(options, replaced, files, password, identity, certificateAuthority().certificate())
+            .replaceStores(listeners, node.image() == KafkaImage.BITNAMI);
       }
       for (ListenerSecurity listener : listeners) {
         if (listener.isSasl() && !listener.isOmitted()) {
@@ -205,8 +205,8 @@ public final class TestCredentials implements AutoCloseable {
       List<ListenerSecurity> open =
           forClients.values().stream().filter(each -> !each.isOmitted()).toList();
       new Authorization(options).addTestClientAsSuperUser(listeners, subject, open, replaced);
-      new Providers(node, replaced, files)
-          .replace(listeners.stream().filter(ListenerSecurity::isOmitted).toList());
+      new ConfigProviderRewriter(node, replaced, files)
+          .rewriteProviders(listeners.stream().filter(ListenerSecurity::isOmitted).toList());
       return replaced.values();
     });
   }
@@ -232,10 +232,10 @@ public final class TestCredentials implements AutoCloseable {
     return passwords.computeIfAbsent(user, key -> Passwords.random());
   }
 
-  private Authority authority() throws GeneralSecurityException {
+  private CertificateAuthority certificateAuthority() throws GeneralSecurityException {
     if (authority == null) {
-      authority = Authority.createForTests(
-          nodes.stream().anyMatch(TestCredentials::needsRsa) ? KeyKind.RSA : KeyKind.EC);
+      authority = CertificateAuthority.createForTests(
+          nodes.stream().anyMatch(TestCredentials::needsRsa) ? KeyType.RSA : KeyType.EC);
     }
     return authority;
   }
@@ -245,7 +245,7 @@ public final class TestCredentials implements AutoCloseable {
    * while TLS 1.3 suites accept any key.
    */
   private static boolean needsRsa(KafkaNode node) {
-    return node.effective().all().stream()
+    return node.effectiveConfig().allProperties().stream()
         .filter(fact -> fact.name().endsWith("ssl.cipher.suites"))
         .flatMap(fact -> fact.value().stream())
         .anyMatch(suites -> suites.contains("_RSA_")
@@ -253,15 +253,15 @@ public final class TestCredentials implements AutoCloseable {
                 .allMatch(suite -> suite.contains("_WITH_") && !suite.contains("_ECDSA_")));
   }
 
-  private Identity issueNodeCertificate(
+  private TlsIdentity issueNodeCertificate(
       KafkaNode node,
       List<ListenerSecurity> listeners,
       Collection<String> names,
       Collection<String> addresses)
       throws GeneralSecurityException {
-    Authorization access = new Authorization(node.effective());
-    Subjects.Subject subject = subjects.of(
-        node, listeners, access.isRestricted() ? access.authorizedPeerNames() : List.of());
+    Authorization access = new Authorization(node.effectiveConfig());
+    CertificateSubjectChooser.Subject subject = subjects.chooseSubject(
+        node, listeners, access.deniesByDefault() ? access.authorizedPeerNames() : List.of());
     String name = subject.name().getName();
     replacements.add(
         node.podName(),
@@ -270,28 +270,28 @@ public final class TestCredentials implements AutoCloseable {
         (name.isEmpty() ? "no subject" : "subject " + name)
             + ", names and addresses of the pod, valid for a day",
         subject.reason());
-    return authority().issue(subject.name(), names, addresses);
+    return certificateAuthority().issue(subject.name(), names, addresses);
   }
 
   private void replaceJaasConfigs(
-      KafkaNode node, ListenerSecurity listener, ReplacedOptions replaced, SecretFiles files)
+      KafkaNode node, ListenerSecurity listener, SecurityOverrides replaced, SecretFiles files)
       throws IOException {
     List<String> supported = listener.supportedMechanisms();
     if (!supported.equals(listener.mechanisms())) {
       String enabled = String.join(",", supported);
       replaced.put(
-          listener.prefix() + "sasl.enabled.mechanisms",
+          listener.configPrefix() + "sasl.enabled.mechanisms",
           enabled,
           enabled,
           "there are no test credentials for other mechanisms");
     }
     for (String mechanism : supported) {
       boolean isWritten =
-          node.effective().withImageDefaults(listener.jaasOption(mechanism)).isPresent();
+          node.effectiveConfig().findExplicitOrImageDefault(listener.jaasPropertyName(mechanism)).isPresent();
       // Only write a JAAS config if the bundle has one, as a property or a file. Otherwise Kafka
       // must fail to start locally, as it would in the real cluster.
       if (isWritten || mayHaveJaasFile(node)) {
-        LoginModules jaas = buildLoginModules(listener, mechanism);
+        JaasUsers jaas = buildLoginModules(listener, mechanism);
         Set<String> users = new LinkedHashSet<>(jaas.users());
         jaas.username().ifPresent(users::add);
         Map<String, String> references = new LinkedHashMap<>();
@@ -302,7 +302,7 @@ public final class TestCredentials implements AutoCloseable {
           references.put(user, files.writeAndGetReference("password-" + number, password));
         }
         replaced.put(
-            listener.jaasOption(mechanism),
+            listener.jaasPropertyName(mechanism),
             jaas.toJaasConfig(mechanism, references::get),
             users.isEmpty()
                 ? "the login module alone"
@@ -311,7 +311,7 @@ public final class TestCredentials implements AutoCloseable {
       }
       if (mechanism.equals(ListenerSecurity.OAUTH_MECHANISM)) {
         replaced.put(
-            listener.prefix() + "oauthbearer.sasl.server.callback.handler.class",
+            listener.configPrefix() + "oauthbearer.sasl.server.callback.handler.class",
             UNSIGNED_TOKEN_VALIDATOR,
             "tokens without a signature",
             "no provider is queried");
@@ -319,8 +319,8 @@ public final class TestCredentials implements AutoCloseable {
     }
   }
 
-  private static LoginModules buildLoginModules(ListenerSecurity listener, String mechanism) {
-    LoginModules written = listener.parseJaasUsers(mechanism);
+  private static JaasUsers buildLoginModules(ListenerSecurity listener, String mechanism) {
+    JaasUsers written = listener.parseJaasUsers(mechanism);
     Optional<String> username = listener
         .peerMechanism()
         .filter(mechanism::equals)
@@ -333,18 +333,18 @@ public final class TestCredentials implements AutoCloseable {
         // Kafka nodes authenticate as.
         username.ifPresent(users::add);
       }
-      if (listener.use() != ListenerSecurity.Use.CONTROLLERS) {
-        users.add(CLIENT);
-        users.add(UNAUTHORIZED);
+      if (listener.use() != ListenerSecurity.PeerType.CONTROLLERS) {
+        users.add(SUPER_USER_CLIENT);
+        users.add(UNAUTHORIZED_CLIENT);
       }
     }
-    return new LoginModules(username, List.copyOf(users));
+    return new JaasUsers(username, List.copyOf(users));
   }
 
   /** Returns whether a JAAS file might be passed to the JVM or generated by the image. */
   private static boolean mayHaveJaasFile(KafkaNode node) {
     return node.image() == KafkaImage.BITNAMI
-        || !node.environment().complete()
+        || !node.environment().isComplete()
         || node.environment().all().stream()
             .anyMatch(variable -> variable
                 .value()
@@ -357,7 +357,7 @@ public final class TestCredentials implements AutoCloseable {
    * replaced by test users. The new {@code --add-scram} arguments are passed in a file, because
    * they contain passwords and command lines are visible to all OS users.
    */
-  public List<String> formatArguments(KafkaNode node, List<String> arguments)
+  public List<String> withTestScramUsers(KafkaNode node, List<String> arguments)
       throws LocalException {
     List<String> all = new ArrayList<>(ScramUsers.withoutScramArguments(arguments));
     List<String> added = scram.formatArguments(this::password);
@@ -382,11 +382,11 @@ public final class TestCredentials implements AutoCloseable {
    * @param listener the listener to connect to, which must not be an omitted listener
    * @param bootstrap the bootstrap servers, as {@code host:port,…}
    */
-  public Path clientProperties(String listener, String bootstrap) throws LocalException {
+  public Path writeClientProperties(String listener, String bootstrap) throws LocalException {
     return writeSecrets(
         clientFiles,
-        () -> clients(clientFiles)
-            .writeValidClientConfig(findClientListener(listener).orElseThrow(), CLIENT, bootstrap));
+        () -> clientConfigWriter(clientFiles)
+            .writeValidClientConfig(findClientListener(listener).orElseThrow(), SUPER_USER_CLIENT, bootstrap));
   }
 
   /**
@@ -413,7 +413,7 @@ public final class TestCredentials implements AutoCloseable {
       throws LocalException {
     return writeSecrets(userFiles, () -> {
       for (String user : users) {
-        clients(userFiles)
+        clientConfigWriter(userFiles)
             .writeDeclaredUserConfigs(findClientListener(listener).orElseThrow(), user, bootstrap);
       }
       return userFiles.path();
@@ -434,19 +434,19 @@ public final class TestCredentials implements AutoCloseable {
    * Writes a config file for each client that a listener must reject. Returns an empty list if the
    * listener is not secured.
    */
-  public List<RefusedClient> refusedClients(String listener, String bootstrap)
+  public List<RefusedClient> writeRefusedClientConfigs(String listener, String bootstrap)
       throws LocalException {
     if (!isSecured(listener) || isOmitted(listener)) {
       return List.of();
     }
     return writeSecrets(
         clientFiles,
-        () -> clients(clientFiles)
+        () -> clientConfigWriter(clientFiles)
             .writeRejectedClientConfigs(findClientListener(listener).orElseThrow(), bootstrap));
   }
 
-  private Clients clients(SecretFiles files) throws GeneralSecurityException {
-    return new Clients(authority(), this::password, files);
+  private ClientConfigWriter clientConfigWriter(SecretFiles files) throws GeneralSecurityException {
+    return new ClientConfigWriter(certificateAuthority(), this::password, files);
   }
 
   /** Returns the differences from the bundle, without secrets. */
@@ -458,7 +458,7 @@ public final class TestCredentials implements AutoCloseable {
   public void close() {
     for (SecretFiles files : written) {
       try {
-        RunDirectory.delete(files.path());
+        RunDirectory.deleteRecursively(files.path());
       } catch (IOException e) {
         // Ignore the failure: leftover files are readable only by their owner, and no broker
         // accepts the credentials any more.

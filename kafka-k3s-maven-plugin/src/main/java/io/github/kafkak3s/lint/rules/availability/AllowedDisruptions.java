@@ -61,7 +61,7 @@ record AllowedDisruptions(
    * {@code minAvailable}, the text advises replacing it, because the two fields are mutually
    * exclusive.
    */
-  String help(int max) {
+  String maxUnavailableHelp(int max) {
     boolean usesMin =
         budget.maxUnavailable().isEmpty() && !budget.minAvailable().isEmpty();
     return (usesMin ? "replace " + MIN_AVAILABLE + " by " : "set ") + MAX_UNAVAILABLE + ": " + max;

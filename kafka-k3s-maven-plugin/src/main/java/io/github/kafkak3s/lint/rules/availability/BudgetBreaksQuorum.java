@@ -5,7 +5,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.Set;
  * tolerate, and node upgrades that bypass the budget.
  */
 public final class BudgetBreaksQuorum implements LintRule {
-  private static final String NOT_IN_SYNC =
+  private static final String NOT_IN_SYNC_CONSEQUENCE =
       "the next Kafka pod can stop before the previous pod is in sync: the quorum is lost, or acks=all fails";
 
   @Override
@@ -31,7 +31,7 @@ public final class BudgetBreaksQuorum implements LintRule {
       // reported because it is checked first.
       Set<AllowedDisruptions> reported = new HashSet<>();
       for (FaultTolerance tolerance : FaultTolerance.of(cluster)) {
-        check(tolerance, disruptions, reported, reporter);
+        checkTotalEvictions(tolerance, disruptions, reported, reporter);
       }
     }
     if (bundle.clusters().stream()
@@ -49,7 +49,7 @@ public final class BudgetBreaksQuorum implements LintRule {
     if (plan.group().equals("upgrade.cattle.io")
         && plan.node().textAt("spec", "drain", "disableEviction").equals("true")) {
       long concurrency =
-          Options.parseLong(plan.node().textAt("spec", "concurrency")).orElse(1L);
+          KafkaNodeConfig.parseLong(plan.node().textAt("spec", "concurrency")).orElse(1L);
       reporter
           .at(
               plan.keyPlaceOf("spec", "drain", "disableEviction"),
@@ -60,7 +60,7 @@ public final class BudgetBreaksQuorum implements LintRule {
           .consequence(
               concurrency > 1
                   ? "each upgrade can stop several Kafka pods at once: the quorum is lost, or acks=all fails"
-                  : NOT_IN_SYNC)
+                  : NOT_IN_SYNC_CONSEQUENCE)
           .help("remove disableEviction" + (concurrency > 1 ? ", and set concurrency: 1" : ""));
     }
   }
@@ -78,7 +78,7 @@ public final class BudgetBreaksQuorum implements LintRule {
             .at(
                 word.place(),
                 "kured bypasses the PodDisruptionBudget of Kafka: with --force-reboot, it reboots a node whose drain has failed")
-            .consequence(NOT_IN_SYNC)
+            .consequence(NOT_IN_SYNC_CONSEQUENCE)
             .affectsKafka()
             .help("remove --force-reboot"));
   }
@@ -88,7 +88,7 @@ public final class BudgetBreaksQuorum implements LintRule {
    * exceeds the fault tolerance. Budgets are independent, so their evictions can happen at the same
    * time.
    */
-  private static void check(
+  private static void checkTotalEvictions(
       FaultTolerance tolerance,
       List<AllowedDisruptions> disruptions,
       Set<AllowedDisruptions> reported,
@@ -110,7 +110,7 @@ public final class BudgetBreaksQuorum implements LintRule {
       evicted += taken;
       if (evicted > tolerance.max()) {
         if (reported.add(disruption)) {
-          report(tolerance, disruption, before, evicted, reporter);
+          reportTooManyEvictions(tolerance, disruption, before, evicted, reporter);
         }
         return;
       }
@@ -120,7 +120,7 @@ public final class BudgetBreaksQuorum implements LintRule {
     }
   }
 
-  private static void report(
+  private static void reportTooManyEvictions(
       FaultTolerance tolerance,
       AllowedDisruptions disruption,
       List<AllowedDisruptions> earlierBudgets,
@@ -143,7 +143,7 @@ public final class BudgetBreaksQuorum implements LintRule {
         .consequence("two nodes that are drained at the same time stop the cluster")
         .help(
             earlierBudgets.isEmpty()
-                ? disruption.help(tolerance.max())
+                ? disruption.maxUnavailableHelp(tolerance.max())
                 : "use one PodDisruptionBudget for all these pods, with maxUnavailable: "
                     + tolerance.max());
     earlierBudgets.forEach(other -> report.related(other.place(), other.displayName()));

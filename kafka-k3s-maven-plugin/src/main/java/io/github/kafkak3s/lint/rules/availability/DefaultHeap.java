@@ -9,13 +9,13 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** KK7010: checks that the heap fits into the memory limit and leaves memory for the page cache. */
 public final class DefaultHeap implements TemplateRule {
-  private static final String HEAP = "KAFKA_HEAP_OPTS";
+  private static final String HEAP_VARIABLE = "KAFKA_HEAP_OPTS";
 
   /** The default heap size of Kafka's start scripts and of the Kafka images. */
   private static final long DEFAULT_MEBIBYTES = 1024;
@@ -39,12 +39,12 @@ public final class DefaultHeap implements TemplateRule {
     if (!node.image().hasJava()) {
       return;
     }
-    Optional<Variable> heap = node.environment().get(HEAP);
+    Optional<EnvVariable> heap = node.environment().get(HEAP_VARIABLE);
     if (heap.isPresent()) {
       if (heap.get().value().isPresent()) {
         checkExplicitHeap(node, heap.get(), heap.get().value().get(), advised, reporter);
       }
-    } else if (node.image().isKnown() && node.environment().lacks(HEAP)) {
+    } else if (node.image().hasKnownEntrypoint() && node.environment().isDefinitelyUnset(HEAP_VARIABLE)) {
       // Only known images are checked, because a custom image may set the variable itself.
       checkDefaultHeap(node, advised, reporter);
     }
@@ -70,10 +70,10 @@ public final class DefaultHeap implements TemplateRule {
 
   private static void checkRejectedOptions(KafkaNode node, Reporter reporter) {
     int java = node.image().oldestJavaVersion(node.container().image().tag().orElse("latest"));
-    for (String name : RemovedJvmOptions.VARIABLES) {
-      Optional<Variable> variable = node.environment().get(name);
+    for (String name : RemovedJvmOptions.JVM_OPTION_VARIABLES) {
+      Optional<EnvVariable> variable = node.environment().get(name);
       Optional<String> option =
-          variable.flatMap(Variable::value).flatMap(options -> RemovedJvmOptions.of(options, java));
+          variable.flatMap(EnvVariable::value).flatMap(options -> RemovedJvmOptions.findRejectedOption(options, java));
       if (option.isPresent()) {
         reporter
             .at(
@@ -83,9 +83,9 @@ public final class DefaultHeap implements TemplateRule {
             .severity(Severity.ERROR)
             .consequence(REJECTED_CONSEQUENCE)
             .help("remove " + option.get());
-      } else if (!name.equals(HEAP) && node.image().isKnown() && node.image().hasJava()) {
+      } else if (!name.equals(HEAP_VARIABLE) && node.image().hasKnownEntrypoint() && node.image().hasJava()) {
         variable
-            .flatMap(Variable::value)
+            .flatMap(EnvVariable::value)
             .flatMap(InvalidHeapOptions::findMalformedOption)
             .ifPresent(fault -> reporter
                 .at(variable.get().valuePlace(), name + ": " + fault)
@@ -106,7 +106,7 @@ public final class DefaultHeap implements TemplateRule {
     Reporter.FindingBuilder report = reporter
         .at(
             node.container().envPlace(),
-            HEAP + " is not set in container " + node.container().name()
+            HEAP_VARIABLE + " is not set in container " + node.container().name()
                 + (isKilled
                     ? ", and the default of 1 GiB does not fit into the memory limit of %sMi"
                         .formatted(limit)
@@ -136,41 +136,41 @@ public final class DefaultHeap implements TemplateRule {
 
   private static void checkExplicitHeap(
       KafkaNode node,
-      Variable heap,
+      EnvVariable heap,
       String options,
       RecommendedHeap recommendation,
       Reporter reporter) {
     Optional<String> fault =
-        !node.image().isKnown() ? Optional.empty() : InvalidHeapOptions.of(options);
+        !node.image().hasKnownEntrypoint() ? Optional.empty() : InvalidHeapOptions.findError(options);
     if (fault.isPresent()) {
       reporter
-          .at(heap.valuePlace(), "%s: %s".formatted(HEAP, fault.get()))
+          .at(heap.valuePlace(), "%s: %s".formatted(HEAP_VARIABLE, fault.get()))
           .severity(Severity.ERROR)
           .consequence(REJECTED_CONSEQUENCE)
           .help(heapHelp(node, recommendation)
               + "; use the units k, m or g, and no quotes inside the value");
       return;
     }
-    OptionalLong size = HeapSize.explicitSize(options);
+    OptionalLong size = HeapSize.explicitMaxMebibytes(options);
     if (size.isEmpty()
         || checkMinimumHeap(node, heap, size.getAsLong(), recommendation, reporter)) {
-      checkSize(node, heap.valuePlace(), options, recommendation, reporter);
+      checkHeapAgainstMemoryLimit(node, heap.valuePlace(), options, recommendation, reporter);
     }
   }
 
   /** Returns whether the heap is large enough for Kafka to start. Reports an error if it is not. */
   private static boolean checkMinimumHeap(
-      KafkaNode node, Variable heap, long size, RecommendedHeap recommendation, Reporter reporter) {
+      KafkaNode node, EnvVariable heap, long size, RecommendedHeap recommendation, Reporter reporter) {
     if (size < MIN_HEAP_MEBIBYTES) {
       reporter
-          .at(heap.valuePlace(), "the maximum heap in %s is less than 2 MiB".formatted(HEAP))
+          .at(heap.valuePlace(), "the maximum heap in %s is less than 2 MiB".formatted(HEAP_VARIABLE))
           .severity(Severity.ERROR)
           .consequence(REJECTED_CONSEQUENCE)
           .help(heapHelp(node, recommendation) + "; a number without a unit means bytes");
       return false;
     }
-    Optional<Long> buffer = RecommendedHeap.buffer(node);
-    if (buffer.isPresent() && RecommendedHeap.isTooSmall(size, buffer.get())) {
+    Optional<Long> buffer = RecommendedHeap.cleanerBufferMebibytes(node);
+    if (buffer.isPresent() && RecommendedHeap.isTooSmallForCleanerBuffer(size, buffer.get())) {
       reporter
           .at(
               heap.valuePlace(),
@@ -185,7 +185,7 @@ public final class DefaultHeap implements TemplateRule {
     return true;
   }
 
-  private static void checkSize(
+  private static void checkHeapAgainstMemoryLimit(
       KafkaNode node,
       Place place,
       String options,

@@ -15,7 +15,7 @@ import java.util.Optional;
  * prevents them from running anywhere else.
  */
 public final class EvictionOfPinnedPod implements TemplateRule {
-  private static final String TAINT = "node.kubernetes.io/unreachable";
+  private static final String UNREACHABLE_TAINT = "node.kubernetes.io/unreachable";
   private static final String TOLERATION_SECONDS = "tolerationSeconds";
 
   @Override
@@ -30,7 +30,7 @@ public final class EvictionOfPinnedPod implements TemplateRule {
     Optional<YamlMap> toleration = findUnreachableToleration(workload);
     boolean isEvicted =
         toleration.map(each -> each.at(TOLERATION_SECONDS) != null).orElse(true);
-    if (local.isPresent() && isEvicted && !workload.object().is("DaemonSet")) {
+    if (local.isPresent() && isEvicted && !workload.object().hasKind("DaemonSet")) {
       report(reporter, workload, local.get(), toleration);
     }
   }
@@ -55,7 +55,7 @@ public final class EvictionOfPinnedPod implements TemplateRule {
         .help(
             toleration.isPresent()
                 ? "remove tolerationSeconds from the tolerations of unreachable and not-ready nodes"
-                : "add tolerations for " + TAINT
+                : "add tolerations for " + UNREACHABLE_TAINT
                     + " and node.kubernetes.io/not-ready with the effect NoExecute, without "
                     + "tolerationSeconds");
   }
@@ -66,7 +66,7 @@ public final class EvictionOfPinnedPod implements TemplateRule {
       String effect = each.textAt("effect");
       String key = each.textAt("key");
       boolean isMatch =
-          key.equals(TAINT) || key.isEmpty() && each.textAt("operator").equals("Exists");
+          key.equals(UNREACHABLE_TAINT) || key.isEmpty() && each.textAt("operator").equals("Exists");
       if (each instanceof YamlMap map
           && isMatch
           && (effect.isEmpty() || effect.equals("NoExecute"))) {

@@ -29,7 +29,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    for (Probe probe : Probe.all(node.container())) {
+    for (Probe probe : Probe.findAllIn(node.container())) {
       if (!node.image().hasJava()
           || probe.field().equals("readinessProbe") && InSyncProbe.isUsedBy(node)) {
         continue; // Skip the in-sync readiness probe, which runs a Kafka tool only until the
@@ -41,7 +41,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
         }
         // If the argument is the path of a script in the bundle, search that script too.
         Optional<String> tool = findJvmProgram(word.text() + " "
-            + String.join("\n", RequestedAddress.readScriptLines(node, word.text())));
+            + String.join("\n", ProbedAddress.readScriptLines(node, word.text())));
         if (tool.isPresent()) {
           report(reporter, node, probe, word.place(), tool.get());
           break;

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.availability;
 import io.github.kafkak3s.lint.rules.replication.ReplicaCounts;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,19 +34,19 @@ record FaultTolerance(List<KafkaNode> nodes, int max, String subject) {
     }
     List<KafkaNode> brokers = cluster.brokers();
     if (brokers.size() > 1) {
-      Options options = brokers.get(0).declared();
+      KafkaNodeConfig options = brokers.get(0).declaredConfig();
       Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofTopicDefaults(options);
       if (ofDefault.isPresent()) {
-        addTopics(brokers, ofDefault.get(), known);
+        addTopicTolerance(brokers, ofDefault.get(), known);
       }
       for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(options)) {
-        addTopics(brokers, counts, known);
+        addTopicTolerance(brokers, counts, known);
       }
     }
     return List.copyOf(known);
   }
 
-  private static void addTopics(
+  private static void addTopicTolerance(
       List<KafkaNode> brokers, ReplicaCounts counts, List<FaultTolerance> tolerances) {
     long max = Math.min(brokers.size(), counts.replicas() - counts.minInSync());
     if (counts.replicas() > 1 && counts.replicas() <= brokers.size() && max > 0) {

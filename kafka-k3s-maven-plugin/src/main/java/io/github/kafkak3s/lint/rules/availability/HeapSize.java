@@ -20,7 +20,7 @@ final class HeapSize {
    * @param memory the container's memory limit in MiB, to which a percentage is applied
    */
   static OptionalLong maxHeapMebibytes(String options, long memory) {
-    OptionalLong size = explicitSize(options);
+    OptionalLong size = explicitMaxMebibytes(options);
     if (size.isPresent()) {
       return size;
     }
@@ -37,20 +37,20 @@ final class HeapSize {
    * Returns the explicit maximum heap size in whole MiB. If it is set more than once, the last
    * option wins.
    */
-  static OptionalLong explicitSize(String options) {
-    return explicitSize(options, MAX_SIZE_OPTIONS);
+  static OptionalLong explicitMaxMebibytes(String options) {
+    return lastOptionMebibytes(options, MAX_SIZE_OPTIONS);
   }
 
-  static OptionalLong initialSize(String options) {
-    return explicitSize(options, INITIAL_SIZE_OPTIONS);
+  static OptionalLong initialHeapMebibytes(String options) {
+    return lastOptionMebibytes(options, INITIAL_SIZE_OPTIONS);
   }
 
-  private static OptionalLong explicitSize(String options, String[] names) {
+  private static OptionalLong lastOptionMebibytes(String options, String[] names) {
     OptionalLong size = OptionalLong.empty();
     for (String option : options.split(" ")) {
       for (String start : names) {
         if (option.startsWith(start)) {
-          size = parseSize(option.substring(start.length()));
+          size = parseMebibytes(option.substring(start.length()));
         }
       }
     }
@@ -58,7 +58,7 @@ final class HeapSize {
   }
 
   /** Parses a size in bytes, with an optional k, m, g or t suffix, and converts it to MiB. */
-  private static OptionalLong parseSize(String text) {
+  private static OptionalLong parseMebibytes(String text) {
     int last = text.length() - 1;
     int unit = last < 0 ? -1 : "kmgt".indexOf(Character.toLowerCase(text.charAt(last)));
     String digits = unit < 0 ? text : text.substring(0, last);

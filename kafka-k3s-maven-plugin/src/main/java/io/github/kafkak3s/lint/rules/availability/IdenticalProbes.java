@@ -19,7 +19,7 @@ public final class IdenticalProbes implements TemplateRule {
     Optional<Probe> liveness = Probe.of(container, "livenessProbe");
     if (readiness.isPresent()
         && liveness.isPresent()
-        && readiness.get().behaviour().equals(liveness.get().behaviour())) {
+        && readiness.get().effectiveSettings().equals(liveness.get().effectiveSettings())) {
       reporter
           .at(
               readiness.get().place(),

@@ -9,8 +9,8 @@ import io.github.kafkak3s.manifests.objects.Probe;
 public final class ImplicitProbeTiming implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    for (Probe probe : Probe.all(node.container())) {
-      if (isImplicit(probe)) {
+    for (Probe probe : Probe.findAllIn(node.container())) {
+      if (usesDefaultTiming(probe)) {
         reporter
             .at(
                 probe.place(),
@@ -23,7 +23,7 @@ public final class ImplicitProbeTiming implements TemplateRule {
     }
   }
 
-  private static boolean isImplicit(Probe probe) {
+  private static boolean usesDefaultTiming(Probe probe) {
     return probe.node().textAt("timeoutSeconds").isEmpty()
         || probe.node().textAt("periodSeconds").isEmpty()
         || probe.node().textAt("failureThreshold").isEmpty();

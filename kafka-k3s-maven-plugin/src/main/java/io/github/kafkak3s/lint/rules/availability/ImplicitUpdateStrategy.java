@@ -11,7 +11,7 @@ public final class ImplicitUpdateStrategy implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
     K8sObject object = workload.object();
-    if (!object.is("StatefulSet")) {
+    if (!object.hasKind("StatefulSet")) {
       return;
     }
     if (object.node().at("spec", "updateStrategy") == null) {

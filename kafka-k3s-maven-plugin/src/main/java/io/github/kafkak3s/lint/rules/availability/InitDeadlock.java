@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * @param place the source location of the waiting command
  */
 record InitDeadlock(String container, String awaitedAddress, Place place) {
-  private static final Pattern PROGRAM = Pattern.compile("nc|ncat|netcat");
+  private static final Pattern NETCAT_PROGRAM = Pattern.compile("nc|ncat|netcat");
   private static final Pattern LOOP =
       Pattern.compile("\\b(?:until|while\\s+!)\\s+(?:nc|ncat|netcat)\\s");
 
@@ -36,7 +36,7 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
    * empty unless every pod of the workload waits in this way, because otherwise another pod could
    * open the port.
    */
-  static Optional<InitDeadlock> of(ManifestModel bundle, Workload workload) {
+  static Optional<InitDeadlock> detect(ManifestModel bundle, Workload workload) {
     for (Container container : workload.initContainers()) {
       if (container.node().textAt("restartPolicy").equals("Always")) {
         return Optional.empty();
@@ -44,7 +44,7 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
     }
     List<InitDeadlock> waits = new ArrayList<>();
     for (KafkaNode node : bundle.nodesOf(workload)) {
-      Optional<InitDeadlock> wait = of(bundle, node);
+      Optional<InitDeadlock> wait = detect(bundle, node);
       if (wait.isEmpty()) {
         return Optional.empty();
       }
@@ -53,7 +53,7 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
     return waits.stream().findFirst();
   }
 
-  private static Optional<InitDeadlock> of(ManifestModel bundle, KafkaNode node) {
+  private static Optional<InitDeadlock> detect(ManifestModel bundle, KafkaNode node) {
     for (ContainerRun run : node.runs()) {
       for (int i = 0; run.isInit() && i < run.runs().size(); i++) {
         String script = run.scripts().get(i).text().renderWithPlaceholder("");
@@ -61,7 +61,7 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
           for (Command command : run.runs().get(i).commands()) {
             Optional<String> address = awaitedAddress(command)
                 .filter(each ->
-                    resolvesToOwnWorkload(bundle, node, each.substring(0, each.indexOf(':'))));
+                    resolvesOnlyToSameWorkload(bundle, node, each.substring(0, each.indexOf(':'))));
             if (address.isPresent()) {
               return Optional.of(
                   new InitDeadlock(run.container().name(), address.get(), command.place()));
@@ -82,8 +82,8 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
     int last = arguments.size() - 1;
     if (last < 1
         || !command.alwaysRuns()
-        || command.failure() != Command.Failure.TESTED
-        || !PROGRAM.matcher(command.name()).matches()) {
+        || command.failureHandling() != Command.FailureHandling.TESTED
+        || !NETCAT_PROGRAM.matcher(command.name()).matches()) {
       return Optional.empty();
     }
     String host = arguments.get(last - 1).valueIfKnown().orElse("");
@@ -94,10 +94,10 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
   }
 
   /** Returns whether a host name resolves only to pods of the Kafka node's own workload. */
-  private static boolean resolvesToOwnWorkload(ManifestModel bundle, KafkaNode node, String name) {
+  private static boolean resolvesOnlyToSameWorkload(ManifestModel bundle, KafkaNode node, String name) {
     ResolvedHost host = bundle.dns().resolve(name, node.workload());
     return host.kind() == ResolvedHost.Kind.LOOPBACK
-        || host.resolves()
+        || host.resolvesToServiceOrPod()
             && bundle.workloads().stream()
                 .allMatch(
                     each -> each.equals(node.workload()) == host.service().get().selects(each));

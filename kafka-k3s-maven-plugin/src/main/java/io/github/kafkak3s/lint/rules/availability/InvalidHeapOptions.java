@@ -15,22 +15,22 @@ final class InvalidHeapOptions {
    * Matches a JVM option that sets a memory size. Values that contain a brace are skipped, because
    * Flux, Helm or envsubst may substitute them.
    */
-  private static final Pattern SIZE = Pattern.compile(
+  private static final Pattern SIZE_OPTION = Pattern.compile(
       "-(?:Xm[sxn]|Xss|XX:(?:\\w*(?:Heap|HeapRegion|Metaspace|DirectMemory|CodeCache|New|Stack)Size|MaxRAM)=)([^{]*)");
 
-  private static final Pattern PERCENTAGE = Pattern.compile("-XX:\\w+RAMPercentage=.*[%,].*");
-  private static final Pattern AMOUNT = Pattern.compile("(?:0[xX][0-9a-fA-F]+|[0-9]+)[kKmMgGtT]?");
+  private static final Pattern MALFORMED_PERCENTAGE_OPTION = Pattern.compile("-XX:\\w+RAMPercentage=.*[%,].*");
+  private static final Pattern VALID_SIZE = Pattern.compile("(?:0[xX][0-9a-fA-F]+|[0-9]+)[kKmMgGtT]?");
 
   private InvalidHeapOptions() {}
 
   /** Returns an error message for the first size or percentage that Java cannot parse. */
   static Optional<String> findMalformedOption(String options) {
     for (String word : options.strip().split("\\s+")) {
-      Matcher size = SIZE.matcher(word);
-      if (size.matches() && !AMOUNT.matcher(size.group(1)).matches()) {
+      Matcher size = SIZE_OPTION.matcher(word);
+      if (size.matches() && !VALID_SIZE.matcher(size.group(1)).matches()) {
         return Optional.of(word + " is not a size");
       }
-      if (PERCENTAGE.matcher(word).matches()) {
+      if (MALFORMED_PERCENTAGE_OPTION.matcher(word).matches()) {
         return Optional.of(word + " is not a number such as 50.0");
       }
     }
@@ -38,7 +38,7 @@ final class InvalidHeapOptions {
   }
 
   /** Returns an error message if the JVM would reject the options. */
-  static Optional<String> of(String options) {
+  static Optional<String> findError(String options) {
     String before = "";
     for (String word : options.strip().split("\\s+")) {
       if (findMalformedOption(word).isPresent()) {
@@ -52,8 +52,8 @@ final class InvalidHeapOptions {
       }
       before = word;
     }
-    OptionalLong first = HeapSize.initialSize(options);
-    OptionalLong largest = HeapSize.explicitSize(options);
+    OptionalLong first = HeapSize.initialHeapMebibytes(options);
+    OptionalLong largest = HeapSize.explicitMaxMebibytes(options);
     return first.isPresent() && largest.isPresent() && first.getAsLong() > largest.getAsLong()
         ? Optional.of("the initial heap %sm is above the maximum %sm"
             .formatted(first.getAsLong(), largest.getAsLong()))

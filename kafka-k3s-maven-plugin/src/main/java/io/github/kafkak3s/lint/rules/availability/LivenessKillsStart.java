@@ -25,10 +25,10 @@ public final class LivenessKillsStart implements TemplateRule {
   private static final long MIN_STARTUP_SECONDS = 60;
 
   /** The assumed sequential read rate of a low-end disk. */
-  private static final double BYTES_PER_SECOND = 100e6;
+  private static final double DISK_READ_BYTES_PER_SECOND = 100e6;
 
   /** The minimum startup time that the help text recommends: 60 probes, 10 s apart. */
-  private static final long RECOMMENDED_SECONDS = 590;
+  private static final long RECOMMENDED_STARTUP_SECONDS = 590;
 
   /** Matches a command that only checks whether a process exists. */
   private static final String PROCESS_CHECK =
@@ -37,18 +37,18 @@ public final class LivenessKillsStart implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     Optional<Probe> written = Probe.of(node.container(), "startupProbe");
-    Optional<Probe> early = written.filter(probe -> passesEarly(node, probe));
+    Optional<Probe> early = written.filter(probe -> succeedsBeforeBrokerStarts(node, probe));
     Optional<Probe> startup = early.isEmpty() ? written : Optional.empty();
     Optional<Probe> first =
         startup.isPresent() ? startup : Probe.of(node.container(), "livenessProbe");
-    if (first.isEmpty() || node.isZooKeeper() || !needsQuorum(node, first.get())) {
+    if (first.isEmpty() || node.usesZooKeeper() || !probesBrokerListener(node, first.get())) {
       return;
     }
-    Optional<Long> timeout = node.declared().number("initial.broker.registration.timeout.ms");
-    long budget = first.get().budgetSeconds()
+    Optional<Long> timeout = node.declaredConfig().longValue("initial.broker.registration.timeout.ms");
+    long budget = first.get().secondsUntilFailureThreshold()
         + early.map(probe -> probe.numericField("initialDelaySeconds")).orElse(0);
     String help =
-        help(first.get(), Math.max(timeout.orElse(0L) / 1000 + 1, estimateRecoverySeconds(node)));
+        probeSettingsHelp(first.get(), Math.max(timeout.orElse(0L) / 1000 + 1, estimateRecoverySeconds(node)));
     // Skip a single combined broker and controller, because it does not wait for other quorum
     // voters.
     if (timeout.isPresent()
@@ -105,16 +105,16 @@ public final class LivenessKillsStart implements TemplateRule {
    * because the kubelet restarts only the container and keeps the pod's volumes.
    */
   private static boolean logSurvivesRestart(KafkaNode node) {
-    return node.hasPersistentLog()
+    return node.hasPersistentLogDirectory()
         || node.logDirectories().stream()
             .anyMatch(each -> each.kind() == LogDirectory.Kind.EMPTY_DIR);
   }
 
   /** Returns help text with the probe settings that allow at least the given startup time. */
-  private static String help(Probe probe, long seconds) {
+  private static String probeSettingsHelp(Probe probe, long seconds) {
     boolean isStartup = probe.field().equals("startupProbe");
     long period = isStartup ? Math.max(1, probe.numericField("periodSeconds")) : 10;
-    long threshold = (Math.max(RECOMMENDED_SECONDS, seconds) + period - 1) / period + 1;
+    long threshold = (Math.max(RECOMMENDED_STARTUP_SECONDS, seconds) + period - 1) / period + 1;
     return isStartup
         ? "set failureThreshold: %s in the startupProbe".formatted(threshold)
         : "use a startupProbe on the same port with periodSeconds 10 and failureThreshold "
@@ -126,14 +126,14 @@ public final class LivenessKillsStart implements TemplateRule {
    * partitions have no size limit or the disk size is unknown.
    */
   private static long estimateRecoverySeconds(KafkaNode node) {
-    long retention = node.declared().number("log.retention.bytes").orElse(-1L);
-    long segment = node.declared().number("log.segment.bytes").orElse(0L);
+    long retention = node.declaredConfig().longValue("log.retention.bytes").orElse(-1L);
+    long segment = node.declaredConfig().longValue("log.segment.bytes").orElse(0L);
     long longest = 0;
     for (LogDirectory directory : node.logDirectories()) {
       if (retention > 0 && segment > 0 && directory.size().isPresent()) {
         double bytes = directory.size().get().mebibytes() * (double) (1 << 20);
         double active = bytes / ((double) retention + segment) * segment;
-        longest = Math.max(longest, (long) (active / BYTES_PER_SECOND));
+        longest = Math.max(longest, (long) (active / DISK_READ_BYTES_PER_SECOND));
       }
     }
     return longest;
@@ -144,20 +144,20 @@ public final class LivenessKillsStart implements TemplateRule {
    * the controller port. Kafka starts its controller before its broker
    * ({@code KafkaRaftServer.startup}).
    */
-  private static boolean passesEarly(KafkaNode node, Probe probe) {
+  private static boolean succeedsBeforeBrokerStarts(KafkaNode node, Probe probe) {
     return probedListeners(node, probe).isEmpty()
-        ? RequestedAddress.effectiveCommand(node, probe).matches(PROCESS_CHECK)
-        : !needsQuorum(node, probe);
+        ? ProbedAddress.effectiveCommand(node, probe).matches(PROCESS_CHECK)
+        : !probesBrokerListener(node, probe);
   }
 
-  private static boolean needsQuorum(KafkaNode node, Probe probe) {
+  private static boolean probesBrokerListener(KafkaNode node, Probe probe) {
     return probedListeners(node, probe).stream().anyMatch(listener -> !listener.isController());
   }
 
   private static List<NodeListener> probedListeners(KafkaNode node, Probe probe) {
     List<Integer> ports = new ArrayList<>();
     probe.port(node.container()).ifPresent(ports::add);
-    RequestedAddress.of(node, probe).forEach(asked -> ports.add(asked.port()));
+    ProbedAddress.findAll(node, probe).forEach(asked -> ports.add(asked.port()));
     return ports.stream().flatMap(port -> node.listenerAt(port).stream()).toList();
   }
 }

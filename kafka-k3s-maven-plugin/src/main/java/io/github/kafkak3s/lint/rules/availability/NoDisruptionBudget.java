@@ -21,11 +21,11 @@ public final class NoDisruptionBudget implements ClusterRule {
    * The maximum number of pods that are compared pairwise, which bounds the run time on very large
    * input. At most two pods of each pod template are compared.
    */
-  private static final int MAX_PODS = 100;
+  private static final int MAX_COMPARED_PODS = 100;
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    if (!reporter.hasAll("PodDisruptionBudget")) {
+    if (!reporter.hasAllObjectsOfKind("PodDisruptionBudget")) {
       return;
     }
     List<Workload> uncovered = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class NoDisruptionBudget implements ClusterRule {
                       first.replicas() == 1 ? "the pod" : "the %s pods".formatted(first.replicas()),
                       object.displayName()))
           .markLatent()
-          .consequence((requireSeparateNodes(cluster, uncovered)
+          .consequence((mustRunOnSeparateNodes(cluster, uncovered)
                   ? "drains of several nodes at the same time evict their pods together: "
                   : "kubectl drain can evict several pods at once: ")
               + describeOutage(cluster, uncovered))
@@ -79,14 +79,14 @@ public final class NoDisruptionBudget implements ClusterRule {
    * Returns whether every pod of the given workloads must run on a separate Kubernetes node, so
    * that a drain evicts at most one pod.
    */
-  private static boolean requireSeparateNodes(KafkaCluster cluster, List<Workload> workloads) {
+  private static boolean mustRunOnSeparateNodes(KafkaCluster cluster, List<Workload> workloads) {
     List<KafkaNode> pods = cluster.nodes().stream()
         .filter(node -> node.index() < 2 && workloads.contains(node.workload()))
-        .limit(MAX_PODS + 1L)
+        .limit(MAX_COMPARED_PODS + 1L)
         .toList();
     for (KafkaNode one : pods) {
       for (KafkaNode other : pods) {
-        if (pods.size() > MAX_PODS
+        if (pods.size() > MAX_COMPARED_PODS
             || !one.equals(other) && !PodPlacement.requiresSeparateNodes(one, other)) {
           return false;
         }

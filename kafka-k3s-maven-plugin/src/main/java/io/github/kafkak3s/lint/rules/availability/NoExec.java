@@ -28,21 +28,21 @@ public final class NoExec implements TemplateRule {
     for (ContainerRun run : node.runs()) {
       if (!run.isInit() && run.container().equals(node.container())) {
         for (int i = 0; i < run.runs().size(); i++) {
-          check(node, run.scripts().get(i), run.runs().get(i), reporter);
+          checkScript(node, run.scripts().get(i), run.runs().get(i), reporter);
         }
       }
     }
   }
 
-  private static void check(KafkaNode node, LocatedText script, ScriptRun run, Reporter reporter) {
+  private static void checkScript(KafkaNode node, LocatedText script, ScriptRun run, Reporter reporter) {
     boolean isReplaced = execsLastCommand(node.container(), script);
-    for (ScriptRun.Start start : run.starts()) {
+    for (ScriptRun.MainProcess start : run.mainProcesses()) {
       Command command = start.command();
       boolean isPiped = command.launchMode() == Command.LaunchMode.PIPED;
       if (command.launchMode() != Command.LaunchMode.EXEC
-          && !BackgroundStart.hasDaemonFlag(command)
+          && !DaemonStartDetector.hasDaemonFlag(command)
           && !script.text().renderWithPlaceholder("").contains("trap ")
-          && !(isReplaced && !isPiped && command.isLast() && isLast(script, command))) {
+          && !(isReplaced && !isPiped && command.isLastInScript() && isLastCommand(script, command))) {
         reporter
             .at(
                 command.place(),
@@ -52,7 +52,7 @@ public final class NoExec implements TemplateRule {
                         isPiped ? "in a pipeline" : "without exec"))
             .consequence(
                 "the shell does not forward SIGTERM to Kafka: the kubelet kills it after the grace period"
-                    + (node.hasPersistentLog()
+                    + (node.hasPersistentLogDirectory()
                         ? ", and the next start has to recover every log"
                         : ""))
             .help(
@@ -70,7 +70,7 @@ public final class NoExec implements TemplateRule {
    */
   private static boolean execsLastCommand(Container container, LocatedText script) {
     List<YamlScalar> words = container.commandLine();
-    Optional<Invocation> call = ContainerScript.parseInvocation(words).filter(Invocation::isInline);
+    Optional<Invocation> call = ContainerScript.parseInvocation(words).filter(Invocation::hasInlineScript);
     if (call.isEmpty() || call.get().scriptIndex() >= words.size()) {
       return false;
     }
@@ -78,18 +78,18 @@ public final class NoExec implements TemplateRule {
     if (!word.place().equals(script.place()) && !word.placeOfLine(1).equals(script.place())) {
       return false;
     }
-    String path = words.get(call.get().program()).text();
+    String path = words.get(call.get().programIndex()).text();
     String shell = path.substring(path.lastIndexOf('/') + 1);
     String text = script.text().renderWithPlaceholder("");
     String end = text.substring(text.lastIndexOf('\n') + 1).strip();
-    return switch (shell.equals("sh") ? container.image().shell() : shell) {
+    return switch (shell.equals("sh") ? container.image().defaultShell() : shell) {
       case "ash" -> !end.isEmpty() && !end.startsWith("#");
       case "dash" -> false;
       default -> true;
     };
   }
 
-  static boolean isLast(LocatedText script, Command command) {
+  static boolean isLastCommand(LocatedText script, Command command) {
     List<String> lines = script.text().lines().stream()
         .map(line -> line.renderWithPlaceholder("").strip())
         .toList();
@@ -110,7 +110,7 @@ public final class NoExec implements TemplateRule {
   /** Returns whether an init program or a preStop hook stops Kafka. */
   private static boolean forwardsSignals(Container container) {
     return ContainerScript.parseInvocation(container.commandLine())
-            .filter(Invocation::signalsGroup)
+            .filter(Invocation::signalsProcessGroup)
             .isPresent()
         || container.node().textsAt("lifecycle", "preStop", "exec", "command").stream()
             .anyMatch(word -> word.contains("kafka-server-stop") || word.contains("kill"));

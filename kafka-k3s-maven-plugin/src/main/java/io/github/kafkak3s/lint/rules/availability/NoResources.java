@@ -37,7 +37,7 @@ public final class NoResources implements TemplateRule {
         && !hasDefaultMemoryLimit(workload, reporter.bundle())) {
       reporter
           .at(
-              workload.podPlaceOf("containers"),
+              workload.placeOfPodSpecField("containers"),
               "%s has containers without a memory %s: %s"
                   .formatted(
                       workload.displayName(),
@@ -64,7 +64,7 @@ public final class NoResources implements TemplateRule {
   private static boolean hasDefaultMemoryLimit(Workload workload, ManifestModel bundle) {
     return bundle.set().ofKind("LimitRange").stream()
         .filter(range ->
-            K8sObject.maybeSameNamespace(range.namespace(), workload.object().namespace()))
+            K8sObject.mayBeSameNamespace(range.namespace(), workload.object().namespace()))
         .flatMap(range -> range.node().itemsAt("spec", "limits").stream())
         .anyMatch(limit -> limit.textAt("type").equals("Container")
             && (limit.at("default", "memory") != null || limit.at("max", "memory") != null));

@@ -23,14 +23,14 @@ import java.util.stream.Collectors;
  * failure needs more nodes than pods.
  */
 public final class NoSpareNode implements LintRule {
-  private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+  private static final String REQUIRED_TERMS_FIELD = "requiredDuringSchedulingIgnoredDuringExecution";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     List<KubernetesNode> nodes = bundle.context().nodes().orElse(List.of());
     List<List<KafkaNode>> groups = new ArrayList<>();
-    for (KafkaNode node : bundle.firstNodes()) {
-      if (!nodes.isEmpty() && areSeparated(node, node)) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
+      if (!nodes.isEmpty() && areSeparatedByAntiAffinity(node, node)) {
         addToGroup(node, groups);
       }
     }
@@ -39,10 +39,10 @@ public final class NoSpareNode implements LintRule {
       // workload instead of the whole group.
       List<KafkaNode> tooMany = group.stream()
           .map(List::of)
-          .filter(alone -> countPods(alone) > countNodes(alone, nodes))
+          .filter(alone -> countPods(alone) > countEligibleNodes(alone, nodes))
           .findFirst()
           .orElse(group);
-      check(tooMany, countNodes(tooMany, nodes), bundle, reporter);
+      checkGroupHasSpareNode(tooMany, countEligibleNodes(tooMany, nodes), bundle, reporter);
     }
   }
 
@@ -52,7 +52,7 @@ public final class NoSpareNode implements LintRule {
    */
   private static void addToGroup(KafkaNode node, List<List<KafkaNode>> groups) {
     for (List<KafkaNode> group : groups) {
-      if (group.stream().allMatch(other -> areSeparated(node, other))) {
+      if (group.stream().allMatch(other -> areSeparatedByAntiAffinity(node, other))) {
         group.add(node);
         return;
       }
@@ -60,7 +60,7 @@ public final class NoSpareNode implements LintRule {
     groups.add(new ArrayList<>(List.of(node)));
   }
 
-  private static void check(
+  private static void checkGroupHasSpareNode(
       List<KafkaNode> group, long nodes, ManifestModel bundle, Reporter reporter) {
     int pods = countPods(group);
     // Report nothing if no Kubernetes node accepts the pods (KK7015 covers that), if a spare node
@@ -72,7 +72,7 @@ public final class NoSpareNode implements LintRule {
     boolean areBound = group.stream().allMatch(node -> isBoundToNode(bundle, node));
     reporter
         .at(
-            group.get(0).workload().podPlaceOf("affinity"),
+            group.get(0).workload().placeOfPodSpecField("affinity"),
             "%s pods of %s need different nodes (anti-affinity), but the cluster has %s"
                 .formatted(
                     pods,
@@ -97,12 +97,12 @@ public final class NoSpareNode implements LintRule {
   }
 
   /** Counts the Kubernetes nodes that can run pods of at least one workload in the group. */
-  private static long countNodes(List<KafkaNode> group, List<KubernetesNode> all) {
+  private static long countEligibleNodes(List<KafkaNode> group, List<KubernetesNode> all) {
     return all.stream()
         .filter(node -> group.stream()
             .map(KafkaNode::workload)
-            .anyMatch(workload -> (node.isSchedulable() || NodeFit.mayTolerate(workload))
-                && NodeFit.mayBePlaced(workload, node)))
+            .anyMatch(workload -> (node.isSchedulable() || NodeFit.mayTolerateUnknownTaint(workload))
+                && NodeFit.mayMatchNodeAffinity(workload, node)))
         .count();
   }
 
@@ -110,7 +110,7 @@ public final class NoSpareNode implements LintRule {
    * Returns whether required anti-affinity separates two pods. It is enough that one of the pods
    * declares it.
    */
-  private static boolean areSeparated(KafkaNode one, KafkaNode other) {
+  private static boolean areSeparatedByAntiAffinity(KafkaNode one, KafkaNode other) {
     return hasAntiAffinityTo(one.workload(), other.workload())
         || hasAntiAffinityTo(other.workload(), one.workload());
   }
@@ -124,8 +124,8 @@ public final class NoSpareNode implements LintRule {
    * workload's pods and uses the host name as its topology key.
    */
   static boolean hasRequiredTerm(Workload workload, String affinity, Workload other) {
-    for (YamlNode term : workload.podSpec().itemsAt("affinity", affinity, REQUIRED)) {
-      if (term.textAt("topologyKey").equals(NodeRequirements.HOSTNAME)
+    for (YamlNode term : workload.podSpec().itemsAt("affinity", affinity, REQUIRED_TERMS_FIELD)) {
+      if (term.textAt("topologyKey").equals(NodeRequirements.HOSTNAME_LABEL)
           && Selector.of(term.at("labelSelector")).matches(other.podLabels(0))) {
         return true;
       }

@@ -29,17 +29,17 @@ public final class NoSpread implements ClusterRule {
    * The maximum number of pod templates that are compared pairwise, which bounds the run time on
    * very large input.
    */
-  private static final int MAX_TEMPLATES = 100;
+  private static final int MAX_COMPARED_TEMPLATES = 100;
 
   /** A group of Kafka nodes whose placement is checked together. */
-  private enum Group {
+  private enum RoleGroup {
     CONTROLLERS("controllers"),
     BROKERS("brokers"),
     UNKNOWN_ROLES("Kafka nodes");
 
     private final String displayName;
 
-    Group(String displayName) {
+    RoleGroup(String displayName) {
       this.displayName = displayName;
     }
 
@@ -52,11 +52,11 @@ public final class NoSpread implements ClusterRule {
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    check(Group.CONTROLLERS, cluster.controllers(), reporter);
+    checkPodSpread(RoleGroup.CONTROLLERS, cluster.controllers(), reporter);
     if (!cluster.brokers().equals(cluster.controllers())) {
-      check(Group.BROKERS, cluster.brokers(), reporter);
+      checkPodSpread(RoleGroup.BROKERS, cluster.brokers(), reporter);
     }
-    check(Group.UNKNOWN_ROLES, cluster.nodesWithUnknownRoles(), reporter);
+    checkPodSpread(RoleGroup.UNKNOWN_ROLES, cluster.nodesWithUnknownRoles(), reporter);
   }
 
   /** Returns whether pre-created volumes bind the pods to their nodes. */
@@ -73,13 +73,13 @@ public final class NoSpread implements ClusterRule {
     return false;
   }
 
-  private static void check(Group group, List<KafkaNode> nodes, Reporter reporter) {
+  private static void checkPodSpread(RoleGroup group, List<KafkaNode> nodes, Reporter reporter) {
     if (reportIfPinnedTogether(group, nodes, reporter)) {
       return;
     }
-    Optional<VolumeHosts> bound = VolumeHosts.of(nodes, reporter.bundle());
+    Optional<BusiestVolumeHost> bound = BusiestVolumeHost.of(nodes, reporter.bundle());
     if (bound.isPresent() && nodes.size() > 1) {
-      check(group, nodes, bound.get(), reporter);
+      checkVolumePlacement(group, nodes, bound.get(), reporter);
       return;
     }
     if (isPlacedByVolumes(reporter.bundle(), nodes)) {
@@ -113,7 +113,7 @@ public final class NoSpread implements ClusterRule {
    * regardless of scheduling preferences. Returns whether a finding was reported.
    */
   private static boolean reportIfPinnedTogether(
-      Group group, List<KafkaNode> nodes, Reporter reporter) {
+      RoleGroup group, List<KafkaNode> nodes, Reporter reporter) {
     Map<Set<String>, List<KafkaNode>> byHosts = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
       Optional<Set<String>> hosts = allowedHosts(node.workload());
@@ -155,15 +155,15 @@ public final class NoSpread implements ClusterRule {
   private static Optional<Set<String>> allowedHosts(Workload workload) {
     return NoSpareNode.hasRequiredTerm(workload, "podAffinity", workload)
         ? Optional.of(Set.of("the node of the first pod (podAffinity)"))
-        : NodeRequirements.of(workload).values(NodeRequirements.HOSTNAME);
+        : NodeRequirements.of(workload).allowedValues(NodeRequirements.HOSTNAME_LABEL);
   }
 
   /**
    * Reports PersistentVolumes that bind a majority of the pods to one node, regardless of
    * scheduling preferences.
    */
-  private static void check(
-      Group group, List<KafkaNode> nodes, VolumeHosts volumeHosts, Reporter reporter) {
+  private static void checkVolumePlacement(
+      RoleGroup group, List<KafkaNode> nodes, BusiestVolumeHost volumeHosts, Reporter reporter) {
     if (volumeHosts.pods() * 2 > nodes.size()) {
       reporter
           .at(
@@ -190,7 +190,7 @@ public final class NoSpread implements ClusterRule {
       boolean isFirst =
           firsts.isEmpty() || !firsts.get(firsts.size() - 1).workload().equals(first.workload());
       if (!isFirst
-          || firsts.size() == MAX_TEMPLATES
+          || firsts.size() == MAX_COMPARED_TEMPLATES
           || firsts.stream().anyMatch(other -> PodPlacement.prefersSeparateNodes(other, first))) {
         continue;
       }
@@ -198,7 +198,7 @@ public final class NoSpread implements ClusterRule {
           .filter(node -> node.workload().equals(first.workload()))
           .toList();
       boolean isApart = own.size() > 1 && PodPlacement.prefersSeparateNodes(first, own.get(1))
-          || first.workload().object().is("DaemonSet");
+          || first.workload().object().hasKind("DaemonSet");
       firsts.add(first);
       together.addAll(isApart ? own.subList(0, 1) : own);
     }
@@ -210,7 +210,7 @@ public final class NoSpread implements ClusterRule {
    * matches its own pod labels.
    */
   private static boolean selectsOnlyOtherPods(Workload workload) {
-    List<PodPlacement.Separation> separations = PodPlacement.separationRulesOf(workload);
+    List<PodPlacement.SeparationRule> separations = PodPlacement.separationRulesOf(workload);
     return !separations.isEmpty()
         && separations.stream().noneMatch(each -> each.selector().matches(workload.podLabels(0)));
   }
@@ -237,7 +237,7 @@ public final class NoSpread implements ClusterRule {
     for (YamlNode term : PodPlacement.termsWithMisspeltKey(workload)) {
       return term.at("topologyKey").place();
     }
-    for (PodPlacement.Separation apart : PodPlacement.separationRulesOf(workload)) {
+    for (PodPlacement.SeparationRule apart : PodPlacement.separationRulesOf(workload)) {
       if (apart.node().at("labelSelector") != null) {
         return apart.node().keyPlaceOf("labelSelector");
       }

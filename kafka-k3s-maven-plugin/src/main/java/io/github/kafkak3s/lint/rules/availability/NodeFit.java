@@ -23,7 +23,7 @@ final class NodeFit {
   record UnmetRequirement(YamlNode node, String requirement, String hostProperty) {}
 
   /** Returns the first requirement that the node does not meet, or empty if the pod may fit. */
-  static Optional<UnmetRequirement> of(Workload workload, KubernetesNode host) {
+  static Optional<UnmetRequirement> findUnmetRequirement(Workload workload, KubernetesNode host) {
     return findUnmetResourceRequest(workload, "memory", host.memory(), host)
         .or(() -> findUnmetResourceRequest(workload, "cpu", host.cpu(), host))
         .or(() -> findUnmetLabelRequirement(workload, host));
@@ -32,7 +32,7 @@ final class NodeFit {
   /**
    * Returns whether the workload's node selector and affinity match a node. Resources are ignored.
    */
-  static boolean mayBePlaced(Workload workload, KubernetesNode host) {
+  static boolean mayMatchNodeAffinity(Workload workload, KubernetesNode host) {
     return findUnmetLabelRequirement(workload, host).isEmpty();
   }
 
@@ -40,18 +40,18 @@ final class NodeFit {
    * Returns whether a workload has a toleration that could match a node's taint, if the key of that
    * taint is unknown. Tolerations for the built-in {@code node.kubernetes.io/} taints do not count.
    */
-  static boolean mayTolerate(Workload workload) {
+  static boolean mayTolerateUnknownTaint(Workload workload) {
     return workload.podSpec().itemsAt("tolerations").stream()
         .anyMatch(each -> !each.textAt("key").startsWith("node.kubernetes.io/"));
   }
 
   private static Optional<UnmetRequirement> findUnmetResourceRequest(
       Workload workload, String resource, Optional<Quantity> size, KubernetesNode host) {
-    return PodResources.of(workload, "requests", resource)
+    return PodResources.computeTotal(workload, "requests", resource)
         .filter(asked ->
             size.filter(has -> has.amount().compareTo(asked.amount()) < 0).isPresent())
         .map(asked -> new UnmetRequirement(
-            asked.largest(),
+            asked.largestValueNode(),
             "%s %s"
                 .formatted(
                     new Quantity(asked.amount(), size.get().form()).toCanonicalForm(), resource),
@@ -73,11 +73,11 @@ final class NodeFit {
   /** Returns the value of a node label, or empty if it is unknown. */
   private static Optional<String> labelValue(KubernetesNode host, String key) {
     return switch (key) {
-      case NodeRequirements.ARCHITECTURE -> host.architecture();
-      case NodeRequirements.OPERATING_SYSTEM -> Optional.of("linux");
-      case NodeRequirements.ZONE -> host.zone();
-      case NodeRequirements.HOSTNAME ->
-        isDeclared(host) ? Optional.of(host.name()) : Optional.empty();
+      case NodeRequirements.ARCHITECTURE_LABEL -> host.architecture();
+      case NodeRequirements.OPERATING_SYSTEM_LABEL -> Optional.of("linux");
+      case NodeRequirements.ZONE_LABEL -> host.zone();
+      case NodeRequirements.HOSTNAME_LABEL ->
+        isDeclaredByName(host) ? Optional.of(host.name()) : Optional.empty();
       default -> Optional.empty();
     };
   }
@@ -86,7 +86,7 @@ final class NodeFit {
    * Returns whether a node was declared by name. Nodes declared only as a count have generated
    * names.
    */
-  private static boolean isDeclared(KubernetesNode host) {
+  private static boolean isDeclaredByName(KubernetesNode host) {
     return host.zone().isPresent()
         || host.architecture().isPresent()
         || host.cpu().isPresent()

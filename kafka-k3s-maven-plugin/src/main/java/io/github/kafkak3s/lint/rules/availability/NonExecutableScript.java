@@ -16,16 +16,16 @@ import java.util.Optional;
  * "defaultMode").
  */
 final class NonExecutableScript {
-  private static final int EXECUTABLE = 0111;
-  private static final List<String> SOURCES = List.of("configMap", "secret", "projected");
+  private static final int EXECUTE_PERMISSION_BITS = 0111;
+  private static final List<String> VOLUME_SOURCE_FIELDS = List.of("configMap", "secret", "projected");
 
   private NonExecutableScript() {}
 
   /** Returns the container's program if it is a mounted file without execute permission. */
-  static Optional<YamlScalar> of(Workload workload, Container container) {
+  static Optional<YamlScalar> findProgram(Workload workload, Container container) {
     List<YamlScalar> line = container.commandLine();
     Optional<YamlScalar> program =
-        ContainerScript.parseInvocation(line).map(call -> line.get(call.program()));
+        ContainerScript.parseInvocation(line).map(call -> line.get(call.programIndex()));
     if (container.commandWords("command").isEmpty()
         || !program.orElseThrow().text().startsWith("/")) {
       return Optional.empty();
@@ -35,7 +35,7 @@ final class NonExecutableScript {
         .mountOf(path)
         .filter(mount -> !mount.path().equals(path) || !mount.subPath().isEmpty())
         .flatMap(mount -> workload.volume(mount.volume()));
-    for (String source : SOURCES) {
+    for (String source : VOLUME_SOURCE_FIELDS) {
       if (volume.isPresent() && volume.get().at(source) instanceof YamlMap map) {
         return lacksExecutePermission(map) ? program : Optional.empty();
       }
@@ -57,7 +57,7 @@ final class NonExecutableScript {
       return true;
     }
     try {
-      return (Integer.decode(mode.replace("0o", "0")) & EXECUTABLE) == 0;
+      return (Integer.decode(mode.replace("0o", "0")) & EXECUTE_PERMISSION_BITS) == 0;
     } catch (NumberFormatException e) {
       return false;
     }

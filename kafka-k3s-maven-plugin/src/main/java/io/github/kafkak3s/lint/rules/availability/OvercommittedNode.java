@@ -32,12 +32,12 @@ public final class OvercommittedNode implements LintRule {
    * The fraction of a disk that pods can use. The kubelet of K3s evicts pods if less than 5 % of a
    * disk is free.
    */
-  private static final BigDecimal USABLE_DISK = new BigDecimal("0.95");
+  private static final BigDecimal USABLE_DISK_FRACTION = new BigDecimal("0.95");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     List<Workload> workloads = bundle.kafkaWorkloads();
-    boolean mayTolerate = workloads.stream().anyMatch(NodeFit::mayTolerate);
+    boolean mayTolerate = workloads.stream().anyMatch(NodeFit::mayTolerateUnknownTaint);
     List<KubernetesNode> hosts = bundle.context().nodes().orElse(List.of()).stream()
         .filter(host -> host.isSchedulable() || mayTolerate)
         .toList();
@@ -68,12 +68,12 @@ public final class OvercommittedNode implements LintRule {
       this.has = has;
     }
 
-    private Optional<PodResources> of(Workload workload, ManifestSet set) {
+    private Optional<PodResources> demandOf(Workload workload, ManifestSet set) {
       return switch (this) {
-        case REQUESTED_MEMORY -> PodResources.of(workload, "requests", "memory");
-        case REQUESTED_CPU -> PodResources.of(workload, "requests", "cpu");
-        case MEMORY_LIMIT -> PodResources.of(workload, "limits", "memory");
-        case DISK -> PodResources.ofLocalDisks(workload, set);
+        case REQUESTED_MEMORY -> PodResources.computeTotal(workload, "requests", "memory");
+        case REQUESTED_CPU -> PodResources.computeTotal(workload, "requests", "cpu");
+        case MEMORY_LIMIT -> PodResources.computeTotal(workload, "limits", "memory");
+        case DISK -> PodResources.computeLocalDiskTotal(workload, set);
       };
     }
 
@@ -87,7 +87,7 @@ public final class OvercommittedNode implements LintRule {
         case MEMORY_LIMIT ->
           all.subtract(host.isServer() ? SERVER_OVERHEAD_BYTES : AGENT_OVERHEAD_BYTES)
               .max(BigDecimal.ZERO);
-        case DISK -> all.multiply(USABLE_DISK);
+        case DISK -> all.multiply(USABLE_DISK_FRACTION);
         default -> all;
       };
     }
@@ -99,7 +99,7 @@ public final class OvercommittedNode implements LintRule {
    * @param size the resources that each pod needs
    * @param pods the number of pods
    */
-  private record Pods(PodResources size, int pods) {}
+  private record EqualSizedPods(PodResources size, int pods) {}
 
   private static boolean reportIfOvercommitted(
       ResourceType demand, List<KubernetesNode> hosts, ManifestModel bundle, Reporter reporter) {
@@ -107,25 +107,25 @@ public final class OvercommittedNode implements LintRule {
       return false;
     }
     List<BigDecimal> room = hosts.stream().map(demand::availableCapacity).toList();
-    List<Pods> all = new ArrayList<>();
+    List<EqualSizedPods> all = new ArrayList<>();
     for (Workload workload : bundle.kafkaWorkloads()) {
       demand
-          .of(workload, bundle.set())
+          .demandOf(workload, bundle.set())
           .filter(size -> size.amount().signum() > 0)
-          .filter(size -> demand == ResourceType.DISK || mayBeScheduled(workload, demand, hosts))
-          .ifPresent(size -> all.add(new Pods(size, workload.replicas())));
+          .filter(size -> demand == ResourceType.DISK || fitsOnAnyEmptyNode(workload, demand, hosts))
+          .ifPresent(size -> all.add(new EqualSizedPods(size, workload.replicas())));
     }
-    all.sort(Comparator.comparing((Pods pods) -> pods.size().amount()).reversed());
+    all.sort(Comparator.comparing((EqualSizedPods pods) -> pods.size().amount()).reversed());
     BigDecimal sum = BigDecimal.ZERO;
     long count = 0;
-    for (Pods pods : all) {
+    for (EqualSizedPods pods : all) {
       BigDecimal size = pods.size().amount();
       sum = sum.add(size.multiply(BigDecimal.valueOf(pods.pods())));
       count += pods.pods();
       boolean isFull = sum.compareTo(room.stream().reduce(BigDecimal.ZERO, BigDecimal::add)) > 0;
       // The list is sorted by descending size, so every pod counted so far needs at least this
       // amount.
-      if (isFull || count > podsThatFit(size, room)) {
+      if (isFull || count > countPodsThatFit(size, room)) {
         report(demand, pods, count, hosts, reporter);
         return true;
       }
@@ -134,17 +134,17 @@ public final class OvercommittedNode implements LintRule {
   }
 
   /** Returns whether a pod fits on at least one empty node. KK7015 reports pods that do not. */
-  private static boolean mayBeScheduled(
+  private static boolean fitsOnAnyEmptyNode(
       Workload workload, ResourceType demand, List<KubernetesNode> hosts) {
     String resource = demand == ResourceType.REQUESTED_CPU ? "cpu" : "memory";
-    return PodResources.of(workload, "requests", resource)
+    return PodResources.computeTotal(workload, "requests", resource)
         .map(asked -> hosts.stream()
             .map(host -> demand.has.apply(host).orElseThrow())
             .anyMatch(size -> size.amount().compareTo(asked.amount()) >= 0))
         .orElse(true);
   }
 
-  private static long podsThatFit(BigDecimal size, List<BigDecimal> capacities) {
+  private static long countPodsThatFit(BigDecimal size, List<BigDecimal> capacities) {
     long places = 0;
     for (BigDecimal each : capacities) {
       places += each.divide(size, 0, RoundingMode.DOWN)
@@ -155,7 +155,7 @@ public final class OvercommittedNode implements LintRule {
   }
 
   private static void report(
-      ResourceType demand, Pods pods, long count, List<KubernetesNode> hosts, Reporter reporter) {
+      ResourceType demand, EqualSizedPods pods, long count, List<KubernetesNode> hosts, Reporter reporter) {
     List<Quantity> sizes =
         hosts.stream().map(host -> demand.has.apply(host).orElseThrow()).toList();
     String size = new Quantity(pods.size().amount(), sizes.get(0).form()).toCanonicalForm();
@@ -166,7 +166,7 @@ public final class OvercommittedNode implements LintRule {
                 ", ", sizes.stream().map(Quantity::toCanonicalForm).distinct().toList());
     reporter
         .at(
-            pods.size().largest().place(),
+            pods.size().largestValueNode().place(),
             (count == 1
                     ? "a Kafka pod with %s of %s does not fit on %s%s"
                     : count + " Kafka pods with %s of %s or more do not fit on %s%s")

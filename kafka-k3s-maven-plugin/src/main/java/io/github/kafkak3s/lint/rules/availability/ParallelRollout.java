@@ -18,20 +18,20 @@ import java.util.Optional;
  * KK7017: reports a rolling update that restarts too many pods at once or does not update all pods.
  */
 public final class ParallelRollout implements LintRule {
-  private static final String STRATEGY = "updateStrategy";
-  private static final String ROLLING = "rollingUpdate";
+  private static final String UPDATE_STRATEGY_FIELD = "updateStrategy";
+  private static final String ROLLING_UPDATE_FIELD = "rollingUpdate";
   private static final String MAX_UNAVAILABLE = "maxUnavailable";
   private static final String PARTITION = "partition";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    Optional<String> target = bundle.context().kubernetes();
+    Optional<String> target = bundle.context().kubernetesVersion();
     Optional<Integer> minor =
-        target.isPresent() ? ApiVersions.minor(target.get()) : Optional.empty();
-    boolean isSupported = minor.isEmpty() || ApiVersions.updatesSeveralPods(minor.get());
+        target.isPresent() ? ApiVersions.parseMinorVersion(target.get()) : Optional.empty();
+    boolean isSupported = minor.isEmpty() || ApiVersions.mayHonorMaxUnavailable(minor.get());
     for (KafkaCluster cluster : bundle.clusters()) {
       for (Workload workload : cluster.workloads()) {
-        if (workload.object().is("StatefulSet")) {
+        if (workload.object().hasKind("StatefulSet")) {
           if (isSupported) {
             checkMaxUnavailable(cluster, workload, reporter);
           }
@@ -44,15 +44,15 @@ public final class ParallelRollout implements LintRule {
   private static void checkMaxUnavailable(
       KafkaCluster cluster, Workload workload, Reporter reporter) {
     K8sObject object = workload.object();
-    String text = object.node().textAt("spec", STRATEGY, ROLLING, MAX_UNAVAILABLE);
-    int number = Math.min(workload.replicas(), RollingUpdate.podsAtOnce(workload));
+    String text = object.node().textAt("spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, MAX_UNAVAILABLE);
+    int number = Math.min(workload.replicas(), RollingUpdate.maxPodsDownAtOnce(workload));
     for (FaultTolerance tolerance : FaultTolerance.of(cluster)) {
       List<Workload> ofPods =
           tolerance.nodes().stream().map(KafkaNode::workload).toList();
       if (Math.min(number, Collections.frequency(ofPods, workload)) > tolerance.max()) {
         reporter
             .at(
-                object.placeOf("spec", STRATEGY, ROLLING, MAX_UNAVAILABLE),
+                object.placeOf("spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, MAX_UNAVAILABLE),
                 "a rolling update of %s restarts %s pods at once (maxUnavailable: %s), but %s tolerates only %s"
                     .formatted(
                         object.displayName(), number, text, tolerance.subject(), tolerance.max()))
@@ -68,12 +68,12 @@ public final class ParallelRollout implements LintRule {
 
   private static void checkPartition(Workload workload, Reporter reporter) {
     K8sObject object = workload.object();
-    String text = object.node().textAt("spec", STRATEGY, ROLLING, PARTITION);
+    String text = object.node().textAt("spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, PARTITION);
     int number = Digits.parseOrMinusOne(text, 6);
     if (number > workload.firstOrdinal()) {
       reporter
           .at(
-              object.placeOf("spec", STRATEGY, ROLLING, PARTITION),
+              object.placeOf("spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, PARTITION),
               ("the updateStrategy of %s has partition: %s, so pods with an ordinal below %s are "
                       + "not updated")
                   .formatted(object.displayName(), number, number))

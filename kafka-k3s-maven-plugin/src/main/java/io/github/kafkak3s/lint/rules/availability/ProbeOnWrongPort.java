@@ -19,7 +19,7 @@ import java.util.Optional;
 public final class ProbeOnWrongPort implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    for (Probe probe : Probe.all(node.container())) {
+    for (Probe probe : Probe.findAllIn(node.container())) {
       for (String handler : List.of("tcpSocket", "httpGet")) {
         checkHost(node, probe, handler, reporter);
         checkPort(node, probe, handler, reporter);
@@ -54,8 +54,8 @@ public final class ProbeOnWrongPort implements NodeRule {
    * enough, because the command may need only one of them.
    */
   private static void checkExecCommand(KafkaNode node, Probe probe, Reporter reporter) {
-    List<RequestedAddress> asked = RequestedAddress.of(node, probe);
-    for (RequestedAddress address : asked) {
+    List<ProbedAddress> asked = ProbedAddress.findAll(node, probe);
+    for (ProbedAddress address : asked) {
       if (!OpenPorts.neverOpens(node, address.port())) {
         if (asked.size() == 1) {
           checkProtocol(node, probe, address.port(), reporter);
@@ -64,7 +64,7 @@ public final class ProbeOnWrongPort implements NodeRule {
       }
     }
     if (!asked.isEmpty()) {
-      RequestedAddress first = asked.get(0);
+      ProbedAddress first = asked.get(0);
       Place place = probe.node().placeOf("exec", "command");
       reportClosedPort(node, probe, place, first.host() + ":" + first.port(), reporter);
     }
@@ -97,7 +97,7 @@ public final class ProbeOnWrongPort implements NodeRule {
               "the probe checks another target: for the kubelet, localhost is the node, and a "
                   + "Service is any of its pods")
           .help("remove host from the probe")
-          .impact(impact(node.workload(), probe.field()))
+          .impact(impactOfFailingProbe(node.workload(), probe.field()))
           .about(probe.field());
     }
   }
@@ -119,7 +119,7 @@ public final class ProbeOnWrongPort implements NodeRule {
             probe.field().equals("readinessProbe")
                 ? "the probe always fails: the pod never becomes ready"
                 : "the probe always fails: the kubelet keeps restarting the container")
-        .impact(impact(node.workload(), probe.field()))
+        .impact(impactOfFailingProbe(node.workload(), probe.field()))
         .about(probe.field());
   }
 
@@ -128,8 +128,8 @@ public final class ProbeOnWrongPort implements NodeRule {
    * cluster from starting if the StatefulSet waits for its first pod to become ready before it
    * creates the others.
    */
-  public static Impact impact(Workload workload, String probe) {
-    boolean waits = workload.object().is("StatefulSet")
+  public static Impact impactOfFailingProbe(Workload workload, String probe) {
+    boolean waits = workload.object().hasKind("StatefulSet")
         && workload.replicas() > 1
         && !workload.object().node().textAt("spec", "podManagementPolicy").equals("Parallel");
     return probe.equals("readinessProbe") && !waits ? Impact.NEVER_READY : Impact.CANNOT_RUN;

@@ -17,55 +17,55 @@ import java.util.Optional;
  */
 record RecommendedHeap(
     long min, long overhead, long buffer, long minHeadroom, boolean isGenerated) {
-  private static final String BUFFER = "log.cleaner.dedupe.buffer.size";
+  private static final String CLEANER_BUFFER_PROPERTY = "log.cleaner.dedupe.buffer.size";
 
   /**
    * The heap, in MiB, that Kafka needs beyond the log cleaner's buffer. Measured with a 128 MiB
    * buffer: Kafka exits with a 192 MiB heap and starts with 256 MiB.
    */
-  private static final int BUFFER_OVERHEAD = 64;
+  private static final int HEAP_BEYOND_CLEANER_BUFFER_MIB = 64;
 
   /**
    * A broker's memory outside the heap, in MiB. Measured with Kafka 4.3.1, Java 17, G1 and 256 MiB
    * of used heap: 113 MiB when idle, 130 MiB with one client. A dedicated controller needs less,
    * because it has fewer threads and classes.
    */
-  private static final int BROKER_OVERHEAD = 110;
+  private static final int BROKER_OFF_HEAP_MIB = 110;
 
-  private static final int CONTROLLER_OVERHEAD = 64;
-  private static final int MIN_CACHE = 256;
-  private static final int MIN_HEAP = 128;
+  private static final int CONTROLLER_OFF_HEAP_MIB = 64;
+  private static final int MIN_PAGE_CACHE_MIB = 256;
+  private static final int MIN_HEAP_MIB = 128;
 
   /**
    * The largest recommended heap in MiB. A broker does not benefit from a larger heap, because it
    * reads and writes through the page cache.
    */
-  private static final long MAX_HEAP = 6 * 1024;
+  private static final long MAX_HEAP_MIB = 6 * 1024;
 
   static RecommendedHeap of(KafkaNode node, boolean isGeneratedBundle) {
     boolean isController = node.isDedicatedController();
-    long buffer = buffer(node).orElse(0L);
+    long buffer = cleanerBufferMebibytes(node).orElse(0L);
     return new RecommendedHeap(
-        Math.max(MIN_HEAP, buffer == 0 ? 0 : buffer + 2 * BUFFER_OVERHEAD),
-        isController ? CONTROLLER_OVERHEAD : BROKER_OVERHEAD,
+        Math.max(MIN_HEAP_MIB, buffer == 0 ? 0 : buffer + 2 * HEAP_BEYOND_CLEANER_BUFFER_MIB),
+        isController ? CONTROLLER_OFF_HEAP_MIB : BROKER_OFF_HEAP_MIB,
         buffer,
-        isController ? CONTROLLER_OVERHEAD : MIN_CACHE,
+        isController ? CONTROLLER_OFF_HEAP_MIB : MIN_PAGE_CACHE_MIB,
         isGeneratedBundle);
   }
 
   /** Returns the size of the log cleaner's buffer, allocated at startup, in MiB. */
-  static Optional<Long> buffer(KafkaNode node) {
+  static Optional<Long> cleanerBufferMebibytes(KafkaNode node) {
     boolean isCleaned = (node.isBroker() || node.roles().isEmpty())
-        && !node.declared().flag("log.cleaner.enable").equals(Optional.of(false));
-    return isCleaned ? node.declared().number(BUFFER).map(bytes -> bytes >> 20) : Optional.empty();
+        && !node.declaredConfig().booleanValue("log.cleaner.enable").equals(Optional.of(false));
+    return isCleaned ? node.declaredConfig().longValue(CLEANER_BUFFER_PROPERTY).map(bytes -> bytes >> 20) : Optional.empty();
   }
 
   /**
    * Returns whether the heap is too small for the log cleaner's buffer, so that the broker exits at
    * startup.
    */
-  static boolean isTooSmall(long heap, long buffer) {
-    return heap <= buffer + BUFFER_OVERHEAD;
+  static boolean isTooSmallForCleanerBuffer(long heap, long buffer) {
+    return heap <= buffer + HEAP_BEYOND_CLEANER_BUFFER_MIB;
   }
 
   /** Returns whether the kernel kills the process (OOMKilled) once the heap is in use. */
@@ -91,7 +91,7 @@ record RecommendedHeap(
    * @param limit the memory limit in MiB, or 0 if the container has no limit
    */
   String help(long limit) {
-    long half = Math.min(limit / 2, MAX_HEAP);
+    long half = Math.min(limit / 2, MAX_HEAP_MIB);
     if (half >= min && !leavesTooLittlePageCache(half, limit)) {
       return "set " + formatHeapSetting(half)
           + (half == limit / 2 ? ", half of the memory limit" : "");

@@ -12,13 +12,13 @@ import java.util.Optional;
  */
 final class RemovedJvmOptions {
   /** The variables from which Kafka's start scripts and the JVM read options. */
-  static final List<String> VARIABLES = List.of("""
+  static final List<String> JVM_OPTION_VARIABLES = List.of("""
       KAFKA_HEAP_OPTS KAFKA_OPTS KAFKA_JVM_PERFORMANCE_OPTS KAFKA_GC_LOG_OPTS KAFKA_JMX_OPTS \
       KAFKA_LOG4J_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS \
       """.split(" "));
 
   /** The first Java release that rejects each option. */
-  private static final Map<String, Integer> REMOVED_IN = parseRemovalTable("""
+  private static final Map<String, Integer> REMOVAL_RELEASE_BY_OPTION = parseRemovalTable("""
       9 -Xincgc GCLogFileSize NumberOfGCLogFiles PrintAdaptiveSizePolicy \
       PrintGCApplicationConcurrentTime PrintGCApplicationStoppedTime PrintGCDateStamps \
       PrintGCTimeStamps PrintHeapAtGC PrintReferenceGC PrintTenuringDistribution \
@@ -38,7 +38,7 @@ final class RemovedJvmOptions {
       ScavengeBeforeFullGC \
       """);
 
-  private static final int CMS = 15;
+  private static final int CMS_REJECTED_SINCE_JAVA = 15;
 
   private RemovedJvmOptions() {}
 
@@ -59,7 +59,7 @@ final class RemovedJvmOptions {
   }
 
   /** Returns the first option that a Java release rejects. */
-  static Optional<String> of(String options, int java) {
+  static Optional<String> findRejectedOption(String options, int java) {
     if (options.contains("-XX:+IgnoreUnrecognizedVMOptions")) {
       return Optional.empty();
     }
@@ -70,7 +70,7 @@ final class RemovedJvmOptions {
         int equals = word.indexOf('=');
         name = word.substring(start, equals < 0 ? word.length() : equals);
       }
-      int since = name.startsWith("CMS") ? CMS : REMOVED_IN.getOrDefault(name, Integer.MAX_VALUE);
+      int since = name.startsWith("CMS") ? CMS_REJECTED_SINCE_JAVA : REMOVAL_RELEASE_BY_OPTION.getOrDefault(name, Integer.MAX_VALUE);
       if (java >= since) {
         return Optional.of(word);
       }

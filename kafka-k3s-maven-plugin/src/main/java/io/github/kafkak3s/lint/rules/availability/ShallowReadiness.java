@@ -24,7 +24,7 @@ public final class ShallowReadiness implements TemplateRule {
       if (readiness.isEmpty()) {
         reporter
             .at(
-                node.workload().podPlaceOf("containers"),
+                node.workload().placeOfPodSpecField("containers"),
                 "the pods of " + object.displayName() + " have no readiness probe")
             .consequence("Services route clients to a broker that is still starting")
             .help("add a readinessProbe with tcpSocket on the broker's port");
@@ -32,7 +32,7 @@ public final class ShallowReadiness implements TemplateRule {
     } else if (readiness.isEmpty()) {
       report(
           reporter,
-          node.workload().podPlaceOf("containers"),
+          node.workload().placeOfPodSpecField("containers"),
           node,
           "have no readiness probe",
           "add a readinessProbe with tcpSocket on the %s's port, and set minReadySeconds: 30"

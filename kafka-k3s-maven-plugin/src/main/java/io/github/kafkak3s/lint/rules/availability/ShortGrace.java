@@ -12,26 +12,26 @@ import io.github.kafkak3s.manifests.objects.Workload;
  * to move the leadership of every partition.
  */
 public final class ShortGrace implements TemplateRule {
-  private static final String FIELD = "terminationGracePeriodSeconds";
+  private static final String GRACE_PERIOD_FIELD = "terminationGracePeriodSeconds";
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     Workload workload = node.workload();
-    String written = workload.podSpec().textAt(FIELD);
+    String written = workload.podSpec().textAt(GRACE_PERIOD_FIELD);
     int seconds = written.isEmpty() ? 30 : Digits.parseOrMinusOne(written, 2);
-    if (seconds >= 0 && seconds < 60 && node.hasPersistentLog()) {
+    if (seconds >= 0 && seconds < 60 && node.hasPersistentLogDirectory()) {
       reporter
           .at(
-              workload.podPlaceOf(FIELD),
+              workload.placeOfPodSpecField(GRACE_PERIOD_FIELD),
               "the pods of %s have %s s to stop%s"
                   .formatted(
                       workload.displayName(),
                       seconds,
-                      written.isEmpty() ? ", the default of " + FIELD : ""))
+                      written.isEmpty() ? ", the default of " + GRACE_PERIOD_FIELD : ""))
           .consequence("the kubelet kills a broker that needs longer, and its next start has to"
               + " recover every log")
-          .help("set " + FIELD + ": 120")
-          .fix(new Fix.Replace(FIELD, "120"));
+          .help("set " + GRACE_PERIOD_FIELD + ": 120")
+          .fix(new Fix.Replace(GRACE_PERIOD_FIELD, "120"));
     }
   }
 }

@@ -11,7 +11,7 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.shell.Command;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
 import io.github.kafkak3s.manifests.start.ContainerRun;
-import io.github.kafkak3s.manifests.start.KafkaStart;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,8 +21,8 @@ public final class StartFails implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (Workload workload :
-        reporter.hasAll("Service") ? bundle.kafkaWorkloads() : List.<Workload>of()) {
-      InitDeadlock.of(bundle, workload)
+        reporter.hasAllObjectsOfKind("Service") ? bundle.kafkaWorkloads() : List.<Workload>of()) {
+      InitDeadlock.detect(bundle, workload)
           .ifPresent(wait -> reporter
               .at(
                   wait.place(),
@@ -36,16 +36,16 @@ public final class StartFails implements LintRule {
     }
     for (Workload workload : bundle.workloads()) {
       for (Container container : workload.allContainers()) {
-        NonExecutableScript.of(workload, container)
+        NonExecutableScript.findProgram(workload, container)
             .ifPresent(program -> reportNotExecutable(workload, container, program, reporter));
       }
     }
-    for (KafkaNode node : bundle.firstNodes()) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
       for (ContainerRun container : node.runs()) {
-        RepeatedFormat.of(node, container)
+        RepeatedFormatDetector.findFailingCommand(node, container)
             .ifPresent(format -> reportRepeatedFormat(node, format, reporter));
       }
-      BackgroundStart.of(node).ifPresent(place -> reportBackgroundStart(node, place, reporter));
+      DaemonStartDetector.findDaemonCall(node).ifPresent(place -> reportBackgroundStart(node, place, reporter));
     }
     Set<Place> reported = new HashSet<>();
     for (KafkaNode node : bundle.nodes()) {
@@ -53,15 +53,15 @@ public final class StartFails implements LintRule {
         int last = container.runs().size() - 1;
         if (last >= 0 && container.runs().get(last).isFullyAnalyzed()) {
           ScriptRun run = container.runs().get(last);
-          boolean fails = run.end() == ScriptRun.End.FAILS;
+          boolean fails = run.outcome() == ScriptRun.ScriptOutcome.FAILS;
           boolean endsEarly = !container.isInit()
-              && run.starts().isEmpty()
-              && node.start().by() == KafkaStart.By.UNKNOWN;
+              && run.mainProcesses().isEmpty()
+              && node.startMethod().mechanism() == KafkaStartMethod.Mechanism.UNKNOWN;
           Place place = run.failure().isPresent()
               ? run.failure().get().place()
               : container.scripts().get(last).placeOfLine(1);
           if ((fails || endsEarly) && reported.add(place)) {
-            report(node, container, run, place, reporter);
+            reportScriptExit(node, container, run, place, reporter);
           }
         }
       }
@@ -105,21 +105,21 @@ public final class StartFails implements LintRule {
         .help("remove -daemon, and put exec before the command in a script");
   }
 
-  private static void report(
+  private static void reportScriptExit(
       KafkaNode node, ContainerRun container, ScriptRun run, Place place, Reporter reporter) {
     String name = container.container().name();
     String why = run.failure().map(failure -> ": " + failure.description()).orElse("");
     reporter
         .at(
             place,
-            run.end() == ScriptRun.End.FAILS
+            run.outcome() == ScriptRun.ScriptOutcome.FAILS
                 ? "the script of container %s always fails in %s%s"
                     .formatted(name, node.podName(), why)
                 : "the script of container %s exits in %s without starting Kafka"
                     .formatted(name, node.podName()))
         .consequence("Kafka never starts: the pod is in CrashLoopBackOff")
         .help(
-            run.end() == ScriptRun.End.FAILS
+            run.outcome() == ScriptRun.ScriptOutcome.FAILS
                 ? "fix the command, or handle its failure: command || default"
                 : "end the script with exec and Kafka's start command, and close all "
                     + "here-documents before it");

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /** KK7023: reports a script that ignores the failure of a command that Kafka depends on. */
 public final class UncheckedScript implements TemplateRule {
-  private static final Set<String> STEPS =
+  private static final Set<String> REQUIRED_STEP_PROGRAMS =
       Set.of("cp", "mv", "install", "chown", "chmod", "chgrp", "kafka-storage", "kafka-storage.sh");
 
   @Override
@@ -22,16 +22,16 @@ public final class UncheckedScript implements TemplateRule {
       for (int i = 0; i < run.runs().size(); i++) {
         LocatedText script = run.scripts().get(i);
         run.runs().get(i).commands().stream()
-            .filter(command -> command.failure() == Command.Failure.IGNORED)
+            .filter(command -> command.failureHandling() == Command.FailureHandling.IGNORED)
             .filter(UncheckedScript::isRequiredStep)
-            .filter(command -> !isDeliberate(script, command))
+            .filter(command -> !handlesFailureExplicitly(script, command))
             .forEach(command -> report(reporter, run, command));
       }
     }
   }
 
   /** Returns whether the script handles the failure explicitly, as in {@code step || true}. */
-  private static boolean isDeliberate(LocatedText script, Command command) {
+  private static boolean handlesFailureExplicitly(LocatedText script, Command command) {
     List<ShellText> lines = script.text().lines();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).renderWithPlaceholder("");
@@ -48,7 +48,7 @@ public final class UncheckedScript implements TemplateRule {
   }
 
   private static boolean isRequiredStep(Command command) {
-    return STEPS.contains(command.name())
+    return REQUIRED_STEP_PROGRAMS.contains(command.name())
         && (!command.name().startsWith("kafka-storage")
             || command.arguments().indexOf(ShellText.of("format")) == 0);
   }

@@ -21,7 +21,7 @@ public final class Unschedulable implements LintRule {
     for (Workload workload : bundle.kafkaWorkloads()) {
       checkTopologyKey(workload, reporter);
       if (!nodes.isEmpty() && workload.replicas() > 0) {
-        check(workload, nodes, reporter);
+        checkFitsOnAnyNode(workload, nodes, reporter);
       }
     }
   }
@@ -46,18 +46,18 @@ public final class Unschedulable implements LintRule {
     }
   }
 
-  private static void check(Workload workload, List<KubernetesNode> nodes, Reporter reporter) {
+  private static void checkFitsOnAnyNode(Workload workload, List<KubernetesNode> nodes, Reporter reporter) {
     List<NodeFit.UnmetRequirement> misfits = new ArrayList<>();
-    boolean mayTolerate = NodeFit.mayTolerate(workload);
+    boolean mayTolerate = NodeFit.mayTolerateUnknownTaint(workload);
     for (KubernetesNode node : nodes) {
-      Optional<NodeFit.UnmetRequirement> misfit = NodeFit.of(workload, node);
+      Optional<NodeFit.UnmetRequirement> misfit = NodeFit.findUnmetRequirement(workload, node);
       if (misfit.isEmpty() && (node.isSchedulable() || mayTolerate)) {
         return;
       }
       misfit.ifPresent(misfits::add);
     }
     if (misfits.isEmpty()) {
-      report(workload, reporter);
+      reportMissingToleration(workload, reporter);
       return;
     }
     NodeFit.UnmetRequirement first = misfits.get(0);
@@ -79,7 +79,7 @@ public final class Unschedulable implements LintRule {
         .help("change the request or selector, or add a fitting node to target.nodes");
   }
 
-  private static void report(Workload workload, Reporter reporter) {
+  private static void reportMissingToleration(Workload workload, Reporter reporter) {
     reporter
         .at(
             workload.podSpecPlace(),

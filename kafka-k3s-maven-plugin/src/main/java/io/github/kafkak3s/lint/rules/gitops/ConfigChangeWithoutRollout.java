@@ -3,14 +3,14 @@ package io.github.kafkak3s.lint.rules.gitops;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.WorkloadRule;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.regex.Pattern;
 
 /** KK9003: reports a ConfigMap that can change without restarting the Kafka pods. */
 public final class ConfigChangeWithoutRollout implements WorkloadRule {
   /** Matches the names of annotations that hold a checksum of the configuration. */
-  private static final Pattern CHECKSUM =
+  private static final Pattern CHECKSUM_ANNOTATION =
       Pattern.compile("(?i)checksum|sha1|sha256|hash|md5|configmap|config-version");
 
   /**
@@ -24,10 +24,10 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
   public void check(Workload workload, Reporter reporter) {
     if (reporter.bundle().context().isGenerated()
         || workload.restartsOnConfigChange()
-        || hasChecksum(workload)) {
+        || hasChecksumAnnotation(workload)) {
       return;
     }
-    for (Reference reference : Reference.of(workload)) {
+    for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
       if (reference.kind().equals("ConfigMap")) {
         reporter
             .bundle()
@@ -53,11 +53,11 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
         .related(workload.podSpecPlace(), "the pod template, which does not change");
   }
 
-  private static boolean hasChecksum(Workload workload) {
+  private static boolean hasChecksumAnnotation(Workload workload) {
     return K8sObject.toStringMap(workload.template().at("metadata", "annotations"))
         .keySet()
         .stream()
-        .anyMatch(CHECKSUM.asPredicate());
+        .anyMatch(CHECKSUM_ANNOTATION.asPredicate());
   }
 
   /**

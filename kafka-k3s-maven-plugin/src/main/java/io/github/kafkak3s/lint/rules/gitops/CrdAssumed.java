@@ -12,7 +12,7 @@ import java.util.Set;
  * KK9016: reports custom resources whose CRDs are not part of K3s. Each API group is reported once.
  */
 public final class CrdAssumed implements LintRule {
-  private static final String SKIP = "SkipDryRunOnMissingResource=true";
+  private static final String SKIP_DRY_RUN_OPTION = "SkipDryRunOnMissingResource=true";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -31,8 +31,8 @@ public final class CrdAssumed implements LintRule {
           || group.equals("argoproj.io")
           || group.endsWith(".toolkit.fluxcd.io");
       if (!isServed
-          && !bundle.set().isShared(object)
-          && !object.hasSyncOption(SKIP)
+          && !bundle.set().isImported(object)
+          && !object.hasSyncOption(SKIP_DRY_RUN_OPTION)
           && known.add(group)) {
         reporter
             .at(
@@ -43,7 +43,7 @@ public final class CrdAssumed implements LintRule {
                 "if the add-on is not installed, the sync fails (no matches for kind), and the"
                     + " brokers are not applied either")
             .help("move it to a directory that is applied after the add-on, or annotate it: "
-                + K8sObject.SYNC_OPTIONS + ": " + SKIP);
+                + K8sObject.ARGO_CD_SYNC_OPTIONS_ANNOTATION + ": " + SKIP_DRY_RUN_OPTION);
       }
     }
   }

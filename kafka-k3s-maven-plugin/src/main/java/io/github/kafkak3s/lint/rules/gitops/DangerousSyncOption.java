@@ -19,7 +19,7 @@ public final class DangerousSyncOption implements LintRule {
    * The Argo CD sync option that forces an update. {@code Replace=true} deletes objects only in
    * combination with this option.
    */
-  private static final String FORCE = "Force=true";
+  private static final String FORCE_SYNC_OPTION = "Force=true";
 
   private static final String FLUX_FORCE_ANNOTATION = "kustomize.toolkit.fluxcd.io/force";
 
@@ -35,10 +35,10 @@ public final class DangerousSyncOption implements LintRule {
   }
 
   private static void checkAnnotations(K8sObject object, Reporter reporter) {
-    if (object.hasSyncOption(FORCE)) {
-      Place place = object.keyPlaceOf("metadata", "annotations", K8sObject.SYNC_OPTIONS);
-      Reporter.FindingBuilder report = report(place, FORCE, object, reporter);
-      if (object.is("PersistentVolumeClaim") && object.hasSyncOption("Replace=true")) {
+    if (object.hasSyncOption(FORCE_SYNC_OPTION)) {
+      Place place = object.keyPlaceOf("metadata", "annotations", K8sObject.ARGO_CD_SYNC_OPTIONS_ANNOTATION);
+      Reporter.FindingBuilder report = report(place, FORCE_SYNC_OPTION, object, reporter);
+      if (object.hasKind("PersistentVolumeClaim") && object.hasSyncOption("Replace=true")) {
         report
             .severity(ERROR)
             .consequence("every sync deletes the claim, and its data as soon as the pod restarts");
@@ -61,13 +61,13 @@ public final class DangerousSyncOption implements LintRule {
    * to every object that the Application or Kustomization manages.
    */
   private static void checkApplication(K8sObject object, Reporter reporter) {
-    if (object.is("Application") && object.group().equals("argoproj.io")) {
+    if (object.hasKind("Application") && object.group().equals("argoproj.io")) {
       for (YamlNode item : object.node().itemsAt("spec", "syncPolicy", "syncOptions")) {
-        if (item instanceof YamlScalar option && option.text().equals(FORCE)) {
-          report(option.place(), FORCE, object, reporter);
+        if (item instanceof YamlScalar option && option.text().equals(FORCE_SYNC_OPTION)) {
+          report(option.place(), FORCE_SYNC_OPTION, object, reporter);
         }
       }
-    } else if (object.is("Kustomization")
+    } else if (object.hasKind("Kustomization")
         && object.group().equals("kustomize.toolkit.fluxcd.io")
         && object.node().textAt("spec", "force").equals("true")) {
       report(object.keyPlaceOf("spec", "force"), "Flux's force", object, reporter);

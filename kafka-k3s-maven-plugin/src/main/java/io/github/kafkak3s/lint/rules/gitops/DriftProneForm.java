@@ -24,8 +24,8 @@ import java.util.function.Function;
  * KK9010: reports values that the API server normalizes, which Argo CD can show as permanent drift.
  */
 public final class DriftProneForm implements LintRule {
-  private static final String REMOVE = "remove it";
-  private static final Set<String> QUANTITIES = Set.of("requests", "limits", "hard", "capacity");
+  private static final String REMOVE_HELP = "remove it";
+  private static final Set<String> QUANTITY_MAP_FIELDS = Set.of("requests", "limits", "hard", "capacity");
   private static final Set<String> DROPPED_FIELDS =
       Set.of("requests", "limits", "labels", "annotations", "nodeSelector");
 
@@ -33,8 +33,8 @@ public final class DriftProneForm implements LintRule {
   private static final Set<String> GROUPS_WITH_DURATIONS =
       Set.of("cert-manager.io", "external-secrets.io");
 
-  private static final Set<String> DURATIONS = Set.of("duration", "renewBefore", "refreshInterval");
-  private static final Set<String> MODES = Set.of("defaultMode", "mode");
+  private static final Set<String> DURATION_FIELDS = Set.of("duration", "renewBefore", "refreshInterval");
+  private static final Set<String> FILE_MODE_FIELDS = Set.of("defaultMode", "mode");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -46,10 +46,10 @@ public final class DriftProneForm implements LintRule {
     }
     for (K8sObject object : bundle.set().objects()) {
       if (ApiGroups.isBuiltIn(object.group())) {
-        visit(object.node(), reporter);
+        checkRecursively(object.node(), reporter);
       } else if (GROUPS_WITH_DURATIONS.contains(object.group())) {
         for (YamlMap.Entry entry : object.node().entriesAt("spec")) {
-          if (DURATIONS.contains(entry.name())) {
+          if (DURATION_FIELDS.contains(entry.name())) {
             checkCanonicalForm(entry, Durations::toCanonicalForm, reporter);
           }
         }
@@ -57,25 +57,25 @@ public final class DriftProneForm implements LintRule {
     }
   }
 
-  private static void visit(YamlNode node, Reporter reporter) {
-    node.itemsAt().forEach(item -> visit(item, reporter));
+  private static void checkRecursively(YamlNode node, Reporter reporter) {
+    node.itemsAt().forEach(item -> checkRecursively(item, reporter));
     for (YamlMap.Entry entry : node.entriesAt()) {
       checkEntry(entry, reporter);
-      visit(entry.value(), reporter);
+      checkRecursively(entry.value(), reporter);
     }
   }
 
   private static void checkEntry(YamlMap.Entry entry, Reporter reporter) {
     String name = entry.name();
     YamlNode value = entry.value();
-    if (QUANTITIES.contains(name) && value instanceof YamlMap amounts) {
+    if (QUANTITY_MAP_FIELDS.contains(name) && value instanceof YamlMap amounts) {
       amounts.entries().forEach(amount -> checkQuantity(amount, reporter));
     } else if (name.equals("sizeLimit")) {
       checkQuantity(entry, reporter);
-    } else if (MODES.contains(name) && value instanceof YamlScalar mode) {
+    } else if (FILE_MODE_FIELDS.contains(name) && value instanceof YamlScalar mode) {
       checkFileMode(mode, reporter);
     } else if (name.equals("creationTimestamp")) {
-      report(entry.keyPlace(), "creationTimestamp is set by the API server", REMOVE, reporter);
+      report(entry.keyPlace(), "creationTimestamp is set by the API server", REMOVE_HELP, reporter);
     }
     if (name.equals("volumeClaimTemplates") && value instanceof YamlList claims) {
       claims.items().forEach(claim -> checkVolumeClaimTemplate(entry.keyPlace(), claim, reporter));
@@ -86,7 +86,7 @@ public final class DriftProneForm implements LintRule {
     if (DROPPED_FIELDS.contains(name)
         && value instanceof YamlMap map
         && map.entries().isEmpty()) {
-      report(entry.keyPlace(), name + " is empty; the API server drops it", REMOVE, reporter);
+      report(entry.keyPlace(), name + " is empty; the API server drops it", REMOVE_HELP, reporter);
     }
   }
 

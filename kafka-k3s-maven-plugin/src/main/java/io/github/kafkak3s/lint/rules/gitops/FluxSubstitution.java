@@ -21,14 +21,14 @@ import java.util.regex.Pattern;
  */
 public final class FluxSubstitution implements LintRule {
   private static final String SUBSTITUTE_ANNOTATION = "kustomize.toolkit.fluxcd.io/substitute";
-  private static final String FLUX = "kustomize.toolkit.fluxcd.io";
+  private static final String FLUX_API_GROUP = "kustomize.toolkit.fluxcd.io";
   private static final Pattern VARIABLE = Pattern.compile("(?s)\\$\\{(\\w++)(?::-.*)?}");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     List<K8sObject> builds = new ArrayList<>();
     for (K8sObject object : bundle.set().ofKind("Kustomization")) {
-      if (object.group().equals(FLUX) && object.node().at("spec", "postBuild") != null) {
+      if (object.group().equals(FLUX_API_GROUP) && object.node().at("spec", "postBuild") != null) {
         builds.add(object);
       }
     }
@@ -41,14 +41,14 @@ public final class FluxSubstitution implements LintRule {
       if (!isOff && !object.group().endsWith(".toolkit.fluxcd.io")) {
         for (YamlScalar scalar : object.node().scalarsAt()) {
           if (scalar.text().indexOf('$') >= 0) {
-            scan(scalar, object, builds, reporter);
+            checkScalar(scalar, object, builds, reporter);
           }
         }
       }
     }
   }
 
-  private static void scan(
+  private static void checkScalar(
       YamlScalar scalar, K8sObject object, List<K8sObject> fluxKustomizations, Reporter reporter) {
     String text = scalar.text();
     int line = 1;

@@ -18,7 +18,7 @@ public final class ImmutableFields implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
     if (!reporter.bundle().context().isGenerated()
-        && workload.object().is("StatefulSet")
+        && workload.object().hasKind("StatefulSet")
         && workload.object().node().at("spec") instanceof YamlMap spec) {
       List<Place> places = spec.entries().stream()
           .filter(entry -> FIELDS.contains(entry.name()))

@@ -21,7 +21,7 @@ public final class MutableHelperImage implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     Set<YamlNode> kafka = new HashSet<>();
     Set<String> images = new HashSet<>();
-    bundle.firstNodes().forEach(node -> {
+    bundle.firstNodePerWorkload().forEach(node -> {
       kafka.add(node.container().node());
       images.add(node.container().image().text());
     });

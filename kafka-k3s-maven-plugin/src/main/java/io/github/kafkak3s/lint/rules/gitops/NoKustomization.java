@@ -7,7 +7,7 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.kustomize.Kustomized;
+import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,10 +19,10 @@ public final class NoKustomization implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     ManifestSet set = bundle.set();
-    Optional<Place> place = bundle.place();
+    Optional<Place> place = bundle.bundleLocation();
     // Skip a bundle without brokers, unless its kustomization has an error and it mentions Kafka.
     // That error may be the reason why no brokers were found.
-    if (place.isEmpty() && (set.kustomized().problems().isEmpty() || !mentionsKafka(set))) {
+    if (place.isEmpty() && (set.kustomizeOutcome().problems().isEmpty() || !mentionsKafka(set))) {
       return;
     }
     if (set.kustomizations().isEmpty()) {
@@ -33,16 +33,16 @@ public final class NoKustomization implements LintRule {
           .help("add a kustomization.yaml that lists the files");
       return;
     }
-    List<Kustomized.Problem> faults = set.kustomized().problems();
-    List<Kustomized.Problem> invalid = faults.stream()
-        .filter(fault -> fault.effect() == Kustomized.Effect.INVALID)
+    List<KustomizeOutcome.Problem> faults = set.kustomizeOutcome().problems();
+    List<KustomizeOutcome.Problem> invalid = faults.stream()
+        .filter(fault -> fault.effect() == KustomizeOutcome.BuildEffect.INVALID)
         .toList();
     (invalid.isEmpty() ? faults : invalid).forEach(fault -> report(fault, reporter));
     if (!invalid.isEmpty() || place.isEmpty()) {
       return;
     }
     Map<String, K8sObject> unlisted = new LinkedHashMap<>();
-    set.kustomized().unlisted().forEach(object -> unlisted.putIfAbsent(object.file(), object));
+    set.kustomizeOutcome().unlistedObjects().forEach(object -> unlisted.putIfAbsent(object.file(), object));
     for (K8sObject first : unlisted.values()) {
       reporter
           .at(first.place(), "the kustomization does not list this file")
@@ -59,7 +59,7 @@ public final class NoKustomization implements LintRule {
         .anyMatch(file -> file.getKey().contains("kafka") || file.getValue().contains("kafka"));
   }
 
-  private static void report(Kustomized.Problem problem, Reporter reporter) {
+  private static void report(KustomizeOutcome.Problem problem, Reporter reporter) {
     Reporter.FindingBuilder finding =
         reporter.at(problem.place(), problem.message()).help(problem.help()).affectsKafka();
     switch (problem.effect()) {

@@ -17,7 +17,7 @@ public final class NoMetrics implements LintRule {
   /**
    * Suffixes of the kinds that scrape metrics, such as PodMonitor, ServiceMonitor and VMPodScrape.
    */
-  private static final List<String> SCRAPERS = List.of("Monitor", "Scrape", "Probe");
+  private static final List<String> SCRAPER_KIND_SUFFIXES = List.of("Monitor", "Scrape", "Probe");
 
   /** Keywords that identify a metrics exporter in a name, image, port or environment variable. */
   private static final List<String> EXPORTER_KEYWORDS =
@@ -25,9 +25,9 @@ public final class NoMetrics implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    Optional<Place> place = bundle.place();
+    Optional<Place> place = bundle.bundleLocation();
     if (place.isEmpty()
-        || !reporter.hasAll("Pod")
+        || !reporter.hasAllObjectsOfKind("Pod")
         || bundle.set().objects().stream().anyMatch(NoMetrics::scrapesMetrics)
         || bundle.workloads().stream().anyMatch(NoMetrics::hasMetrics)) {
       return;
@@ -41,8 +41,8 @@ public final class NoMetrics implements LintRule {
   }
 
   private static boolean scrapesMetrics(K8sObject object) {
-    return SCRAPERS.stream().anyMatch(ending -> object.kind().endsWith(ending))
-        || object.is("Service") && hasPrometheusAnnotation(object.node());
+    return SCRAPER_KIND_SUFFIXES.stream().anyMatch(ending -> object.kind().endsWith(ending))
+        || object.hasKind("Service") && hasPrometheusAnnotation(object.node());
   }
 
   private static boolean hasPrometheusAnnotation(YamlNode node) {

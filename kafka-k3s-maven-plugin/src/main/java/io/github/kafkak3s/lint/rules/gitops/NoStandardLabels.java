@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * pods.
  */
 public final class NoStandardLabels implements LintRule {
-  private static final String STANDARD = "app.kubernetes.io/";
+  private static final String STANDARD_LABEL_PREFIX = "app.kubernetes.io/";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -27,7 +27,7 @@ public final class NoStandardLabels implements LintRule {
     Optional<Workload> other = otherSelectedWorkload(bundle, workload);
     boolean isLabelled = Stream.of(workload.object().labels(), workload.podLabels())
         .flatMap(labels -> labels.keySet().stream())
-        .anyMatch(label -> label.startsWith(STANDARD));
+        .anyMatch(label -> label.startsWith(STANDARD_LABEL_PREFIX));
     if (isLabelled && other.isEmpty()) {
       return;
     }
@@ -54,7 +54,7 @@ public final class NoStandardLabels implements LintRule {
         ? Optional.empty()
         : bundle.workloads().stream()
             .filter(other -> !other.equals(workload))
-            .filter(other -> K8sObject.maybeSameNamespace(
+            .filter(other -> K8sObject.mayBeSameNamespace(
                 other.object().namespace(), workload.object().namespace()))
             .filter(other -> selector.matches(other.podLabels()))
             .findFirst();

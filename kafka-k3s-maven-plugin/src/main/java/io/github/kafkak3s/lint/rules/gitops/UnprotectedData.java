@@ -24,7 +24,7 @@ public final class UnprotectedData implements LintRule {
       if (byArgo
           && !object.hasSyncOption("Prune=false")
           && !object.hasSyncOption("Prune=confirm")) {
-        missing.add(K8sObject.SYNC_OPTIONS + ": Prune=false,Delete=false");
+        missing.add(K8sObject.ARGO_CD_SYNC_OPTIONS_ANNOTATION + ": Prune=false,Delete=false");
       }
       if (byFlux
           && !object
@@ -52,7 +52,7 @@ public final class UnprotectedData implements LintRule {
       case "Namespace" ->
         bundle.kafkaWorkloads().stream()
             .anyMatch(workload ->
-                K8sObject.maybeSameNamespace(workload.object().namespace(), object.name()));
+                K8sObject.mayBeSameNamespace(workload.object().namespace(), object.name()));
       default -> false;
     };
   }

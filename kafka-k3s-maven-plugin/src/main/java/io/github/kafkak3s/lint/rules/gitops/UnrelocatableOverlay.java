@@ -11,9 +11,9 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.objects.Deployer;
+import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.start.Placeholders;
 import java.util.Optional;
 import java.util.Set;
@@ -31,13 +31,13 @@ public final class UnrelocatableOverlay implements LintRule {
   private static final Set<String> RENAMING_FIELDS = Set.of("namePrefix", "nameSuffix");
 
   /** Matches a cluster DNS name. Group 1 is its namespace. */
-  private static final Pattern NAMESPACE = Pattern.compile("\\.([a-z0-9-]{1,63})\\.svc\\b");
+  private static final Pattern NAMESPACE_IN_DNS_NAME = Pattern.compile("\\.([a-z0-9-]{1,63})\\.svc\\b");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     boolean isGenerated = bundle.set().objects().stream()
-        .anyMatch(object -> object.labels().containsKey(KafkaCluster.LABEL));
-    for (Deployer deployer : bundle.set().deployers()) {
+        .anyMatch(object -> object.labels().containsKey(KafkaCluster.CLUSTER_NAME_LABEL));
+    for (GitOpsDeployer deployer : bundle.set().deployers()) {
       checkNamespace(deployer, isGenerated, reporter);
       for (YamlMap.Entry entry : deployer.overrides().values()) {
         if (isGenerated
@@ -57,18 +57,18 @@ public final class UnrelocatableOverlay implements LintRule {
    * Reports a Flux Kustomization or Argo CD Application that deploys Kafka to a namespace other
    * than the one that is hard-coded in Kafka's host names.
    */
-  private static void checkNamespace(Deployer deployer, boolean isGenerated, Reporter reporter) {
-    for (KafkaNode node : reporter.bundle().firstNodes()) {
+  private static void checkNamespace(GitOpsDeployer deployer, boolean isGenerated, Reporter reporter) {
+    for (KafkaNode node : reporter.bundle().firstNodePerWorkload()) {
       // The destination namespace of an Argo CD Application applies only to objects that have no
       // namespace of their own.
       YamlNode target = deployer
-          .namespace()
+          .namespaceOverride()
           .map(YamlMap.Entry::value)
           .orElse(
               node.namespace().isEmpty()
                   ? deployer.object().node().at("spec", "destination", "namespace")
                   : null);
-      Optional<String> written = namespaceInHosts(reporter.bundle(), node);
+      Optional<String> written = findHardCodedNamespace(reporter.bundle(), node);
       if (target != null
           && Placeholders.findReferences(target.textAt()).isEmpty()
           && written.filter(name -> !name.equals(target.textAt())).isPresent()) {
@@ -95,14 +95,14 @@ public final class UnrelocatableOverlay implements LintRule {
    * bundle. A namespace that comes from the downward API is ignored, because it changes when the
    * pod moves.
    */
-  private static Optional<String> namespaceInHosts(ManifestModel bundle, KafkaNode node) {
+  private static Optional<String> findHardCodedNamespace(ManifestModel bundle, KafkaNode node) {
     return Stream.concat(
             node.voterList().stream().map(Voter::host),
             node.listeners().stream()
-                .flatMap(each -> each.advertised().stream())
+                .flatMap(each -> each.advertisedAddress().stream())
                 .map(ListenerAddress::host))
         .filter(host -> bundle.dns().resolve(host, node.workload()).refersToBundle())
-        .flatMap(host -> NAMESPACE.matcher(host).results())
+        .flatMap(host -> NAMESPACE_IN_DNS_NAME.matcher(host).results())
         .filter(name -> appearsInWorkloadOrConfigMap(bundle, node, name.group()))
         .map(name -> name.group(1))
         .findFirst();
@@ -114,7 +114,7 @@ public final class UnrelocatableOverlay implements LintRule {
    */
   private static boolean appearsInWorkloadOrConfigMap(
       ManifestModel bundle, KafkaNode node, String text) {
-    Stream<K8sObject> configMaps = Reference.of(node.workload()).stream()
+    Stream<K8sObject> configMaps = ObjectReference.findAllIn(node.workload()).stream()
         .flatMap(each -> bundle.set().find("ConfigMap", node.namespace(), each.name()).stream());
     return Stream.concat(Stream.of(node.workload().object()), configMaps)
         .flatMap(object -> object.node().scalarsAt().stream())

@@ -5,7 +5,7 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class ConfigFileNotRead implements LintRule {
    * The properties for which the message contrasts the effective value with the value in the unread
    * file, most important first.
    */
-  private static final List<String> KEY_PROPERTIES = List.of(
+  private static final List<String> COMPARED_PROPERTIES = List.of(
       "default.replication.factor",
       "min.insync.replicas",
       "auto.create.topics.enable",
@@ -45,7 +45,7 @@ public final class ConfigFileNotRead implements LintRule {
 
   private static void report(Reporter reporter, KafkaNode node, ConfigFile file) {
     List<ConfigFile.Entry> dead = file.properties().orElseThrow().entries();
-    String instead = KEY_PROPERTIES.stream()
+    String instead = COMPARED_PROPERTIES.stream()
         .flatMap(name -> describeDifference(node, file, name).stream())
         .limit(MAX_SHOWN)
         .collect(Collectors.joining(", "));
@@ -60,12 +60,12 @@ public final class ConfigFileNotRead implements LintRule {
         .consequence(
             instead.isEmpty() ? "Kafka runs with other options" : "Kafka runs with " + instead)
         .help(
-            node.start().configPath().isPresent()
+            node.startMethod().configPath().isPresent()
                 ? "pass this file to kafka-server-start instead of "
-                    + node.start().configPath().get()
+                    + node.startMethod().configPath().get()
                 : mountHelp(node))
         .related(file.mount().place(), "mounted here")
-        .related(node.start().place(), "started here");
+        .related(node.startMethod().place(), "started here");
   }
 
   /** Returns help text that explains how to make Kafka read a properties file. */
@@ -84,8 +84,8 @@ public final class ConfigFileNotRead implements LintRule {
   private static Optional<String> describeDifference(KafkaNode node, ConfigFile file, String name) {
     ConfigFile.Entry written = file.properties().orElseThrow().byName().get(name);
     return Optional.ofNullable(written)
-        .flatMap(entry -> node.effective().withDefaults(name))
-        .flatMap(NodeOption::value)
+        .flatMap(entry -> node.effectiveConfig().findOrDefault(name))
+        .flatMap(NodeProperty::value)
         .filter(value -> !value.equals(written.value()))
         .map(value -> name + "=" + value + " (in the file: " + written.value() + ")");
   }

@@ -13,7 +13,7 @@ final class ConfluentEntrypoint {
    * The property that indicates a ZooKeeper-mode configuration. If it is set on a KRaft-only
    * release, the missing KRaft settings are reported as a consequence of that property.
    */
-  static final String ZOOKEEPER = "zookeeper.connect";
+  static final String ZOOKEEPER_CONNECT_PROPERTY = "zookeeper.connect";
 
   private ConfluentEntrypoint() {}
 
@@ -21,12 +21,12 @@ final class ConfluentEntrypoint {
    * Returns whether the Confluent entrypoint starts the node, in either KRaft or ZooKeeper mode.
    */
   static boolean startsNode(KafkaNode node) {
-    return node.image() == KafkaImage.CONFLUENT && node.isStartedByImage();
+    return node.image() == KafkaImage.CONFLUENT && node.isStartedByImageEntrypoint();
   }
 
-  static boolean startsKraft(KafkaNode node) {
-    boolean isZooKeeper = !node.release().has(Threshold.KRAFT_ONLY)
-        && !node.environment().lacks("KAFKA_ZOOKEEPER_CONNECT");
-    return startsNode(node) && !isZooKeeper && !node.isBefore(Threshold.KRAFT_IN_CONFLUENT);
+  static boolean startsNodeInKraftMode(KafkaNode node) {
+    boolean isZooKeeper = !node.release().isAtLeast(Threshold.KRAFT_ONLY)
+        && !node.environment().isDefinitelyUnset("KAFKA_ZOOKEEPER_CONNECT");
+    return startsNode(node) && !isZooKeeper && !node.runsReleaseBefore(Threshold.KRAFT_IN_CONFLUENT);
   }
 }

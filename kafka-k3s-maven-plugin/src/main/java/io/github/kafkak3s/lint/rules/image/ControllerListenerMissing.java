@@ -7,8 +7,8 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -22,8 +22,8 @@ public final class ControllerListenerMissing implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     Set<Place> reported = new HashSet<>();
     for (KafkaNode node : bundle.nodes()) {
-      if (node.isController() && node.effective().complete() && areListenersKnown(node)) {
-        check(node.effective(), node, reported, reporter);
+      if (node.isController() && node.effectiveConfig().isComplete() && areListenersKnown(node)) {
+        checkControllerListener(node.effectiveConfig(), node, reported, reporter);
       }
     }
   }
@@ -34,14 +34,14 @@ public final class ControllerListenerMissing implements LintRule {
    */
   private static boolean areListenersKnown(KafkaNode node) {
     return node.image() != KafkaImage.BITNAMI
-        || node.effective().findExplicit("listeners").isPresent()
-            && node.effective().findExplicit("controller.listener.names").isPresent();
+        || node.effectiveConfig().findExplicit("listeners").isPresent()
+            && node.effectiveConfig().findExplicit("controller.listener.names").isPresent();
   }
 
-  private static void check(
-      Options options, KafkaNode node, Set<Place> reported, Reporter reporter) {
-    Optional<NodeOption> written = options.withImageDefaults("controller.listener.names");
-    Optional<List<String>> names = options.list("controller.listener.names");
+  private static void checkControllerListener(
+      KafkaNodeConfig options, KafkaNode node, Set<Place> reported, Reporter reporter) {
+    Optional<NodeProperty> written = options.findExplicitOrImageDefault("controller.listener.names");
+    Optional<List<String>> names = options.listValue("controller.listener.names");
     Optional<List<ListenerAddress>> listeners =
         options.value("listeners").flatMap(ListenerAddress::parseAll);
     if (listeners.isEmpty() || written.isPresent() && names.isEmpty()) {
@@ -56,11 +56,11 @@ public final class ControllerListenerMissing implements LintRule {
     boolean isCase = names.orElse(List.of()).stream()
         .anyMatch(name -> bound.contains(name.toUpperCase(Locale.ROOT)));
     Place place = options
-        .withImageDefaults("listeners")
+        .findExplicitOrImageDefault("listeners")
         .filter(option -> option.isExplicit() && !isCase)
         .or(() -> written)
-        .map(NodeOption::definitionPlace)
-        .orElse(options.placeOfAbsent());
+        .map(NodeProperty::definitionPlace)
+        .orElse(options.placeForMissingProperty());
     if (!reported.add(place)) {
       return;
     }
@@ -86,7 +86,7 @@ public final class ControllerListenerMissing implements LintRule {
                     .map(name -> "set controller.listener.names=" + name)
                     .orElse("add CONTROLLER://:9093 to listeners, and CONTROLLER to "
                         + "controller.listener.names"));
-    node.declared()
+    node.declaredConfig()
         .findExplicit("controller.listener.names")
         .filter(option -> written.isEmpty())
         .ifPresent(option -> report.related(option.keyPlace(), "set here, but not in effect"));
@@ -96,7 +96,7 @@ public final class ControllerListenerMissing implements LintRule {
    * Returns the first listener that is not advertised, which is presumably the controller listener.
    */
   private static Optional<String> findUnadvertisedListener(
-      List<String> listenerNames, Options options) {
+      List<String> listenerNames, KafkaNodeConfig options) {
     Optional<List<ListenerAddress>> advertised =
         options.value("advertised.listeners").flatMap(ListenerAddress::parseAll);
     return advertised.isEmpty()

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.image;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * hyphen.
  */
 public final class EnvMapping implements TemplateRule {
-  private static final String LISTENER = "listener.name.";
+  private static final String LISTENER_PROPERTY_PREFIX = "listener.name.";
 
   /**
    * Matches a SCRAM mechanism name, even if its hyphens have been turned into dots or underscores.
@@ -26,10 +26,10 @@ public final class EnvMapping implements TemplateRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (!node.isStartedByImage()) {
+    if (!node.isStartedByImageEntrypoint()) {
       return;
     }
-    for (Variable variable : node.environment().all()) {
+    for (EnvVariable variable : node.environment().all()) {
       node.image()
           .propertyForVariable(variable.name())
           .ifPresent(option -> findIntendedProperty(node, option)
@@ -39,12 +39,12 @@ public final class EnvMapping implements TemplateRule {
   }
 
   private static Optional<String> findIntendedProperty(KafkaNode node, String option) {
-    if (option.startsWith(LISTENER)) {
-      return findIntendedListenerProperty(node, option.substring(LISTENER.length()));
+    if (option.startsWith(LISTENER_PROPERTY_PREFIX)) {
+      return findIntendedListenerProperty(node, option.substring(LISTENER_PROPERTY_PREFIX.length()));
     }
     String dotted = replaceSeparatorsWithDots(option);
-    return node.declared().catalogue().findBrokerProperty(option).isEmpty()
-            && node.declared().catalogue().findBrokerProperty(dotted).isPresent()
+    return node.declaredConfig().catalogue().findBrokerProperty(option).isEmpty()
+            && node.declaredConfig().catalogue().findBrokerProperty(dotted).isPresent()
         ? Optional.of(dotted)
         : Optional.empty();
   }
@@ -66,7 +66,7 @@ public final class EnvMapping implements TemplateRule {
                 replaceSeparatorsWithDots(suffix).startsWith(replaceSeparatorsWithDots(name) + "."))
             .findFirst())
         .map(name ->
-            LISTENER + name + "." + correctScramMechanismName(suffix.substring(name.length() + 1)));
+            LISTENER_PROPERTY_PREFIX + name + "." + correctScramMechanismName(suffix.substring(name.length() + 1)));
   }
 
   private static String correctScramMechanismName(String option) {
@@ -81,7 +81,7 @@ public final class EnvMapping implements TemplateRule {
   }
 
   private static void report(
-      Reporter reporter, KafkaNode node, Variable variable, String option, String intended) {
+      Reporter reporter, KafkaNode node, EnvVariable variable, String option, String intended) {
     reporter
         .at(
             variable.place(),

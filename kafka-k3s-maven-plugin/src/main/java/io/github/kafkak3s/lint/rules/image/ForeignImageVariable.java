@@ -4,7 +4,7 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,11 +27,11 @@ public final class ForeignImageVariable implements TemplateRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (!node.isStartedByImage()) {
+    if (!node.isStartedByImageEntrypoint()) {
       return;
     }
-    Set<String> used = node.usedVariables();
-    for (Variable variable : node.environment().all()) {
+    Set<String> used = node.referencedVariableNames();
+    for (EnvVariable variable : node.environment().all()) {
       imageThatReads(node, variable.name())
           .filter(reader -> !used.contains(variable.name()))
           .ifPresent(reader -> report(reporter, node, variable, reader));
@@ -43,7 +43,7 @@ public final class ForeignImageVariable implements TemplateRule {
    * different Kafka image reads. Otherwise returns an empty string.
    */
   public static String findCausingRuleId(KafkaNode node, String option) {
-    for (Variable variable : node.environment().all()) {
+    for (EnvVariable variable : node.environment().all()) {
       if (imageThatReads(node, variable.name()).isPresent()
           && imageWithOtherNamingScheme(node.image())
               .propertyForVariable(variable.name())
@@ -61,23 +61,23 @@ public final class ForeignImageVariable implements TemplateRule {
         && node.image().outputVariableOfCommand(name).isEmpty()) {
       return Optional.of("wurstmeister/kafka");
     }
-    if (node.image().mapsAllKafkaVariables() && KafkaImage.BITNAMI.isOwnVariable(name)) {
+    if (node.image().mapsAllKafkaVariables() && KafkaImage.BITNAMI.isImageSpecificVariable(name)) {
       return Optional.of(KafkaImage.BITNAMI.displayName());
     }
     boolean isOfOthers = node.image() == KafkaImage.BITNAMI
-        && (name.equals(CLUSTER_ID) || isConfluentStyleOption(node, name));
+        && (name.equals(CLUSTER_ID) || isConfluentStyleVariable(node, name));
     return isOfOthers ? Optional.of(CONFLUENT_OR_APACHE) : Optional.empty();
   }
 
-  private static boolean isConfluentStyleOption(KafkaNode node, String name) {
+  private static boolean isConfluentStyleVariable(KafkaNode node, String name) {
     return KafkaImage.BITNAMI.propertyForVariable(name).isEmpty()
         && KafkaImage.CONFLUENT
             .propertyForVariable(name)
-            .flatMap(option -> node.effective().catalogue().findBrokerProperty(option))
+            .flatMap(option -> node.effectiveConfig().catalogue().findBrokerProperty(option))
             .isPresent();
   }
 
-  private static void report(Reporter reporter, KafkaNode node, Variable variable, String reader) {
+  private static void report(Reporter reporter, KafkaNode node, EnvVariable variable, String reader) {
     String image = node.container().image().shortRepository();
     String made = node.image()
         .propertyForVariable(variable.name())
@@ -99,7 +99,7 @@ public final class ForeignImageVariable implements TemplateRule {
     return node.environment().get(variable).isPresent()
         || node.image()
             .propertyForVariable(variable)
-            .flatMap(node.effective()::findExplicit)
+            .flatMap(node.effectiveConfig()::findExplicit)
             .isPresent();
   }
 
@@ -126,7 +126,7 @@ public final class ForeignImageVariable implements TemplateRule {
     }
     Optional<String> option = imageWithOtherNamingScheme(node.image()).propertyForVariable(name);
     return option
-        .flatMap(node.effective()::withDefaults)
+        .flatMap(node.effectiveConfig()::findOrDefault)
         .flatMap(setting -> setting.isExplicit()
             ? Optional.of("the value of %s that is set elsewhere applies".formatted(option.get()))
             : setting.value().map(value -> "%s=%s applies".formatted(option.get(), value)))

@@ -27,24 +27,24 @@ public final class FrozenImage implements LintRule {
   private static final Set<String> EMPTY_REPOSITORIES =
       Set.of("bitnami/etcd", "bitnami/kafka", "bitnami/kafka-exporter", "bitnami/zookeeper");
 
-  private static final Set<String> UNMAINTAINED =
+  private static final Set<String> UNMAINTAINED_REPOSITORIES =
       Set.of("wurstmeister/kafka", "wurstmeister/zookeeper");
 
   /** Matches repositories that hold Helm charts, which are not runnable images. */
-  private static final Pattern CHARTS = Pattern.compile("(.*/)?(bitnamicharts|strimzi-helm)/.*");
+  private static final Pattern CHART_REPOSITORY = Pattern.compile("(.*/)?(bitnamicharts|strimzi-helm)/.*");
 
-  private static final Pattern PROBABLE_CHARTS = Pattern.compile("(.*/)?(helm-?)?charts/.*");
+  private static final Pattern PROBABLE_CHART_REPOSITORY = Pattern.compile("(.*/)?(helm-?)?charts/.*");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (Workload workload : bundle.workloads()) {
       for (Container container : workload.allContainers()) {
-        check(container, reporter);
+        checkImage(container, reporter);
       }
     }
   }
 
-  private static void check(Container container, Reporter reporter) {
+  private static void checkImage(Container container, Reporter reporter) {
     ImageRef image = container.image();
     if (container.node().at("image") == null) {
       return;
@@ -52,8 +52,8 @@ public final class FrozenImage implements LintRule {
     Place place = container.node().at("image").place();
     String shown = Texts.shortenForDisplay(image.text());
     boolean isChart =
-        image.text().startsWith("oci://") || CHARTS.matcher(image.text()).matches();
-    if (isChart || PROBABLE_CHARTS.matcher(image.text()).matches()) {
+        image.text().startsWith("oci://") || CHART_REPOSITORY.matcher(image.text()).matches();
+    if (isChart || PROBABLE_CHART_REPOSITORY.matcher(image.text()).matches()) {
       reporter
           .at(place, shown + (isChart ? " is" : " looks like") + " a Helm chart, not an image")
           .severity(isChart ? ERROR : WARNING)
@@ -63,7 +63,7 @@ public final class FrozenImage implements LintRule {
     }
     Optional<String> withdrawn = findWithdrawalReason(image);
     String repository = dockerHubRepository(image.repository());
-    boolean isIdle = repository.startsWith("bitnamilegacy/") || UNMAINTAINED.contains(repository);
+    boolean isIdle = repository.startsWith("bitnamilegacy/") || UNMAINTAINED_REPOSITORIES.contains(repository);
     if (withdrawn.isEmpty() && !isIdle) {
       return;
     }

@@ -14,7 +14,7 @@ public final class HiddenImageFiles implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     for (String program :
-        node.isStartedByImage() ? node.image().startPrograms() : List.<String>of()) {
+        node.isStartedByImageEntrypoint() ? node.image().entrypointPrograms() : List.<String>of()) {
       hidingMount(node, program)
           .ifPresent(mount -> reporter
               .at(mount.place(), describeHiddenFile(mount, program))
@@ -26,11 +26,11 @@ public final class HiddenImageFiles implements TemplateRule {
 
   private static void checkLoggingConfig(KafkaNode node, Reporter reporter) {
     String directory = node.image().configDirectory().orElse("");
-    if (!node.image().mapsAllKafkaVariables() || !node.environment().lacks("KAFKA_LOG4J_OPTS")) {
+    if (!node.image().mapsAllKafkaVariables() || !node.environment().isDefinitelyUnset("KAFKA_LOG4J_OPTS")) {
       return;
     }
     String file =
-        directory + (node.release().has(Threshold.LOG4J2) ? "/log4j2.yaml" : "/log4j.properties");
+        directory + (node.release().isAtLeast(Threshold.LOG4J2) ? "/log4j2.yaml" : "/log4j.properties");
     hidingMount(node, file)
         .filter(mount -> staysHiddenAfterStartup(node, mount))
         .filter(mount ->
@@ -48,7 +48,7 @@ public final class HiddenImageFiles implements TemplateRule {
    * image's entrypoint recreates the file if the mount is writable.
    */
   private static boolean staysHiddenAfterStartup(KafkaNode node, Mount mount) {
-    return switch (node.start().by()) {
+    return switch (node.startMethod().mechanism()) {
       case IMAGE -> node.workload().isReadOnly(mount);
       case COMMAND -> true;
       case UNKNOWN -> false;
@@ -65,7 +65,7 @@ public final class HiddenImageFiles implements TemplateRule {
   }
 
   private static boolean isMountContentKnown(KafkaNode node, Mount mount) {
-    if (node.workload().volumeSource(mount.volume()).equals("emptyDir")) {
+    if (node.workload().volumeSourceType(mount.volume()).equals("emptyDir")) {
       return node.workload().initContainers().stream()
           .map(Container::mounts)
           .flatMap(List::stream)

@@ -5,7 +5,7 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaTool;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
-import io.github.kafkak3s.lint.rules.availability.RequestedAddress;
+import io.github.kafkak3s.lint.rules.availability.ProbedAddress;
 import io.github.kafkak3s.manifests.nodes.JvmPort;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Probe;
@@ -22,8 +22,8 @@ public final class JmxPortInEnv implements TemplateRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    for (JvmPort port : JvmPort.of(node)) {
-      if (port.isOpenedByTools() && !reportProbe(node, port, reporter) && !port.isAgentPort()) {
+    for (JvmPort port : JvmPort.findAllIn(node)) {
+      if (port.isOpenedByTools() && !reportIfProbeRunsKafkaTool(node, port, reporter) && !port.isAgentPort()) {
         reporter
             .at(
                 port.place(),
@@ -42,12 +42,12 @@ public final class JmxPortInEnv implements TemplateRule {
    * Reports the first probe that runs a Kafka tool while the environment variable with the JVM port
    * is set. Returns whether there is such a probe.
    */
-  private static boolean reportProbe(KafkaNode node, JvmPort port, Reporter reporter) {
+  private static boolean reportIfProbeRunsKafkaTool(KafkaNode node, JvmPort port, Reporter reporter) {
     String name = port.variable().name();
     for (String field : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
       Optional<Probe> probe = Probe.of(node.container(), field);
       Optional<String> tool =
-          probe.flatMap(each -> findKafkaTool(RequestedAddress.effectiveCommand(node, each), name));
+          probe.flatMap(each -> findKafkaTool(ProbedAddress.effectiveCommand(node, each), name));
       if (tool.isPresent() && node.image().hasJava()) {
         reporter
             .at(

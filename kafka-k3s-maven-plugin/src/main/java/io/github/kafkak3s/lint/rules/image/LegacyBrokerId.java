@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.image;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.Optional;
 
 /**
@@ -15,10 +15,10 @@ public final class LegacyBrokerId implements TemplateRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (node.isZooKeeper() || !node.isStartedByImage()) {
+    if (node.usesZooKeeper() || !node.isStartedByImageEntrypoint()) {
       return;
     }
-    for (Variable variable : node.environment().all()) {
+    for (EnvVariable variable : node.environment().all()) {
       if (node.image().propertyForVariable(variable.name()).equals(LEGACY_PROPERTY)) {
         String current = node.image().variableForProperty("node.id").orElseThrow();
         reporter

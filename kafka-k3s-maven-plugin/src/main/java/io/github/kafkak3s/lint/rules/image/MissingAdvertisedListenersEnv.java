@@ -13,7 +13,7 @@ public final class MissingAdvertisedListenersEnv implements TemplateRule {
   public void check(KafkaNode node, Reporter reporter) {
     if (!ConfluentEntrypoint.startsNode(node)
         || !mayBeBroker(node)
-        || !node.environment().lacks("KAFKA_ADVERTISED_LISTENERS")) {
+        || !node.environment().isDefinitelyUnset("KAFKA_ADVERTISED_LISTENERS")) {
       return;
     }
     Reporter.FindingBuilder report = reporter
@@ -25,7 +25,7 @@ public final class MissingAdvertisedListenersEnv implements TemplateRule {
             + " KAFKA_ADVERTISED_LISTENERS is not set")
         .help("set KAFKA_ADVERTISED_LISTENERS to the name of each pod, such as"
             + " PLAINTEXT://$(POD_NAME).<service>.<namespace>.svc.cluster.local:9092");
-    node.declared()
+    node.declaredConfig()
         .findExplicit("advertised.listeners")
         .ifPresent(
             option -> report.related(option.keyPlace(), "the image does not read this option"));
@@ -36,9 +36,9 @@ public final class MissingAdvertisedListenersEnv implements TemplateRule {
    * KAFKA_ADVERTISED_LISTENERS.
    */
   private static boolean mayBeBroker(KafkaNode node) {
-    return node.environment().lacks("KAFKA_PROCESS_ROLES")
+    return node.environment().isDefinitelyUnset("KAFKA_PROCESS_ROLES")
         || node.environment()
-            .text("KAFKA_PROCESS_ROLES")
+            .knownValue("KAFKA_PROCESS_ROLES")
             .filter(roles -> roles.contains("broker"))
             .isPresent();
   }

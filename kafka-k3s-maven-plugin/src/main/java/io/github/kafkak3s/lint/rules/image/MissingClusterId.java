@@ -11,7 +11,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 public final class MissingClusterId implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (ConfluentEntrypoint.startsKraft(node) && node.environment().lacks("CLUSTER_ID")) {
+    if (ConfluentEntrypoint.startsNodeInKraftMode(node) && node.environment().isDefinitelyUnset("CLUSTER_ID")) {
       Reporter.FindingBuilder report = reporter
           .at(
               node.container().envPlace(),
@@ -20,8 +20,8 @@ public final class MissingClusterId implements TemplateRule {
           .consequence("the container exits before Kafka starts, and the disk stays unformatted")
           .help("set CLUSTER_ID to the same value for all pods; generate it once with"
               + " kafka-storage random-uuid");
-      node.declared()
-          .findExplicit(ConfluentEntrypoint.ZOOKEEPER)
+      node.declaredConfig()
+          .findExplicit(ConfluentEntrypoint.ZOOKEEPER_CONNECT_PROPERTY)
           .ifPresent(option -> report.causedBy("KK3019"));
     }
   }

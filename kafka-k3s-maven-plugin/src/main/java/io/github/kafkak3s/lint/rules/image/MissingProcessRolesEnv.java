@@ -12,11 +12,11 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 public final class MissingProcessRolesEnv implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (!ConfluentEntrypoint.startsKraft(node)
-        || !node.environment().lacks("KAFKA_PROCESS_ROLES")) {
+    if (!ConfluentEntrypoint.startsNodeInKraftMode(node)
+        || !node.environment().isDefinitelyUnset("KAFKA_PROCESS_ROLES")) {
       return;
     }
-    boolean isOld = !node.release().has(Threshold.KRAFT_ONLY);
+    boolean isOld = !node.release().isAtLeast(Threshold.KRAFT_ONLY);
     Reporter.FindingBuilder report = reporter
         .at(
             node.container().envPlace(),
@@ -30,15 +30,15 @@ public final class MissingProcessRolesEnv implements TemplateRule {
                     + " KAFKA_PROCESS_ROLES is not set")
         .causedBy(ForeignImageVariable.findCausingRuleId(node, "process.roles"))
         .help("set KAFKA_PROCESS_ROLES: broker,controller, or only the role of these pods");
-    node.declared()
+    node.declaredConfig()
         .findExplicit("process.roles")
         .ifPresent(option -> report
             .related(option.keyPlace(), "the image does not read this option")
             .causedBy("KK4005"));
-    node.declared()
-        .findExplicit(ConfluentEntrypoint.ZOOKEEPER)
+    node.declaredConfig()
+        .findExplicit(ConfluentEntrypoint.ZOOKEEPER_CONNECT_PROPERTY)
         .ifPresent(option -> report.causedBy("KK3019"));
-    node.effective()
+    node.effectiveConfig()
         .findExplicit("controller.quorum.voters")
         .ifPresent(
             option -> report.related(option.definitionPlace(), "the KRaft quorum is set here"));

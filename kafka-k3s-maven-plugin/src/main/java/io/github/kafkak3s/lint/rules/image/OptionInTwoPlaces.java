@@ -3,10 +3,10 @@ package io.github.kafkak3s.lint.rules.image;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
-import io.github.kafkak3s.manifests.nodes.OptionOrigin;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.PropertyOrigin;
 import io.github.kafkak3s.manifests.start.ConfigFile;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -19,20 +19,20 @@ public final class OptionInTwoPlaces implements TemplateRule {
    * The node id properties. This rule skips them because KK2101, KK3003 and KK4008 already report
    * conflicting node ids.
    */
-  private static final Set<String> NODE_ID = Set.of("node.id", "broker.id");
+  private static final Set<String> NODE_ID_PROPERTIES = Set.of("node.id", "broker.id");
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (!node.isStartedByImage()) {
+    if (!node.isStartedByImageEntrypoint()) {
       return;
     }
     Map<String, ConfigFile.Entry> written = new LinkedHashMap<>();
     node.intendedConfigFiles().forEach(file -> written.putAll(propertiesByName(file)));
     node.propertiesFileInUse().ifPresent(file -> written.putAll(propertiesByName(file)));
-    for (Variable variable : node.environment().all()) {
+    for (EnvVariable variable : node.environment().all()) {
       node.image()
           .propertyForVariable(variable.name())
-          .filter(name -> !NODE_ID.contains(name))
+          .filter(name -> !NODE_ID_PROPERTIES.contains(name))
           .map(written::get)
           .ifPresent(entry -> report(reporter, node, variable, entry));
     }
@@ -43,11 +43,11 @@ public final class OptionInTwoPlaces implements TemplateRule {
   }
 
   private static void report(
-      Reporter reporter, KafkaNode node, Variable variable, ConfigFile.Entry entry) {
-    boolean isFile = node.effective()
-        .withImageDefaults(entry.name())
-        .map(NodeOption::origin)
-        .filter(OptionOrigin.FILE::equals)
+      Reporter reporter, KafkaNode node, EnvVariable variable, ConfigFile.Entry entry) {
+    boolean isFile = node.effectiveConfig()
+        .findExplicitOrImageDefault(entry.name())
+        .map(NodeProperty::origin)
+        .filter(PropertyOrigin.FILE::equals)
         .isPresent();
     reporter
         .at(

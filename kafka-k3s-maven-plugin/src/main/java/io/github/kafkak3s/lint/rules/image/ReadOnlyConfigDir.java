@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class ReadOnlyConfigDir implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (node.image().mapsAllKafkaVariables() && node.isStartedByImage()) {
+    if (node.image().mapsAllKafkaVariables() && node.isStartedByImageEntrypoint()) {
       String file = node.image().generatedPropertiesFile().orElseThrow();
       for (String path : List.of(file, node.image().configDirectory().orElseThrow())) {
         Optional<Mount> mount = node.container().mountOf(path);
@@ -26,7 +26,7 @@ public final class ReadOnlyConfigDir implements TemplateRule {
   }
 
   private static void report(Reporter reporter, KafkaNode node, Mount mount, String path) {
-    String source = node.workload().volumeSource(mount.volume());
+    String source = node.workload().volumeSourceType(mount.volume());
     reporter
         .at(
             mount.place(),

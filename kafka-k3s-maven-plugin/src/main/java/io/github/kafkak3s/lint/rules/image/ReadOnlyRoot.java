@@ -8,7 +8,7 @@ import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.shell.ShellText;
-import io.github.kafkak3s.manifests.start.KafkaStart;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,30 +18,30 @@ import java.util.regex.Pattern;
  * KK4012: reports a read-only root filesystem without volumes for the paths that Kafka writes to.
  */
 public final class ReadOnlyRoot implements TemplateRule {
-  private static final String FIELD = "readOnlyRootFilesystem";
+  private static final String READ_ONLY_ROOT_FIELD = "readOnlyRootFilesystem";
 
   /**
    * Matches the JVM options that set the directory into which Kafka unpacks the native snappy and
    * zstd libraries.
    */
-  private static final Pattern TEMP_DIRECTORY = Pattern.compile(
+  private static final Pattern TEMP_DIRECTORY_OPTION = Pattern.compile(
       "-D(?:java\\.io\\.tmpdir|org\\.xerial\\.snappy\\.tempdir|ZstdTempFolder)=([^\\s\"']+)");
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     boolean isReadOnly =
-        node.container().node().textAt("securityContext", FIELD).equals("true");
+        node.container().node().textAt("securityContext", READ_ONLY_ROOT_FIELD).equals("true");
     List<String> paths = isReadOnly ? findUnwritablePaths(node) : List.of();
     if (!paths.isEmpty()) {
       reporter
           .at(
-              node.container().node().keyPlaceOf("securityContext", FIELD),
+              node.container().node().keyPlaceOf("securityContext", READ_ONLY_ROOT_FIELD),
               ("the root filesystem of %s is read-only, but the image writes to %s, which "
                       + "is not on a writable volume")
                   .formatted(node.container().name(), String.join(", ", paths)))
           .consequence("the container exits before Kafka starts (read-only file system)")
           .help("mount an emptyDir at each path"
-              + (node.start().by() == KafkaStart.By.COMMAND
+              + (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.COMMAND
                   ? ", or set LOG_DIR to a writable volume"
                   : ""));
     }
@@ -57,11 +57,11 @@ public final class ReadOnlyRoot implements TemplateRule {
    * libraries into that directory on first use.
    */
   private static void checkTempDirectory(KafkaNode node, Reporter reporter) {
-    if (node.start().by() == KafkaStart.By.UNKNOWN) {
+    if (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.UNKNOWN) {
       return;
     }
     String path = node.environment().all().stream()
-        .flatMap(variable -> TEMP_DIRECTORY.matcher(variable.text().raw()).results())
+        .flatMap(variable -> TEMP_DIRECTORY_OPTION.matcher(variable.text().raw()).results())
         .map(option -> option.group(1))
         .findFirst()
         .orElse("/tmp");
@@ -69,10 +69,10 @@ public final class ReadOnlyRoot implements TemplateRule {
         && ShellText.ofRaw(path).isKnown()
         && !isOnWritableVolume(node, path)) {
       boolean isRecompressed =
-          node.declared().value("compression.type").orElse("").trim().matches("snappy|zstd");
+          node.declaredConfig().value("compression.type").orElse("").trim().matches("snappy|zstd");
       reporter
           .at(
-              node.container().node().keyPlaceOf("securityContext", FIELD),
+              node.container().node().keyPlaceOf("securityContext", READ_ONLY_ROOT_FIELD),
               "the root filesystem of %s is read-only, and %s is not on a writable volume: Kafka cannot unpack its compression libraries"
                   .formatted(node.container().name(), path))
           .severity(isRecompressed ? Severity.ERROR : Severity.WARNING)
@@ -85,16 +85,16 @@ public final class ReadOnlyRoot implements TemplateRule {
   private static List<String> findUnwritablePaths(KafkaNode node) {
     List<String> paths = new ArrayList<>();
     Optional<String> config = node.image().configDirectory();
-    if (node.isStartedByImage()
+    if (node.isStartedByImageEntrypoint()
         && node.image() != KafkaImage.BITNAMI
         && config.isPresent()
         && node.container().mountOf(config.get()).isEmpty()) {
       paths.add(config.get());
     }
-    Optional<String> logs = logDirectory(node);
-    if (node.start().by() != KafkaStart.By.UNKNOWN
+    Optional<String> logs = gcLogDirectory(node);
+    if (node.startMethod().mechanism() != KafkaStartMethod.Mechanism.UNKNOWN
         && logs.isPresent()
-        && node.environment().lacks("KAFKA_GC_LOG_OPTS")
+        && node.environment().isDefinitelyUnset("KAFKA_GC_LOG_OPTS")
         && !isOnWritableVolume(node, logs.get())) {
       paths.add(logs.get());
     }
@@ -110,9 +110,9 @@ public final class ReadOnlyRoot implements TemplateRule {
    * Returns the directory in which {@code kafka-run-class} puts the GC log. The JVM exits if it
    * cannot write there.
    */
-  private static Optional<String> logDirectory(KafkaNode node) {
-    if (!node.environment().lacks("LOG_DIR")) {
-      Optional<String> path = node.environment().text("LOG_DIR");
+  private static Optional<String> gcLogDirectory(KafkaNode node) {
+    if (!node.environment().isDefinitelyUnset("LOG_DIR")) {
+      Optional<String> path = node.environment().knownValue("LOG_DIR");
       return path.isPresent() && path.get().startsWith("/") ? path : Optional.empty();
     }
     return node.image().mapsAllKafkaVariables() ? node.image().logDirectory() : Optional.empty();

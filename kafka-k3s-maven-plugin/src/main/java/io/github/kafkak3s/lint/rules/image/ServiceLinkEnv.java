@@ -8,7 +8,7 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Service;
@@ -23,9 +23,9 @@ import java.util.Map;
  * properties.
  */
 public final class ServiceLinkEnv implements LintRule {
-  private static final String FIELD = "enableServiceLinks";
-  private static final String NAME = "kafka";
-  private static final String PORT = "_PORT";
+  private static final String SERVICE_LINKS_FIELD = "enableServiceLinks";
+  private static final String KAFKA_SERVICE_NAME = "kafka";
+  private static final String PORT_VARIABLE_SUFFIX = "_PORT";
 
   /**
    * The wurstmeister image. It passes the injected KAFKA_PORT variable on to Kafka 2.8, which then
@@ -43,7 +43,7 @@ public final class ServiceLinkEnv implements LintRule {
       "confluentinc/cp-schema-registry",
       "kafka-rest",
       "confluentinc/cp-kafka-rest",
-      NAME,
+      KAFKA_SERVICE_NAME,
       WURSTMEISTER);
 
   /** The variable that makes newer tags of cp-kafka-rest ignore the injected port variable. */
@@ -51,23 +51,23 @@ public final class ServiceLinkEnv implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (KafkaNode node : bundle.firstNodes()) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
       if (!node.image().mapsAllKafkaVariables()
-          || !node.isStartedByImage()
-          || node.workload().podSpec().textAt(FIELD).equals("false")) {
+          || !node.isStartedByImageEntrypoint()
+          || node.workload().podSpec().textAt(SERVICE_LINKS_FIELD).equals("false")) {
         continue;
       }
       for (Service service : bundle.services()) {
         List<String> left =
-            isInjected(node, service) ? injectedVariables(node, service) : List.of();
+            receivesKafkaPrefixedVariables(node, service) ? injectedVariables(node, service) : List.of();
         if (!left.isEmpty()) {
           report(reporter, node, service, left);
         }
       }
     }
     for (Workload workload : bundle.workloads()) {
-      if (!workload.podSpec().textAt(FIELD).equals("false")) {
-        bundle.services().forEach(service -> checkPort(workload, service, reporter));
+      if (!workload.podSpec().textAt(SERVICE_LINKS_FIELD).equals("false")) {
+        bundle.services().forEach(service -> checkInjectedPortVariable(workload, service, reporter));
       }
     }
   }
@@ -76,16 +76,16 @@ public final class ServiceLinkEnv implements LintRule {
    * Reports a workload, such as Schema Registry, whose image rejects the port variable that
    * Kubernetes injects for a Service.
    */
-  private static void checkPort(Workload workload, Service service, Reporter reporter) {
+  private static void checkInjectedPortVariable(Workload workload, Service service, Reporter reporter) {
     String image = FAILING_IMAGE_BY_SERVICE.get(service.name());
-    String variable = variablePrefixOf(service) + PORT;
+    String variable = variablePrefixOf(service) + PORT_VARIABLE_SUFFIX;
     if (image != null
         && receivesServiceVariables(workload.object(), service)
         && workload.containers().stream()
             .anyMatch(each -> rejectsInjectedVariable(each, image, variable))) {
       reporter
           .at(
-              workload.podPlaceOf(FIELD),
+              workload.placeOfPodSpecField(SERVICE_LINKS_FIELD),
               "the Service %s sets %s in the pods of %s, which the image rejects"
                   .formatted(service.name(), variable, workload.object().displayName()))
           .consequence(
@@ -116,8 +116,8 @@ public final class ServiceLinkEnv implements LintRule {
     return service.name().toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
-  private static boolean isInjected(KafkaNode node, Service service) {
-    return (service.name().equals(NAME) || service.name().startsWith(NAME + "-"))
+  private static boolean receivesKafkaPrefixedVariables(KafkaNode node, Service service) {
+    return (service.name().equals(KAFKA_SERVICE_NAME) || service.name().startsWith(KAFKA_SERVICE_NAME + "-"))
         && receivesServiceVariables(node.workload().object(), service);
   }
 
@@ -128,7 +128,7 @@ public final class ServiceLinkEnv implements LintRule {
   private static boolean receivesServiceVariables(K8sObject pods, Service service) {
     return !service.isHeadless()
         && !service.type().equals("ExternalName")
-        && K8sObject.maybeSameNamespace(service.object().namespace(), pods.namespace());
+        && K8sObject.mayBeSameNamespace(service.object().namespace(), pods.namespace());
   }
 
   /**
@@ -139,7 +139,7 @@ public final class ServiceLinkEnv implements LintRule {
   private static List<String> injectedVariables(KafkaNode node, Service service) {
     String prefix = variablePrefixOf(service);
     List<String> all =
-        new ArrayList<>(List.of(prefix + PORT, prefix + "_SERVICE_HOST", prefix + "_SERVICE_PORT"));
+        new ArrayList<>(List.of(prefix + PORT_VARIABLE_SUFFIX, prefix + "_SERVICE_HOST", prefix + "_SERVICE_PORT"));
     for (Service.Port port : service.ports()) {
       if (!port.name().isEmpty()) {
         String name = port.name().toUpperCase(Locale.ROOT).replace('-', '_');
@@ -164,7 +164,7 @@ public final class ServiceLinkEnv implements LintRule {
         + (injectedNames.size() > 2 ? " and more" : "");
     reporter
         .at(
-            node.workload().podPlaceOf(FIELD),
+            node.workload().placeOfPodSpecField(SERVICE_LINKS_FIELD),
             "the Service %s sets %s in the pods of %s, which the image turns into options"
                 .formatted(service.name(), names, node.workload().object().displayName()))
         .severity(stops ? ERROR : WARNING)
@@ -189,12 +189,12 @@ public final class ServiceLinkEnv implements LintRule {
   private static boolean preventsStart(
       KafkaNode node, Service service, List<String> injectedNames) {
     if (node.image().isConfluent()) {
-      return service.name().equals(NAME)
+      return service.name().equals(KAFKA_SERVICE_NAME)
           && injectedNames.contains("KAFKA_PORT")
-          && node.environment().lacks("KAFKA_PORT");
+          && node.environment().isDefinitelyUnset("KAFKA_PORT");
     }
     return node.image().isApache()
-        && node.effective().complete()
-        && node.effective().all().stream().noneMatch(NodeOption::isExplicit);
+        && node.effectiveConfig().isComplete()
+        && node.effectiveConfig().allProperties().stream().noneMatch(NodeProperty::isExplicit);
   }
 }

@@ -30,7 +30,7 @@ public final class WrongArchitecture implements LintRule {
 
   private static void check(
       Workload workload, Container container, Set<String> architectures, Reporter reporter) {
-    Set<String> there = Architectures.of(container.image());
+    Set<String> there = ImageArchitectures.of(container.image());
     for (String one : architectures) {
       if (!there.isEmpty() && !there.contains(one)) {
         Reporter.FindingBuilder report = reporter
@@ -64,17 +64,17 @@ public final class WrongArchitecture implements LintRule {
   private static Set<String> requiredArchitectures(LintContext context, Workload workload) {
     NodeRequirements required = NodeRequirements.of(workload);
     Set<String> needed = new TreeSet<>(required
-        .values(NodeRequirements.ARCHITECTURE)
+        .allowedValues(NodeRequirements.ARCHITECTURE_LABEL)
         .filter(only -> only.size() == 1)
         .orElse(Set.of()));
     boolean areNodesKnown = workload.podSpec().textAt("nodeName").isEmpty()
-        && Set.of(NodeRequirements.ARCHITECTURE, NodeRequirements.OPERATING_SYSTEM)
+        && Set.of(NodeRequirements.ARCHITECTURE_LABEL, NodeRequirements.OPERATING_SYSTEM_LABEL)
             .containsAll(required.labels());
     if (areNodesKnown) {
       for (KubernetesNode node : context.schedulableNodes().orElse(List.of())) {
         node.architecture()
             .filter(one -> required
-                .firstUnmet(label -> label.equals(NodeRequirements.ARCHITECTURE)
+                .firstUnmet(label -> label.equals(NodeRequirements.ARCHITECTURE_LABEL)
                     ? Optional.of(one)
                     : Optional.empty())
                 .isEmpty())

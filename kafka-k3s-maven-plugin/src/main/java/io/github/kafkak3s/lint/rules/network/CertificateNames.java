@@ -7,10 +7,10 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.List;
 import java.util.Locale;
@@ -22,12 +22,12 @@ import java.util.stream.Stream;
  * Also reports issuers that cannot issue certificates for the required host names.
  */
 public final class CertificateNames implements LintRule {
-  private static final String HOST_CHECK = "ssl.endpoint.identification.algorithm";
+  private static final String HOSTNAME_VERIFICATION_PROPERTY = "ssl.endpoint.identification.algorithm";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (KafkaNode node : bundle.nodes()) {
-      List<K8sObject> certificates = NodeCertificates.of(bundle, node);
+      List<K8sObject> certificates = NodeCertificates.findServerCertificates(bundle, node);
       if (node.index() == 0) {
         certificates.forEach(each -> UnsuitableIssuer.check(each, node, bundle, reporter));
       }
@@ -35,7 +35,7 @@ public final class CertificateNames implements LintRule {
         continue;
       }
       tlsHostNamesOf(node)
-          .filter(host -> certificates.stream().noneMatch(each -> covers(each, host)))
+          .filter(host -> certificates.stream().noneMatch(each -> coversHost(each, host)))
           .findFirst()
           .ifPresent(host -> reporter
               .at(
@@ -49,13 +49,13 @@ public final class CertificateNames implements LintRule {
               .consequence(
                   "the TLS handshake fails: No subject alternative DNS name matching %s found"
                       .formatted(host))
-              .help((HostForm.isAddress(host)
+              .help((HostSyntax.isIpAddress(host)
                       ? "add %s to spec.ipAddresses"
                       : "add %s to spec.dnsNames, or a wildcard for its first label")
                   .formatted(host))
               .related(
-                  node.declared().withDefaults("advertised.listeners").isPresent()
-                      ? node.advertisedPlace()
+                  node.declaredConfig().findOrDefault("advertised.listeners").isPresent()
+                      ? node.advertisedListenersPlace()
                       : node.workload().object().place(),
                   "the listener"));
     }
@@ -63,7 +63,7 @@ public final class CertificateNames implements LintRule {
 
   private static boolean isHostnameCheckDisabled(KafkaNode node) {
     Optional<String> algorithm =
-        node.declared().findExplicit(HOST_CHECK).flatMap(NodeOption::value);
+        node.declaredConfig().findExplicit(HOSTNAME_VERIFICATION_PROPERTY).flatMap(NodeProperty::value);
     return algorithm.filter(String::isBlank).isPresent();
   }
 
@@ -72,7 +72,7 @@ public final class CertificateNames implements LintRule {
     List<NodeListener> encrypted =
         node.listeners().stream().filter(NodeListener::isEncrypted).toList();
     Stream<String> advertised = encrypted.stream()
-        .flatMap(listener -> listener.advertised().stream())
+        .flatMap(listener -> listener.advertisedAddress().stream())
         .map(ListenerAddress::host);
     boolean isVoter = encrypted.stream().anyMatch(NodeListener::isController);
     Stream<String> voters = node.voterList().stream()
@@ -81,24 +81,24 @@ public final class CertificateNames implements LintRule {
     return Stream.concat(advertised, voters)
         .map(host -> host.toLowerCase(Locale.ROOT))
         .filter(host -> !host.isEmpty()
-            && HostForm.of(host) != HostForm.WILDCARD
-            && HostForm.of(host) != HostForm.LOOPBACK);
+            && HostSyntax.classify(host) != HostSyntax.WILDCARD
+            && HostSyntax.classify(host) != HostSyntax.LOOPBACK);
   }
 
-  private static boolean covers(K8sObject certificate, String host) {
-    String field = HostForm.isAddress(host) ? "ipAddresses" : "dnsNames";
+  private static boolean coversHost(K8sObject certificate, String host) {
+    String field = HostSyntax.isIpAddress(host) ? "ipAddresses" : "dnsNames";
     return certificate.node().at("spec", "literalSubject") != null
         || certificate.node().at("spec", "otherNames") != null
         || certificate.node().itemsAt("spec", field).stream()
             .anyMatch(item -> item instanceof YamlScalar name
-                && matches(name.text().toLowerCase(Locale.ROOT), host));
+                && dnsNameMatchesHost(name.text().toLowerCase(Locale.ROOT), host));
   }
 
   /**
    * Returns whether a DNS name in a certificate matches a host. A wildcard matches exactly the
    * first label (RFC 6125, section 6.4.3).
    */
-  private static boolean matches(String name, String host) {
+  private static boolean dnsNameMatchesHost(String name, String host) {
     String bare = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
     int dot = bare.indexOf('.');
     return name.equals(bare)
@@ -113,7 +113,7 @@ public final class CertificateNames implements LintRule {
     return UnresolvableAdvertisedHost.hasPeers(bundle, node)
         && node.listeners().stream()
             .filter(listener -> listener.isEncrypted() && node.isInterBrokerListener(listener))
-            .flatMap(listener -> listener.advertised().stream())
+            .flatMap(listener -> listener.advertisedAddress().stream())
             .anyMatch(address -> address.host().equalsIgnoreCase(host));
   }
 }

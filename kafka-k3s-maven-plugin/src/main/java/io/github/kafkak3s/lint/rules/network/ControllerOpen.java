@@ -5,8 +5,8 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.PolicyView;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.NetworkPolicyEvaluator;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.objects.NetworkPolicy;
@@ -23,22 +23,22 @@ import java.util.List;
 public final class ControllerOpen implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (!reporter.hasAll("NetworkPolicy")
-        || new PolicyView(reporter.bundle()).hasThirdPartyPolicies()) {
+    if (!reporter.hasAllObjectsOfKind("NetworkPolicy")
+        || new NetworkPolicyEvaluator(reporter.bundle()).hasThirdPartyPolicies()) {
       return;
     }
     List<NetworkPolicy> policies = reporter.bundle().policiesOf(node.workload()).stream()
         .filter(NetworkPolicy::limitsIngress)
         .toList();
     for (NodeListener listener : node.listeners()) {
-      int port = listener.bind().port();
+      int port = listener.bindAddress().port();
       boolean isOpen = policies.isEmpty()
           || policies.stream()
               .flatMap(policy -> policy.object().node().itemsAt("spec", "ingress").stream())
-              .anyMatch(rule -> allowsAll(rule, node.workload(), port));
+              .anyMatch(rule -> allowsAllPodsOnPort(rule, node.workload(), port));
       if (isOpen
           && listener.isController()
-          && !HostForm.isLoopback(listener.bind().host())) {
+          && !HostSyntax.isLoopback(listener.bindAddress().host())) {
         reporter
             .at(
                 findPortLocation(reporter.bundle(), node, port),
@@ -55,7 +55,7 @@ public final class ControllerOpen implements TemplateRule {
    * Returns whether a NetworkPolicy ingress rule allows all pods to reach a port. Returns false for
    * port ranges, which are not evaluated.
    */
-  private static boolean allowsAll(YamlNode rule, Workload workload, int port) {
+  private static boolean allowsAllPodsOnPort(YamlNode rule, Workload workload, int port) {
     List<YamlNode> ports = rule.itemsAt("ports");
     boolean isOfPort = ports.isEmpty()
         || ports.stream()
@@ -64,10 +64,10 @@ public final class ControllerOpen implements TemplateRule {
                 each -> Ports.resolve(workload, each).filter(n -> n == port).isPresent());
     return isOfPort
         && (rule.itemsAt("from").isEmpty()
-            || rule.itemsAt("from").stream().anyMatch(ControllerOpen::isAnyPeer));
+            || rule.itemsAt("from").stream().anyMatch(ControllerOpen::matchesAllPeers));
   }
 
-  private static boolean isAnyPeer(YamlNode peer) {
+  private static boolean matchesAllPeers(YamlNode peer) {
     boolean isAnyNamespace = Selector.of(peer.at("namespaceSelector")).isEmpty()
         && peer.at("namespaceSelector") != null
         && Selector.of(peer.at("podSelector")).isEmpty();

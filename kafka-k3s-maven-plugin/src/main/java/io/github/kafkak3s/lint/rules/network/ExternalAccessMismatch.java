@@ -13,7 +13,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ExternalAccess;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.Route;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * request, clients connect to the advertised address.
  */
 public final class ExternalAccessMismatch implements LintRule {
-  private static final String CONNECT =
+  private static final String CLIENTS_CONNECT_CONSEQUENCE =
       "external clients connect to that address after the bootstrap request";
 
   @Override
@@ -41,13 +41,13 @@ public final class ExternalAccessMismatch implements LintRule {
         List<ExternalAccess> accesses = findClientAccesses(bundle, routes, node);
         boolean isReported = false;
         for (ExternalAccess access : accesses) {
-          if (isForwarded(cluster, node, access, accesses)) {
+          if (isForwardedFromLocalhost(cluster, node, access, accesses)) {
             forwarded
                 .computeIfAbsent(
                     access.listener().name(), name -> new ForwardedListener(node, new TreeSet<>()))
-                .add(access);
+                .addPortsOf(access);
           } else if (!isReported && !mayWorkForExternalClients(bundle, node, access, accesses)) {
-            report(bundle, node, access, reporter);
+            reportUnusableAdvertisedAddress(bundle, node, access, reporter);
             isReported = true;
           }
         }
@@ -55,16 +55,16 @@ public final class ExternalAccessMismatch implements LintRule {
           checkAdvertisedAddress(bundle, routes, node, listener, reporter);
         }
       }
-      forwarded.forEach((listener, each) -> report(bundle, listener, each, reporter));
+      forwarded.forEach((listener, each) -> reportForwardedListener(bundle, listener, each, reporter));
     }
-    for (KafkaNode node : bundle.firstNodes()) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
       for (ExternalAccess route : ExternalAccess.httpRoutesTo(bundle, routes, node)) {
         reportHttpRoute(node, route, reporter);
       }
       for (ExternalAccess access : findClientAccesses(bundle, routes, node)) {
-        if (access.object().is("IngressRouteTCP")) {
+        if (access.object().hasKind("IngressRouteTCP")) {
           checkTraefikRoute(access, reporter);
-          TraefikHosts.check(access.object(), routes, reporter);
+          TraefikHostCheck.check(access.object(), routes, reporter);
         }
       }
     }
@@ -77,8 +77,8 @@ public final class ExternalAccessMismatch implements LintRule {
    * @param ports the ports that must be forwarded from the client's computer
    */
   private record ForwardedListener(KafkaNode firstBroker, SortedSet<Integer> ports) {
-    void add(ExternalAccess access) {
-      ports.add(access.listener().advertised().orElseThrow().port());
+    void addPortsOf(ExternalAccess access) {
+      ports.add(access.listener().advertisedAddress().orElseThrow().port());
       if (access.port() > 0) {
         ports.add(access.port());
       }
@@ -89,7 +89,7 @@ public final class ExternalAccessMismatch implements LintRule {
    * Returns whether a listener is reachable through ports forwarded from localhost, as with k3d and
    * kind.
    */
-  private static boolean isForwarded(
+  private static boolean isForwardedFromLocalhost(
       KafkaCluster cluster, KafkaNode node, ExternalAccess access, List<ExternalAccess> accesses) {
     NodeListener listener = access.listener();
     return listener.isAdvertisedAsLocalhost()
@@ -97,14 +97,14 @@ public final class ExternalAccessMismatch implements LintRule {
         && accesses.stream()
             .filter(each -> each.listener().equals(listener))
             .anyMatch(each -> each.port() == 0
-                || each.port() == listener.advertised().orElseThrow().port());
+                || each.port() == listener.advertisedAddress().orElseThrow().port());
   }
 
-  private static void report(
+  private static void reportForwardedListener(
       ManifestModel bundle, String listener, ForwardedListener forwarded, Reporter reporter) {
     reporter
         .at(
-            forwarded.firstBroker.advertisedPlace(),
+            forwarded.firstBroker.advertisedListenersPlace(),
             "the listener %s is advertised as localhost: only clients on a computer that forwards %s can connect"
                 .formatted(listener, formatPorts(forwarded.ports)))
         .severity(INFO)
@@ -144,14 +144,14 @@ public final class ExternalAccessMismatch implements LintRule {
     boolean isHostless = !node.workload().isOnHostNetwork()
         && all.stream()
             .map(ExternalAccess::listener)
-            .allMatch(each -> node.mayBeInterNodeListener(each) || node.advertisesOwnName(each));
+            .allMatch(each -> node.mayBeInterNodeListener(each) || node.advertisesPodHostName(each));
     return all.stream()
         .filter(each -> !each.listener().isController())
         .filter(each -> each.type() != ExternalAccess.Type.HOST
             || isHostless && !node.mayBeInterNodeListener(each.listener()))
         // Skip an Ingress without ssl-passthrough, because the behaviour of its controller is then
         // unknown.
-        .filter(each -> !each.object().is("Ingress") || each.port() > 0)
+        .filter(each -> !each.object().hasKind("Ingress") || each.port() > 0)
         .toList();
   }
 
@@ -220,27 +220,27 @@ public final class ExternalAccessMismatch implements LintRule {
     List<ExternalAccess> accesses = ExternalAccess.findPathsTo(bundle, routes, node).stream()
         .filter(each -> each.listener().equals(listener))
         .toList();
-    ListenerAddress address = listener.advertised().orElse(null);
+    ListenerAddress address = listener.advertisedAddress().orElse(null);
     if (address == null
         || listener.isController()
         || accesses.stream().noneMatch(each -> each.type() != ExternalAccess.Type.HOST)
-        || !bundle.set().hasAll("Service")
-        || node.advertisesOwnName(listener)
+        || !bundle.set().hasAllObjectsOfKind("Service")
+        || node.advertisesPodHostName(listener)
         || listener.isAdvertisedAsLocalhost()
         || bundle.dns().resolve(address.host(), node.namespace()).isClusterInternal()
         || address.host().isEmpty() && node.mayBeInterNodeListener(listener)
-        || isOpenedByProxy(bundle, address.port())) {
+        || mayBeExposedThroughProxy(bundle, address.port())) {
       return;
     }
     ExternalAccess access = accesses.get(0);
     if (accesses.stream().anyMatch(each -> mayExposePort(each, address.port()))) {
-      if (reporter.hasAll(access.object().kind()) && isUnrouted(routes, accesses, address.host())) {
+      if (reporter.hasAllObjectsOfKind(access.object().kind()) && lacksRouteForHost(routes, accesses, address.host())) {
         reporter
             .at(
-                node.advertisedPlace(),
+                node.advertisedListenersPlace(),
                 "the listener %s of %s is advertised as %s, but no route matches that host name"
                     .formatted(listener.name(), node.podName(), address.host()))
-            .consequence(CONNECT + ", and reach no broker")
+            .consequence(CLIENTS_CONNECT_CONSEQUENCE + ", and reach no broker")
             .help("route that name to this broker, or advertise the host name of its route")
             .related(access.place(), "the external access")
             .about(listener.name());
@@ -250,11 +250,11 @@ public final class ExternalAccessMismatch implements LintRule {
     // If the advertised port looks deliberately chosen, a router or load balancer outside these
     // manifests may forward it, so the finding is only a warning.
     boolean isChosen = access.type() == ExternalAccess.Type.NODE_PORT
-        && (address.port() != listener.bind().port()
+        && (address.port() != listener.bindAddress().port()
             || address.host().endsWith(".docker.internal"));
     reporter
         .at(
-            node.advertisedPlace(),
+            node.advertisedListenersPlace(),
             "the listener %s of %s is advertised with port %s, but %s opens port %s"
                 .formatted(
                     listener.name(),
@@ -278,13 +278,13 @@ public final class ExternalAccessMismatch implements LintRule {
    * Returns whether no proxy route matches the given host name. Proxies route by this name, which
    * clients send as the TLS server name (SNI).
    */
-  private static boolean isUnrouted(
+  private static boolean lacksRouteForHost(
       List<Route> routes, List<ExternalAccess> accesses, String host) {
     return host.matches("[a-z0-9.-]*[a-z]")
         && accesses.stream().allMatch(each -> each.type() == ExternalAccess.Type.ROUTE)
         && routes.stream()
             .filter(route -> !route.isHttp())
-            .map(Route::serverNames)
+            .map(Route::sniHostNames)
             .noneMatch(names -> names.isEmpty() || names.contains(host));
   }
 
@@ -295,14 +295,14 @@ public final class ExternalAccessMismatch implements LintRule {
   private static boolean mayExposePort(ExternalAccess access, int port) {
     return access.port() == 0
         || access.port() == port
-        || access.object().is("Service") && NodePortRange.isInRange(port);
+        || access.object().hasKind("Service") && NodePortRange.isInNodePortRange(port);
   }
 
   /**
    * Returns whether an external Service exposes the port for pods that do not run Kafka. Those pods
    * may proxy the connections to Kafka.
    */
-  private static boolean isOpenedByProxy(ManifestModel bundle, int port) {
+  private static boolean mayBeExposedThroughProxy(ManifestModel bundle, int port) {
     return bundle.services().stream()
         .filter(service ->
             service.isExternal() && bundle.kafkaWorkloads().stream().noneMatch(service::selects))
@@ -328,7 +328,7 @@ public final class ExternalAccessMismatch implements LintRule {
    */
   private static boolean mayWorkForExternalClients(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
-    if (node.advertisesOwnName(listener)) {
+    if (node.advertisesPodHostName(listener)) {
       // The pod's own host name is usable from outside only with hostNetwork, which gives the pod
       // the host name of its Kubernetes node.
       return node.workload().isOnHostNetwork();
@@ -336,7 +336,7 @@ public final class ExternalAccessMismatch implements LintRule {
     if (isPodIp(node, listener) || isUnadvertised(node, listener)) {
       return false;
     }
-    String host = listener.advertised().map(ListenerAddress::host).orElse("");
+    String host = listener.advertisedAddress().map(ListenerAddress::host).orElse("");
     ResolvedHost target = bundle.dns().resolve(host, node.namespace());
     return target.kind() == ResolvedHost.Kind.LOOPBACK
         ? UnresolvableAdvertisedHost.hasPeers(bundle, node) && node.mayBeInterNodeListener(listener)
@@ -352,47 +352,47 @@ public final class ExternalAccessMismatch implements LintRule {
    * listener is excluded, because Kafka exits if it is missing and KK5012 reports that case.
    */
   private static boolean isUnadvertised(KafkaNode node, NodeListener listener) {
-    return listener.advertised().isEmpty()
+    return listener.advertisedAddress().isEmpty()
         && !node.mayBeInterNodeListener(listener)
-        && node.declared().complete()
-        && node.declared()
+        && node.declaredConfig().isComplete()
+        && node.declaredConfig()
             .findExplicit("advertised.listeners")
-            .filter(option -> option.value().isPresent() && !option.addresses().isEmpty())
+            .filter(option -> option.value().isPresent() && !option.parseListenerAddresses().isEmpty())
             .isPresent();
   }
 
-  private static void report(
+  private static void reportUnusableAdvertisedAddress(
       ManifestModel bundle, KafkaNode node, ExternalAccess access, Reporter reporter) {
     NodeListener listener = access.listener();
-    ListenerAddress address = listener.advertised().orElse(listener.bind());
+    ListenerAddress address = listener.advertisedAddress().orElse(listener.bindAddress());
     // In a generated bundle, the address shows whether kafka.yaml exposes the listener, because an
     // unexposed listener is advertised with the pod's own name and port.
     boolean isExposed = bundle.context().isGenerated()
-        ? address.port() != listener.bind().port()
+        ? address.port() != listener.bindAddress().port()
             || !bundle.dns().resolve(address.host(), "").refersTo(node.workload())
         : address.host().isEmpty() && !node.mayBeInterNodeListener(listener);
     String fault = address.host().isEmpty()
         ? "advertised without a host, and so by the name of the pod"
         : "advertised as " + address.host() + ":" + address.port();
-    boolean mayWork = HostForm.isLoopback(address.host());
+    boolean mayWork = HostSyntax.isLoopback(address.host());
     String consequence = mayWork
-        ? CONNECT + ": it works only if their own machine forwards the port, as k3d and kind can"
-        : CONNECT + ", and cannot resolve it";
+        ? CLIENTS_CONNECT_CONSEQUENCE + ": it works only if their own machine forwards the port, as k3d and kind can"
+        : CLIENTS_CONNECT_CONSEQUENCE + ", and cannot resolve it";
     if (isUnadvertised(node, listener)) {
       fault = "not in advertised.listeners";
       consequence = "the metadata that external clients get lists no broker";
     } else if (isPodIp(node, listener)) {
       fault = "advertised by the IP address of the pod";
-      consequence = CONNECT + ", and reach no broker";
+      consequence = CLIENTS_CONNECT_CONSEQUENCE + ", and reach no broker";
       // The address may still work, because some clouds make pod IP addresses reachable from
       // outside the cluster.
-      mayWork = address.port() == listener.bind().port()
+      mayWork = address.port() == listener.bindAddress().port()
           && (access.type() != ExternalAccess.Type.NODE_PORT
               || node.mayBeInterNodeListener(listener));
     }
     reporter
         .at(
-            node.advertisedPlace(),
+            node.advertisedListenersPlace(),
             "%s exposes the listener %s of %s, which is %s"
                 .formatted(access.object().displayName(), listener.name(), node.podName(), fault))
         .severity(mayWork ? WARNING : ERROR)

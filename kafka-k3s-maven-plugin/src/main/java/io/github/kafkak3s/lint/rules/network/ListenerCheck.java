@@ -5,11 +5,11 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.lint.Reporter;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.JvmPort;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,10 +21,10 @@ import java.util.Set;
 record ListenerCheck(KafkaNode node, Reporter reporter) {
   private static final String LISTENERS = "listeners";
   private static final String ADVERTISED = "advertised.listeners";
-  private static final String MAP = "listener.security.protocol.map";
-  private static final String CONTROLLERS = "controller.listener.names";
-  private static final String INTER_BROKER = "inter.broker.listener.name";
-  private static final String PROTOCOL = "security.inter.broker.protocol";
+  private static final String PROTOCOL_MAP = "listener.security.protocol.map";
+  private static final String CONTROLLER_LISTENER_NAMES = "controller.listener.names";
+  private static final String INTER_BROKER_LISTENER_NAME = "inter.broker.listener.name";
+  private static final String INTER_BROKER_PROTOCOL = "security.inter.broker.protocol";
 
   void check() {
     checkPorts();
@@ -47,11 +47,11 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
               locationOfProperty(LISTENERS),
               "two listeners are named " + listener.name(),
               "give them different names");
-        } else if (shareSocket(other.bind(), listener.bind())) {
+        } else if (haveConflictingPorts(other.bindAddress(), listener.bindAddress())) {
           report(
               locationOfProperty(LISTENERS),
               "the listeners %s and %s both use port %s"
-                  .formatted(other.name(), listener.name(), listener.bind().port()),
+                  .formatted(other.name(), listener.name(), listener.bindAddress().port()),
               "set a different port for each listener");
         }
       }
@@ -63,16 +63,16 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
    * Returns whether two listeners conflict. Listeners may share a port only if one has an IPv4
    * address and the other an IPv6 address (KIP-797).
    */
-  private static boolean shareSocket(ListenerAddress one, ListenerAddress other) {
-    boolean areSeparate = HostForm.isAddress(one.host())
-        && HostForm.isAddress(other.host())
+  private static boolean haveConflictingPorts(ListenerAddress one, ListenerAddress other) {
+    boolean areSeparate = HostSyntax.isIpAddress(one.host())
+        && HostSyntax.isIpAddress(other.host())
         && (one.host().indexOf(':') < 0) != (other.host().indexOf(':') < 0);
     return one.port() == other.port() && one.port() != 0 && !areSeparate;
   }
 
   private void checkJvmPorts() {
     List<JvmPort> before = new ArrayList<>();
-    for (JvmPort port : JvmPort.of(node)) {
+    for (JvmPort port : JvmPort.findAllIn(node)) {
       Optional<NodeListener> listener = node.listenerAt(port.number());
       if (listener.isPresent()) {
         reportPortConflict(port, "the listener " + listener.get().name());
@@ -103,28 +103,28 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
         report(
             locationOfProperty(LISTENERS),
             "%s is only a broker, but listens on %s, which is in %s"
-                .formatted(node.podName(), listener.name(), CONTROLLERS),
+                .formatted(node.podName(), listener.name(), CONTROLLER_LISTENER_NAMES),
             "remove the listener, or add controller to process.roles");
       } else if (!listener.isController()
           && !node.isBroker()
-          && node.declared().findExplicit(CONTROLLERS).isPresent()
-          && node.declared().list(CONTROLLERS).isPresent()) {
+          && node.declaredConfig().findExplicit(CONTROLLER_LISTENER_NAMES).isPresent()
+          && node.declaredConfig().listValue(CONTROLLER_LISTENER_NAMES).isPresent()) {
         report(
             locationOfProperty(LISTENERS),
             "%s is only a controller, but listens on %s, which is not in %s"
-                .formatted(node.podName(), listener.name(), CONTROLLERS),
+                .formatted(node.podName(), listener.name(), CONTROLLER_LISTENER_NAMES),
             "remove the listener, or add it to controller.listener.names");
       }
     }
   }
 
   private void checkProtocolMap() {
-    Optional<NodeOption> written = node.declared().findExplicit(MAP);
-    Optional<List<String>> pairs = node.declared().list(MAP);
+    Optional<NodeProperty> written = node.declaredConfig().findExplicit(PROTOCOL_MAP);
+    Optional<List<String>> pairs = node.declaredConfig().listValue(PROTOCOL_MAP);
     // Without a protocol map, this check needs controller.listener.names, so skip it if that
     // property is missing. KK4009 reports that case.
     boolean isKnown = written.isPresent()
-        || node.declared().lacks(MAP)
+        || node.declaredConfig().isDefinitelyUnset(PROTOCOL_MAP)
             && node.image() != KafkaImage.BITNAMI
             && (!node.isController() || !controllerListenerNames().isEmpty());
     if (!isKnown || pairs.isEmpty()) {
@@ -137,9 +137,9 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
           && pair.indexOf(':') > 0
           && SecurityProtocol.findByName(protocol).isEmpty()) {
         report(
-            locationOfProperty(MAP),
+            locationOfProperty(PROTOCOL_MAP),
             "%s contains %s, but %s is not a security protocol"
-                .formatted(MAP, pair.trim(), protocol),
+                .formatted(PROTOCOL_MAP, pair.trim(), protocol),
             "use PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL after the colon");
         return;
       }
@@ -165,12 +165,12 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     if (!names.isEmpty()) {
       String name = names.get(0);
       report(
-          locationOfProperty(written.isPresent() ? MAP : LISTENERS),
+          locationOfProperty(written.isPresent() ? PROTOCOL_MAP : LISTENERS),
           written.isPresent()
-              ? "%s has no protocol for the listener %s".formatted(MAP, name)
+              ? "%s has no protocol for the listener %s".formatted(PROTOCOL_MAP, name)
               : "the listener name %s is not a security protocol, and %s is not set"
-                  .formatted(name, MAP),
-          "add %s:PLAINTEXT, or another protocol, to %s".formatted(name, MAP));
+                  .formatted(name, PROTOCOL_MAP),
+          "add %s:PLAINTEXT, or another protocol, to %s".formatted(name, PROTOCOL_MAP));
     }
   }
 
@@ -188,30 +188,30 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   }
 
   private void checkInterBrokerListener() {
-    Optional<NodeOption> written = node.declared().findExplicit(INTER_BROKER);
-    Optional<NodeOption> protocol = node.declared().findExplicit(PROTOCOL);
+    Optional<NodeProperty> written = node.declaredConfig().findExplicit(INTER_BROKER_LISTENER_NAME);
+    Optional<NodeProperty> protocol = node.declaredConfig().findExplicit(INTER_BROKER_PROTOCOL);
     if (written.isPresent() && protocol.isPresent()) {
       report(
-          locationOfProperty(PROTOCOL),
-          "%s and %s are both set".formatted(INTER_BROKER, PROTOCOL),
-          "remove " + PROTOCOL);
+          locationOfProperty(INTER_BROKER_PROTOCOL),
+          "%s and %s are both set".formatted(INTER_BROKER_LISTENER_NAME, INTER_BROKER_PROTOCOL),
+          "remove " + INTER_BROKER_PROTOCOL);
       return;
     }
     boolean isKnown =
-        written.isPresent() || node.declared().complete() && node.image() != KafkaImage.BITNAMI;
-    Optional<String> value = node.declared().value(INTER_BROKER);
+        written.isPresent() || node.declaredConfig().isComplete() && node.image() != KafkaImage.BITNAMI;
+    Optional<String> value = node.declaredConfig().value(INTER_BROKER_LISTENER_NAME);
     if (value.isEmpty() && written.isEmpty()) {
-      value = node.declared().value(PROTOCOL);
+      value = node.declaredConfig().value(INTER_BROKER_PROTOCOL);
     }
     if (!isKnown || value.isEmpty()) {
       return;
     }
     String name = toUpperCase(value.get().trim());
     Place place = locationOfProperty(
-        written.isPresent() ? INTER_BROKER : protocol.isPresent() ? PROTOCOL : LISTENERS);
+        written.isPresent() ? INTER_BROKER_LISTENER_NAME : protocol.isPresent() ? INTER_BROKER_PROTOCOL : LISTENERS);
     String setting = written.isPresent()
-        ? "%s is %s".formatted(INTER_BROKER, name)
-        : "%s is not set and defaults to %s".formatted(INTER_BROKER, name);
+        ? "%s is %s".formatted(INTER_BROKER_LISTENER_NAME, name)
+        : "%s is not set and defaults to %s".formatted(INTER_BROKER_LISTENER_NAME, name);
     List<String> usable = new ArrayList<>();
     for (NodeListener listener : node.listeners()) {
       if (!listener.isController()) {
@@ -223,14 +223,14 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
       report(
           place,
           "%s, which is the controllers' listener".formatted(setting),
-          "set %s to a listener of the brokers".formatted(INTER_BROKER));
+          "set %s to a listener of the brokers".formatted(INTER_BROKER_LISTENER_NAME));
     } else if (!usable.contains(name)) {
       report(
           place,
           "%s, but the listeners of %s are %s"
               .formatted(setting, node.podName(), String.join(", ", usable)),
-          "set %s to one of them".formatted(INTER_BROKER));
-    } else if (node.declared().findExplicit(ADVERTISED).isPresent()
+          "set %s to one of them".formatted(INTER_BROKER_LISTENER_NAME));
+    } else if (node.declaredConfig().findExplicit(ADVERTISED).isPresent()
         && !advertised.isEmpty()
         && !advertised.contains(name)) {
       report(
@@ -249,15 +249,15 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     for (NodeListener listener : node.listeners()) {
       String option = "sasl.mechanism.%s.protocol"
           .formatted(listener.isController() ? "controller" : "inter.broker");
-      Optional<String> mechanism = node.declared().value(option).map(String::trim);
+      Optional<String> mechanism = node.declaredConfig().value(option).map(String::trim);
       boolean isWrong = node.isInterNodeListener(listener)
           && listener.isSasl()
           && node.image() != KafkaImage.BITNAMI
           && mechanism.isPresent()
-          && (!listener.isController() || node.declared().lacks(option));
-      Optional<List<String>> enabled = isWrong ? node.mechanisms(listener) : Optional.empty();
+          && (!listener.isController() || node.declaredConfig().isDefinitelyUnset(option));
+      Optional<List<String>> enabled = isWrong ? node.saslMechanisms(listener) : Optional.empty();
       if (enabled.isPresent() && !enabled.get().contains(mechanism.get())) {
-        boolean isExplicit = node.declared().findExplicit(option).isPresent();
+        boolean isExplicit = node.declaredConfig().findExplicit(option).isPresent();
         report(
             locationOfProperty(isExplicit ? option : LISTENERS),
             "%s is %s, but the listener %s of %s accepts only %s"
@@ -273,20 +273,20 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   }
 
   private List<String> controllerListenerNames() {
-    return node.declared().list(CONTROLLERS).orElse(List.of()).stream()
+    return node.declaredConfig().listValue(CONTROLLER_LISTENER_NAMES).orElse(List.of()).stream()
         .map(ListenerCheck::toUpperCase)
         .toList();
   }
 
   private List<String> listenerNamesIn(String option) {
     List<ListenerAddress> addresses =
-        node.declared().withDefaults(option).map(NodeOption::addresses).orElse(List.of());
+        node.declaredConfig().findOrDefault(option).map(NodeProperty::parseListenerAddresses).orElse(List.of());
     return addresses.stream().map(ListenerAddress::name).toList();
   }
 
   private Place locationOfProperty(String option) {
-    Optional<NodeOption> fact = node.declared().withDefaults(option);
-    return fact.isPresent() ? fact.get().keyPlace() : node.declared().placeOfAbsent();
+    Optional<NodeProperty> fact = node.declaredConfig().findOrDefault(option);
+    return fact.isPresent() ? fact.get().keyPlace() : node.declaredConfig().placeForMissingProperty();
   }
 
   private void report(Place place, String message, String help) {

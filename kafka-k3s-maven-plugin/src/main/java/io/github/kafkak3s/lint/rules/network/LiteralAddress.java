@@ -8,7 +8,7 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -31,18 +31,18 @@ public final class LiteralAddress implements LintRule {
     }
     for (KafkaNode node : bundle.nodes()) {
       for (NodeListener listener : node.listeners()) {
-        String host = listener.advertised().map(ListenerAddress::host).orElse("");
+        String host = listener.advertisedAddress().map(ListenerAddress::host).orElse("");
         if (isUnstableIpAddress(bundle, host)) {
           report(
               reporter,
-              node.advertisedPlace(),
+              node.advertisedListenersPlace(),
               "the listener %s of %s is advertised as the IP address %s"
                   .formatted(listener.name(), node.podName(), host));
         }
       }
       for (Voter voter : node.voterList()) {
         if (isUnstableIpAddress(bundle, voter.host())) {
-          Place place = node.voters().orElseThrow().option().keyPlace();
+          Place place = node.voters().orElseThrow().property().keyPlace();
           report(reporter, place, "the voter list contains the IP address " + voter.host());
           break;
         }
@@ -51,8 +51,8 @@ public final class LiteralAddress implements LintRule {
   }
 
   private static boolean isUnstableIpAddress(ManifestModel bundle, String host) {
-    HostForm form = HostForm.of(host);
-    return (form == HostForm.IPV4 || form == HostForm.IPV6) && !isStaticallyAssigned(bundle, host);
+    HostSyntax form = HostSyntax.classify(host);
+    return (form == HostSyntax.IPV4 || form == HostSyntax.IPV6) && !isStaticallyAssigned(bundle, host);
   }
 
   /**
@@ -62,7 +62,7 @@ public final class LiteralAddress implements LintRule {
    */
   private static boolean isStaticallyAssigned(ManifestModel bundle, String host) {
     for (K8sObject object : bundle.set().objects()) {
-      if (object.is("Service") || !ApiGroups.isBuiltIn(object.group())) {
+      if (object.hasKind("Service") || !ApiGroups.isBuiltIn(object.group())) {
         for (YamlScalar scalar : object.node().scalarsAt()) {
           if (List.of(SEPARATOR.split(scalar.text())).contains(host)) {
             return true;

@@ -4,8 +4,8 @@ import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.PolicyView;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.NetworkPolicyEvaluator;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
@@ -28,14 +28,14 @@ public final class NetworkPolicyBlocks implements LintRule {
     if (bundle.policies().isEmpty()) {
       return;
     }
-    PolicyView view = new PolicyView(bundle);
+    NetworkPolicyEvaluator view = new NetworkPolicyEvaluator(bundle);
     for (KafkaCluster cluster : bundle.clusters()) {
       checkPeerTraffic(view, cluster, reporter);
     }
-    for (KafkaNode node : bundle.firstNodes()) {
-      Optional<PolicyView.Block> block = view.findDnsBlock(node.workload());
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
+      Optional<NetworkPolicyEvaluator.PolicyDenial> block = view.findDnsDenial(node.workload());
       Optional<String> needed =
-          block.isPresent() ? PodDns.requiredClusterHost(bundle, node) : Optional.empty();
+          block.isPresent() ? PodDns.findHostRequiringClusterDns(bundle, node) : Optional.empty();
       if (needed.isPresent()) {
         reportBlockedDns(
                 reporter,
@@ -47,8 +47,8 @@ public final class NetworkPolicyBlocks implements LintRule {
                     : "the broker cannot resolve its controller's name, and exits after a minute")
             .impact(Impact.CANNOT_RUN);
       }
-      if (reporter.hasAll("NetworkPolicy") && node.isBroker()) {
-        checkClientTraffic(view, node, reporter);
+      if (reporter.hasAllObjectsOfKind("NetworkPolicy") && node.isBroker()) {
+        checkClientListenersReachable(view, node, reporter);
       }
     }
     for (Workload client : bundle.workloads()) {
@@ -57,7 +57,7 @@ public final class NetworkPolicyBlocks implements LintRule {
       }
     }
     for (ScrapedPort port : ScrapedPort.all(bundle)) {
-      Optional<PolicyView.Block> block = view.findBlockForOtherPods(port.workload(), port.number());
+      Optional<NetworkPolicyEvaluator.PolicyDenial> block = view.findDenialForOtherPods(port.workload(), port.number());
       if (block.isPresent()) {
         reportBlockedScrape(block.get().policy(), port, bundle.context().isGenerated(), reporter);
       }
@@ -65,16 +65,16 @@ public final class NetworkPolicyBlocks implements LintRule {
   }
 
   /** Checks that a client workload in the bundle can reach its brokers and the cluster DNS. */
-  private static void checkClientTraffic(PolicyView view, Workload client, Reporter reporter) {
+  private static void checkClientTraffic(NetworkPolicyEvaluator view, Workload client, Reporter reporter) {
     String consequence = "the pods cannot connect to Kafka";
-    List<BootstrapUse> uses = BootstrapUse.of(view.bundle(), client);
-    for (BootstrapUse use : uses) {
-      view.findBlock(client, use.target(), use.port())
-          .ifPresent(block -> report(
+    List<BootstrapConnection> uses = BootstrapConnection.findAll(view.bundle(), client);
+    for (BootstrapConnection use : uses) {
+      view.findDenial(client, use.target(), use.port())
+          .ifPresent(block -> reportBlockedTraffic(
               reporter, block, client, use.target(), "port %s".formatted(use.port()), consequence));
     }
     if (!uses.isEmpty()) {
-      view.findDnsBlock(client)
+      view.findDnsDenial(client)
           .ifPresent(
               block -> reportBlockedDns(reporter, block, client, uses.get(0).host(), consequence));
     }
@@ -106,15 +106,15 @@ public final class NetworkPolicyBlocks implements LintRule {
    * Reports a broker listener that is blocked for all clients. The inter-broker listener may be
    * blocked as long as another listener is open.
    */
-  private static void checkClientTraffic(PolicyView view, KafkaNode node, Reporter reporter) {
+  private static void checkClientListenersReachable(NetworkPolicyEvaluator view, KafkaNode node, Reporter reporter) {
     int open = 0;
     NodeListener closed = null;
     for (NodeListener listener : node.listeners()) {
       if (isInVoterList(node, listener)) {
         return;
       }
-      if (!listener.isController() && !HostForm.isLoopback(listener.bind().host())) {
-        if (view.findBlockForOtherPods(node.workload(), listener.bind().port()).isEmpty()) {
+      if (!listener.isController() && !HostSyntax.isLoopback(listener.bindAddress().host())) {
+        if (view.findDenialForOtherPods(node.workload(), listener.bindAddress().port()).isEmpty()) {
           open++;
         } else if (closed == null || node.isInterBrokerListener(closed)) {
           closed = listener;
@@ -122,8 +122,8 @@ public final class NetworkPolicyBlocks implements LintRule {
       }
     }
     if (closed != null && (open == 0 || isExposedToClients(view.bundle(), node, closed))) {
-      NetworkPolicy policy = view.findBlockForOtherPods(
-              node.workload(), closed.bind().port())
+      NetworkPolicy policy = view.findDenialForOtherPods(
+              node.workload(), closed.bindAddress().port())
           .orElseThrow()
           .policy();
       reporter
@@ -134,7 +134,7 @@ public final class NetworkPolicyBlocks implements LintRule {
                       policy.object().displayName(),
                       closed.name(),
                       node.workload().displayName(),
-                      closed.bind().port()))
+                      closed.bindAddress().port()))
           .consequence("clients get \"connection refused\", while every probe passes")
           .help("add an ingress rule for this port, from the clients' namespaces");
     }
@@ -147,7 +147,7 @@ public final class NetworkPolicyBlocks implements LintRule {
   private static boolean isInVoterList(KafkaNode node, NodeListener listener) {
     return !listener.isController()
         && node.voterList().stream()
-            .anyMatch(voter -> voter.port() == listener.bind().port());
+            .anyMatch(voter -> voter.port() == listener.bindAddress().port());
   }
 
   /** Returns whether a listener is exposed by a Service and is not the inter-broker listener. */
@@ -159,23 +159,23 @@ public final class NetworkPolicyBlocks implements LintRule {
             .anyMatch(port -> node.listenerAt(port).equals(Optional.of(listener)));
   }
 
-  private static void checkPeerTraffic(PolicyView view, KafkaCluster cluster, Reporter reporter) {
+  private static void checkPeerTraffic(NetworkPolicyEvaluator view, KafkaCluster cluster, Reporter reporter) {
     Map<Workload, Integer> nodes = countPodsByWorkload(cluster.nodes());
     Map<Workload, Integer> brokers = countPodsByWorkload(cluster.brokers());
     Set<String> seen = new HashSet<>();
     for (KafkaNode target : cluster.nodes()) {
       for (NodeListener listener : target.listeners()) {
-        int port = listener.bind().port();
+        int port = listener.bindAddress().port();
         Map<Workload, Integer> sources = listener.isController() ? nodes : brokers;
         if (target.isInterNodeListener(listener)
             && seen.add(target.workload().object().place() + " " + port)) {
           for (Map.Entry<Workload, Integer> source : sources.entrySet()) {
             boolean isAlone = source.getKey().equals(target.workload()) && source.getValue() == 1;
-            Optional<PolicyView.Block> block = isAlone
+            Optional<NetworkPolicyEvaluator.PolicyDenial> block = isAlone
                 ? Optional.empty()
-                : view.findBlock(source.getKey(), target.workload(), port);
+                : view.findDenial(source.getKey(), target.workload(), port);
             if (block.isPresent()) {
-              report(
+              reportBlockedTraffic(
                       reporter,
                       block.get(),
                       source.getKey(),
@@ -202,9 +202,9 @@ public final class NetworkPolicyBlocks implements LintRule {
     return pods;
   }
 
-  private static Reporter.FindingBuilder report(
+  private static Reporter.FindingBuilder reportBlockedTraffic(
       Reporter reporter,
-      PolicyView.Block block,
+      NetworkPolicyEvaluator.PolicyDenial block,
       Workload source,
       Workload target,
       String traffic,
@@ -225,7 +225,7 @@ public final class NetworkPolicyBlocks implements LintRule {
 
   private static Reporter.FindingBuilder reportBlockedDns(
       Reporter reporter,
-      PolicyView.Block block,
+      NetworkPolicyEvaluator.PolicyDenial block,
       Workload workload,
       String name,
       String consequence) {

@@ -14,7 +14,7 @@ import java.util.List;
 public final class NoExternalAccess implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    if (!reporter.hasAll("Service")) {
+    if (!reporter.hasAllObjectsOfKind("Service")) {
       return;
     }
     List<Route> routes = Route.findAll(bundle);

@@ -6,7 +6,7 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.rules.security.SecretVolumes;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ public final class NodeCertificates {
    * Maps the {@code spec.subject} fields of a cert-manager Certificate to X.500 attributes, in RFC
    * 2253 order. That is the reverse of the order in which Go's {@code pkix.Name} encodes them.
    */
-  private static final List<String[]> ATTRIBUTES = List.of(
+  private static final List<String[]> X500_SUBJECT_ATTRIBUTES = List.of(
       new String[] {"postalCodes", "2.5.4.17"},
       new String[] {"streetAddresses", "STREET"},
       new String[] {"provinces", "ST"},
@@ -40,7 +40,7 @@ public final class NodeCertificates {
    * Returns the server certificates that a Kafka node mounts. Pod-specific certificates come first,
    * followed by certificates that a keystore property refers to.
    */
-  public static List<K8sObject> of(ManifestModel bundle, KafkaNode node) {
+  public static List<K8sObject> findServerCertificates(ManifestModel bundle, KafkaNode node) {
     if (bundle.set().ofKind("Certificate").isEmpty()) {
       return List.of();
     }
@@ -51,7 +51,7 @@ public final class NodeCertificates {
         .forEach(volume -> secrets.addAll(SecretVolumes.secretNamesIn(node.workload(), volume)));
     return bundle.set().ofKind("Certificate").stream()
         .filter(object -> object.group().equals("cert-manager.io"))
-        .filter(object -> K8sObject.maybeSameNamespace(object.namespace(), node.namespace()))
+        .filter(object -> K8sObject.mayBeSameNamespace(object.namespace(), node.namespace()))
         .filter(object -> secrets.contains(secretNameOf(object)))
         .filter(NodeCertificates::isServerCertificate)
         .sorted(Comparator.comparing(
@@ -62,7 +62,7 @@ public final class NodeCertificates {
 
   /** Returns the server certificates that a node's {@code ssl.keystore.*} properties refer to. */
   public static List<K8sObject> findKeyStoreCertificates(ManifestModel bundle, KafkaNode node) {
-    return of(bundle, node).stream()
+    return findServerCertificates(bundle, node).stream()
         .filter(certificate -> isKeyStoreSecret(node, secretNameOf(certificate)))
         .toList();
   }
@@ -89,9 +89,9 @@ public final class NodeCertificates {
     return node.container().mounts().stream()
         .filter(mount ->
             SecretVolumes.secretNamesIn(node.workload(), mount.volume()).contains(secret))
-        .anyMatch(mount -> node.effective().all().stream()
+        .anyMatch(mount -> node.effectiveConfig().allProperties().stream()
             .filter(fact -> fact.name().contains("ssl.keystore."))
-            .map(NodeOption::raw)
+            .map(NodeProperty::rawValue)
             .anyMatch(
                 raw -> raw.contains(mount.path() + "/") || raw.contains(":" + mount.path() + ":")));
   }
@@ -103,7 +103,7 @@ public final class NodeCertificates {
     List<String> parts = new ArrayList<>();
     addAttribute(parts, "SERIALNUMBER", certificate.textAt("spec", "subject", "serialNumber"));
     addAttribute(parts, "CN", certificate.textAt("spec", "commonName"));
-    for (String[] attribute : ATTRIBUTES) {
+    for (String[] attribute : X500_SUBJECT_ATTRIBUTES) {
       List<String> values = new ArrayList<>();
       for (YamlNode value : certificate.itemsAt("spec", "subject", attribute[0])) {
         addAttribute(values, attribute[1], value.textAt());

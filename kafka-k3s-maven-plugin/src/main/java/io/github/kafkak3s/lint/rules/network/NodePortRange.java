@@ -40,7 +40,7 @@ public final class NodePortRange implements LintRule {
         }
       }
     }
-    if (isRejected || !bundle.set().hasAll("Service")) {
+    if (isRejected || !bundle.set().hasAllObjectsOfKind("Service")) {
       return;
     }
     for (KafkaCluster cluster : bundle.clusters()) {
@@ -48,14 +48,14 @@ public final class NodePortRange implements LintRule {
       for (KafkaNode broker : cluster.brokers()) {
         List<ExternalAccess> accesses = ExternalAccess.findPathsTo(bundle, List.of(), broker);
         for (NodeListener listener : broker.listeners()) {
-          int port = listener.advertised().map(ListenerAddress::port).orElse(0);
-          if (!isInRange(port) || port == listener.bind().port()) {
+          int port = listener.advertisedAddress().map(ListenerAddress::port).orElse(0);
+          if (!isInNodePortRange(port) || port == listener.bindAddress().port()) {
             continue;
           }
           Optional<ExternalAccess> other = findAccessWithMismatchedPort(listener, port, accesses);
           // Skip listeners that are advertised as localhost, because KK5017 reports them.
           if (other.isPresent() && !listener.isAdvertisedAsLocalhost()) {
-            report(broker, other.get(), reporter);
+            reportPortMismatch(broker, other.get(), reporter);
           } else if (names.contains(listener.name()) && !opened.contains(port)) {
             reportMissingService(broker, listener, port, reporter);
           }
@@ -85,18 +85,18 @@ public final class NodePortRange implements LintRule {
   }
 
   /** Returns whether a port is in the default NodePort range of Kubernetes. */
-  static boolean isInRange(int port) {
+  static boolean isInNodePortRange(int port) {
     return port >= MIN_PORT && port <= MAX_PORT;
   }
 
-  private static void report(KafkaNode broker, ExternalAccess access, Reporter reporter) {
+  private static void reportPortMismatch(KafkaNode broker, ExternalAccess access, Reporter reporter) {
     reporter
         .at(
-            broker.advertisedPlace(),
+            broker.advertisedListenersPlace(),
             "%s advertises the node port %s for the listener %s, but %s opens the node port %s"
                 .formatted(
                     broker.podName(),
-                    access.listener().advertised().orElseThrow().port(),
+                    access.listener().advertisedAddress().orElseThrow().port(),
                     access.listener().name(),
                     access.object().displayName(),
                     access.port()))
@@ -119,7 +119,7 @@ public final class NodePortRange implements LintRule {
       Map<String, NodePortUse> usedPorts,
       Reporter reporter) {
     NodePortUse first = usedPorts.putIfAbsent(number + port.node().textAt("protocol"), portUse);
-    if (!isInRange(number)) {
+    if (!isInNodePortRange(number)) {
       reporter
           .at(
               portUse.place(),
@@ -140,7 +140,7 @@ public final class NodePortRange implements LintRule {
           .affectsKafka()
           .related(first.place(), "the first port");
     }
-    return !isInRange(number) || first != null;
+    return !isInNodePortRange(number) || first != null;
   }
 
   /**
@@ -151,7 +151,7 @@ public final class NodePortRange implements LintRule {
       KafkaNode broker, NodeListener listener, int port, Reporter reporter) {
     reporter
         .at(
-            broker.advertisedPlace(),
+            broker.advertisedListenersPlace(),
             "%s advertises the node port %s for the listener %s, but no Service opens it"
                 .formatted(broker.podName(), port, listener.name()))
         .impact(Impact.NO_EXTERNAL_ACCESS)
@@ -169,7 +169,7 @@ public final class NodePortRange implements LintRule {
       if (hasNodePort(workload, bundle)) {
         for (KafkaNode node : bundle.nodesOf(workload)) {
           for (NodeListener listener : node.listeners()) {
-            Optional<ListenerAddress> address = listener.advertised();
+            Optional<ListenerAddress> address = listener.advertisedAddress();
             if (address.isPresent() && openPorts.contains(address.get().port())) {
               names.add(listener.name());
             }

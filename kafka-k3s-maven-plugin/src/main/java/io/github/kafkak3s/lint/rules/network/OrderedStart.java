@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.network;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.Readiness;
+import io.github.kafkak3s.manifests.nodes.ReadinessAnalyzer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Probe;
 import java.util.Optional;
@@ -13,15 +13,15 @@ import java.util.Optional;
  * whose pods are not yet created.
  */
 public final class OrderedStart implements TemplateRule {
-  private static final String FIELD = "podManagementPolicy";
+  private static final String POD_MANAGEMENT_POLICY_FIELD = "podManagementPolicy";
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     K8sObject object = node.workload().object();
-    Optional<Probe> probe = Readiness.findProbeThatNeedsQuorum(node);
-    String policy = object.node().textAt("spec", FIELD);
+    Optional<Probe> probe = ReadinessAnalyzer.findProbeThatNeedsQuorum(node);
+    String policy = object.node().textAt("spec", POD_MANAGEMENT_POLICY_FIELD);
     boolean isOrdered = policy.isEmpty() || policy.equals("OrderedReady");
-    if (!object.is("StatefulSet")
+    if (!object.hasKind("StatefulSet")
         || !isOrdered
         || probe.isEmpty()
         || node.voters().isEmpty()) {
@@ -36,7 +36,7 @@ public final class OrderedStart implements TemplateRule {
     if (own > 1 && own <= voters && alone < majority) {
       reporter
           .at(
-              object.keyPlaceOf("spec", FIELD),
+              object.keyPlaceOf("spec", POD_MANAGEMENT_POLICY_FIELD),
               ("podManagementPolicy of %s is OrderedReady, but its first pod is ready only with "
                       + "%s of %s voters")
                   .formatted(object.displayName(), majority, voters))
@@ -46,7 +46,7 @@ public final class OrderedStart implements TemplateRule {
           .help("set podManagementPolicy: Parallel; in a running cluster, delete the StatefulSet "
               + "with --cascade=orphan first, since the field cannot be changed")
           .related(probe.get().place(), "this probe passes only with a quorum")
-          .related(node.voters().get().option().definitionPlace(), "the voters");
+          .related(node.voters().get().property().definitionPlace(), "the voters");
     }
   }
 }

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.network;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.Readiness;
+import io.github.kafkak3s.manifests.nodes.ReadinessAnalyzer;
 import io.github.kafkak3s.manifests.objects.Service;
 
 /**
@@ -13,7 +13,7 @@ import io.github.kafkak3s.manifests.objects.Service;
 public final class PeersNotPublished implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    Readiness.deadlockedService(node, reporter.bundle().dns())
+    ReadinessAnalyzer.findServiceCausingDeadlock(node, reporter.bundle().dns())
         .ifPresent(service -> report(reporter, service, node));
   }
 
@@ -28,7 +28,7 @@ public final class PeersNotPublished implements TemplateRule {
                     isAlone ? "pod" : "pods",
                     node.workload().displayName(),
                     isAlone ? "needs" : "need"))
-        .related(node.voters().orElseThrow().option().definitionPlace(), "the voters")
+        .related(node.voters().orElseThrow().property().definitionPlace(), "the voters")
         .consequence(
             isAlone
                 ? "the broker connects to its controller by the address in the voter list, which "

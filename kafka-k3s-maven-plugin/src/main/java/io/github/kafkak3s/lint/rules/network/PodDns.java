@@ -21,7 +21,7 @@ final class PodDns {
   private PodDns() {}
 
   /** Returns the field that makes a pod bypass the cluster DNS. */
-  static Optional<YamlNode> bypassingField(KafkaNode node) {
+  static Optional<YamlNode> findFieldBypassingClusterDns(KafkaNode node) {
     YamlMap spec = node.workload().podSpec();
     String policy = spec.textAt("dnsPolicy");
     if (spec.at("dnsConfig") != null) {
@@ -39,7 +39,7 @@ final class PodDns {
    * Returns a voter or peer host name that the node needs and that only the cluster DNS can
    * resolve.
    */
-  static Optional<String> requiredClusterHost(ManifestModel bundle, KafkaNode node) {
+  static Optional<String> findHostRequiringClusterDns(ManifestModel bundle, KafkaNode node) {
     List<String> hosts = new ArrayList<>();
     for (Voter voter : node.voterList()) {
       hosts.add(voter.host());
@@ -47,7 +47,7 @@ final class PodDns {
     for (KafkaNode peer : bundle.nodesOf(node.workload())) {
       for (NodeListener listener : peer.listeners()) {
         if (!peer.equals(node) && peer.isInterBrokerListener(listener)) {
-          hosts.add(listener.advertised().map(ListenerAddress::host).orElse(""));
+          hosts.add(listener.advertisedAddress().map(ListenerAddress::host).orElse(""));
         }
       }
     }

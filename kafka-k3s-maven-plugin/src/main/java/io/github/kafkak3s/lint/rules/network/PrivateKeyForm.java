@@ -5,8 +5,8 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NamedFiles;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.ReferencedFiles;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.start.ContainerRun;
 import java.util.ArrayList;
@@ -19,18 +19,18 @@ import java.util.Optional;
  */
 public final class PrivateKeyForm implements LintRule {
   /** Keywords that indicate that a script converts a key or creates a Java key store. */
-  private static final List<String> CONVERTERS = List.of("pkcs8", "openssl", "keytool", "pkcs12");
+  private static final List<String> KEY_CONVERSION_KEYWORDS = List.of("pkcs8", "openssl", "keytool", "pkcs12");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (KafkaNode node : bundle.firstNodes()) {
-      for (K8sObject certificate : NodeCertificates.of(bundle, node)) {
-        Optional<NodeOption> key = findPemKeyProperty(node, certificate);
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
+      for (K8sObject certificate : NodeCertificates.findServerCertificates(bundle, node)) {
+        Optional<NodeProperty> key = findPemKeyProperty(node, certificate);
         if (isPkcs1(certificate)
             && key.isPresent()
             && !mayConvertKey(node)
             && (node.reloadsCertificates()
-                || node.listeners().stream().allMatch(node::loadsStores))) {
+                || node.listeners().stream().allMatch(node::usesBuiltInSslEngineFactory))) {
           reporter
               .at(
                   certificate.keyPlaceOf("spec", "privateKey"),
@@ -51,10 +51,10 @@ public final class PrivateKeyForm implements LintRule {
   }
 
   /** Returns the property that makes a node read a certificate's private key as PEM. */
-  private static Optional<NodeOption> findPemKeyProperty(KafkaNode node, K8sObject certificate) {
-    for (NodeOption fact : node.declared().all()) {
+  private static Optional<NodeProperty> findPemKeyProperty(KafkaNode node, K8sObject certificate) {
+    for (NodeProperty fact : node.declaredConfig().allProperties()) {
       if (isPem(node, fact.name())
-          && NamedFiles.of(node.declared(), fact).stream()
+          && ReferencedFiles.pathsReferencedBy(node.declaredConfig(), fact).stream()
               .anyMatch(file -> mayComeFromCertificate(certificate, node, file))) {
         return Optional.of(fact);
       }
@@ -68,9 +68,9 @@ public final class PrivateKeyForm implements LintRule {
         : "";
     return option.endsWith("ssl.keystore.key")
         || !prefix.isEmpty()
-            && node.declared()
+            && node.declaredConfig()
                 .value(prefix + "type")
-                .or(() -> node.declared().value("ssl.keystore.type"))
+                .or(() -> node.declaredConfig().value("ssl.keystore.type"))
                 .filter(type -> type.trim().equals("PEM"))
                 .isPresent();
   }
@@ -96,6 +96,6 @@ public final class PrivateKeyForm implements LintRule {
       run.scripts().forEach(script -> texts.add(script.text().renderWithPlaceholder("")));
       run.container().commandLine().forEach(word -> texts.add(word.text()));
     }
-    return texts.stream().anyMatch(text -> CONVERTERS.stream().anyMatch(text::contains));
+    return texts.stream().anyMatch(text -> KEY_CONVERSION_KEYWORDS.stream().anyMatch(text::contains));
   }
 }

@@ -23,7 +23,7 @@ import java.util.Map;
  * @param number the port number
  */
 record ScrapedPort(String scraper, Place place, Workload workload, int number) {
-  private static final String PREFIX = "prometheus.io/";
+  private static final String ANNOTATION_PREFIX = "prometheus.io/";
 
   static List<ScrapedPort> all(ManifestModel bundle) {
     List<ScrapedPort> ports = new ArrayList<>();
@@ -47,7 +47,7 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
       for (Service service : bundle.servicesOf(workload)) {
         addAnnotatedPort(
             service.object().annotations(),
-            service.ports().stream().map(Service.Port::target).toList(),
+            service.ports().stream().map(Service.Port::targetPort).toList(),
             service.object(),
             workload,
             ports);
@@ -59,12 +59,12 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
   private static void addPodMonitorPorts(
       ManifestModel bundle, K8sObject monitor, List<ScrapedPort> ports) {
     for (Workload workload : bundle.workloads()) {
-      if (isInScope(monitor, workload.object()) && workload.isSelectedBy(selectorOf(monitor))) {
+      if (maySelectNamespaceOf(monitor, workload.object()) && workload.isSelectedBy(selectorOf(monitor))) {
         for (YamlNode endpoint : monitor.node().itemsAt("spec", "podMetricsEndpoints")) {
           String port = endpoint.textAt("port")
               + endpoint.textAt("portNumber")
               + endpoint.textAt("targetPort");
-          add(monitor.displayName() + " scrapes", monitor, workload, port, ports);
+          addResolvedPort(monitor.displayName() + " scrapes", monitor, workload, port, ports);
         }
       }
     }
@@ -73,13 +73,13 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
   private static void addServiceMonitorPorts(
       ManifestModel bundle, K8sObject monitor, List<ScrapedPort> ports) {
     for (Service service : bundle.services()) {
-      if (isInScope(monitor, service.object())
+      if (maySelectNamespaceOf(monitor, service.object())
           && selectorOf(monitor).matches(service.object().labels())) {
         for (YamlNode endpoint : monitor.node().itemsAt("spec", "endpoints")) {
           for (Workload workload : bundle.workloads()) {
             if (service.selects(workload)) {
               String by = monitor.displayName() + " scrapes";
-              add(by, monitor, workload, resolveTargetPort(service, endpoint), ports);
+              addResolvedPort(by, monitor, workload, resolveTargetPort(service, endpoint), ports);
             }
           }
         }
@@ -95,15 +95,15 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
     String name = endpoint.textAt("port");
     for (Service.Port port : service.ports()) {
       if (!name.isEmpty() && port.name().equals(name)) {
-        return port.target();
+        return port.targetPort();
       }
     }
     return name.isEmpty() ? endpoint.textAt("targetPort") : "";
   }
 
-  private static boolean isInScope(K8sObject monitor, K8sObject object) {
+  private static boolean maySelectNamespaceOf(K8sObject monitor, K8sObject object) {
     return monitor.node().at("spec", "namespaceSelector") != null
-        || K8sObject.maybeSameNamespace(monitor.namespace(), object.namespace());
+        || K8sObject.mayBeSameNamespace(monitor.namespace(), object.namespace());
   }
 
   private static Selector selectorOf(K8sObject monitor) {
@@ -121,15 +121,15 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
       K8sObject object,
       Workload workload,
       List<ScrapedPort> ports) {
-    if (annotations.getOrDefault(PREFIX + "scrape", "").equals("true")) {
+    if (annotations.getOrDefault(ANNOTATION_PREFIX + "scrape", "").equals("true")) {
       String one = declaredPorts.size() == 1 ? declaredPorts.get(0) : "";
-      String port = annotations.getOrDefault(PREFIX + "port", one);
+      String port = annotations.getOrDefault(ANNOTATION_PREFIX + "port", one);
       String by = "Prometheus scrapes by the annotations of " + object.displayName();
-      add(by, object, workload, port, ports);
+      addResolvedPort(by, object, workload, port, ports);
     }
   }
 
-  private static void add(
+  private static void addResolvedPort(
       String scraperName,
       K8sObject object,
       Workload workload,

@@ -18,7 +18,7 @@ import java.util.Map;
  * as a hostPort on every node (K3s documentation, "Networking Services").
  */
 public final class ServiceLbPortClash implements LintRule {
-  private static final String POOL = "svccontroller.k3s.cattle.io/lbpool";
+  private static final String LB_POOL_LABEL = "svccontroller.k3s.cattle.io/lbpool";
 
   /**
    * Ports that are already in use on K3s nodes (K3s documentation, "Requirements", inbound rules).
@@ -33,16 +33,16 @@ public final class ServiceLbPortClash implements LintRule {
       10250, "the kubelet");
 
   /** Annotation prefixes of load balancers other than ServiceLB. */
-  private static final List<String> OTHER_ANNOTATIONS = List.of("""
+  private static final List<String> OTHER_LOAD_BALANCER_ANNOTATIONS = List.of("""
       metallb.io/ metallb.universe.tf/ kube-vip.io/ io.cilium/ lbipam.cilium.io/ \
       service.beta.kubernetes.io/ cloud.google.com/ networking.gke.io/ \
       """.split(" "));
 
-  private static final List<String> OTHER_GROUPS = List.of("metallb.io", "cilium.io", "purelb.io");
+  private static final List<String> OTHER_LOAD_BALANCER_API_GROUPS = List.of("metallb.io", "cilium.io", "purelb.io");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    if (!isServiceLb(bundle)) {
+    if (!isServiceLbAssumed(bundle)) {
       return;
     }
     Map<String, Service> first = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ public final class ServiceLbPortClash implements LintRule {
         continue;
       }
       for (Service.Port port : service.ports()) {
-        String pool = service.object().labels().getOrDefault(POOL, "");
+        String pool = service.object().labels().getOrDefault(LB_POOL_LABEL, "");
         String protocol = protocol(port.node());
         Service other =
             first.putIfAbsent("%s/%s/%s".formatted(pool, protocol, port.port()), service);
@@ -100,9 +100,9 @@ public final class ServiceLbPortClash implements LintRule {
    * Returns whether the K3s ServiceLB is assumed to be in use, because no other load balancer is
    * declared.
    */
-  private static boolean isServiceLb(ManifestModel bundle) {
+  private static boolean isServiceLbAssumed(ManifestModel bundle) {
     for (K8sObject object : bundle.set().objects()) {
-      if (OTHER_GROUPS.contains(object.group())) {
+      if (OTHER_LOAD_BALANCER_API_GROUPS.contains(object.group())) {
         return false;
       }
     }
@@ -123,6 +123,6 @@ public final class ServiceLbPortClash implements LintRule {
         && spec.textAt("loadBalancerClass").isEmpty()
         && spec.textAt("loadBalancerIP").isEmpty()
         && service.object().annotations().keySet().stream()
-            .noneMatch(name -> OTHER_ANNOTATIONS.stream().anyMatch(name::startsWith));
+            .noneMatch(name -> OTHER_LOAD_BALANCER_ANNOTATIONS.stream().anyMatch(name::startsWith));
   }
 }

@@ -18,13 +18,13 @@ public final class ServiceLinks implements TemplateRule {
   public void check(KafkaNode node, Reporter reporter) {
     boolean readsVariables = node.image().mapsAllKafkaVariables();
     if (!readsVariables
-        || !node.isStartedByImage()
+        || !node.isStartedByImageEntrypoint()
         || node.workload().podSpec().textAt("enableServiceLinks").equals("false")) {
       return;
     }
     for (Service service : reporter.bundle().services()) {
       if (hasKafkaPrefix(service.name())
-          && K8sObject.maybeSameNamespace(service.object().namespace(), node.namespace())) {
+          && K8sObject.mayBeSameNamespace(service.object().namespace(), node.namespace())) {
         reporter
             .at(
                 node.workload().podSpecPlace(),

@@ -24,7 +24,7 @@ import java.util.Set;
  * headless Service that it names.
  */
 public final class ServiceNameMismatch implements LintRule {
-  private static final String FIELD = "serviceName";
+  private static final String SERVICE_NAME_FIELD = "serviceName";
   private static final String SET_SERVICE_NAME_HELP =
       "set serviceName to the headless Service that selects these pods; in a running cluster, delete"
           + " the StatefulSet with --cascade=orphan first";
@@ -32,17 +32,17 @@ public final class ServiceNameMismatch implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (Workload workload : bundle.kafkaWorkloads()) {
-      if (workload.object().is("StatefulSet") && bundle.set().hasAll("Service")) {
+      if (workload.object().hasKind("StatefulSet") && bundle.set().hasAllObjectsOfKind("Service")) {
         List<ResolvedHost> hosts = resolveAdvertisedAndVoterHosts(bundle, bundle.nodesOf(workload));
         for (ResolvedHost host : hosts) {
-          if (isPodName(host, workload) && check(bundle, workload, host, reporter)) {
+          if (isPodName(host, workload) && reportIfPodNameUnresolvable(bundle, workload, host, reporter)) {
             break;
           }
         }
         if (hosts.isEmpty() && lacksRequiredDnsNames(bundle, workload)) {
           reporter
               .at(
-                  workload.object().keyPlaceOf("spec", FIELD),
+                  workload.object().keyPlaceOf("spec", SERVICE_NAME_FIELD),
                   workload.displayName() + " has no serviceName, and no Service for each pod")
               .severity(WARNING)
               .consequence("the pods have no DNS names by which brokers and controllers could find"
@@ -57,7 +57,7 @@ public final class ServiceNameMismatch implements LintRule {
    * Checks that a pod's DNS name resolves through a headless Service. Returns whether a finding was
    * reported.
    */
-  private static boolean check(
+  private static boolean reportIfPodNameUnresolvable(
       ManifestModel bundle, Workload workload, ResolvedHost host, Reporter reporter) {
     String name = workload.subdomain();
     Optional<Service> service = bundle.service(workload.object().namespace(), name);
@@ -77,7 +77,7 @@ public final class ServiceNameMismatch implements LintRule {
                 : service.get().selector().isEmpty() ? used : ", which does not select its pods";
     Reporter.FindingBuilder report = reporter
         .at(
-            workload.object().keyPlaceOf("spec", FIELD),
+            workload.object().keyPlaceOf("spec", SERVICE_NAME_FIELD),
             (name.isEmpty()
                     ? shown + " has no serviceName"
                     : "serviceName of " + shown + " is " + name)
@@ -115,7 +115,7 @@ public final class ServiceNameMismatch implements LintRule {
     KafkaCluster cluster = bundle.clusterOf(bundle.nodesOf(workload).get(0)).orElseThrow();
     boolean isOfQuorum = cluster.voterList().stream()
         .map(voter -> bundle.resolve(voter.host(), cluster))
-        .anyMatch(host -> !host.resolves() && isPodName(host, workload));
+        .anyMatch(host -> !host.resolvesToServiceOrPod() && isPodName(host, workload));
     boolean isUnknown = cluster.voters().isEmpty() && !cluster.isSingleNode();
     return isOfQuorum || isUnknown
         ? Impact.CANNOT_RUN
@@ -131,8 +131,8 @@ public final class ServiceNameMismatch implements LintRule {
     List<ResolvedHost> hosts = new ArrayList<>();
     for (KafkaNode node : nodes) {
       for (NodeListener listener : node.listeners()) {
-        if (listener.advertised().isPresent()) {
-          hosts.add(bundle.dns().resolve(listener.advertised().get().host(), node.workload()));
+        if (listener.advertisedAddress().isPresent()) {
+          hosts.add(bundle.dns().resolve(listener.advertisedAddress().get().host(), node.workload()));
         }
       }
     }
@@ -164,7 +164,7 @@ public final class ServiceNameMismatch implements LintRule {
    */
   private static boolean lacksRequiredDnsNames(ManifestModel bundle, Workload workload) {
     boolean isFound = bundle.servicesOf(workload).stream()
-        .anyMatch(service -> workload.replicas() == 1 || service.selector().selectsSinglePods());
+        .anyMatch(service -> workload.replicas() == 1 || service.selector().usesPerPodLabel());
     return workload.subdomain().isEmpty()
         && bundle.nodes().size() > 1
         && !isFound

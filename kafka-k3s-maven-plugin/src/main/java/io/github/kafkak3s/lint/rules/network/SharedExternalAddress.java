@@ -21,7 +21,7 @@ public final class SharedExternalAddress implements ClusterRule {
     Map<String, KafkaNode> first = new HashMap<>();
     for (KafkaNode broker : cluster.brokers()) {
       for (NodeListener listener : broker.listeners()) {
-        ListenerAddress advertised = listener.advertised().orElse(null);
+        ListenerAddress advertised = listener.advertisedAddress().orElse(null);
         if (listener.isController() || advertised == null || advertised.host().isEmpty()) {
           continue;
         }
@@ -36,13 +36,13 @@ public final class SharedExternalAddress implements ClusterRule {
 
   private static void report(
       Reporter reporter, KafkaNode one, KafkaNode other, NodeListener listener, String address) {
-    var place = other.advertisedPlace();
+    var place = other.advertisedListenersPlace();
     var report = reporter
         .at(
             place,
             "%s and %s both advertise %s for the listener %s"
                 .formatted(one.podName(), other.podName(), address, listener.name()))
-        .host(listener.advertised().orElseThrow().host())
+        .host(listener.advertisedAddress().orElseThrow().host())
         .consequence(
             "a connection reaches either broker: requests fail with NOT_LEADER_OR_FOLLOWER if it "
                 + "is the wrong one")
@@ -54,7 +54,7 @@ public final class SharedExternalAddress implements ClusterRule {
           .consequence("followers and clients reach the wrong broker: replicas fall out of sync,"
               + " and requests fail with NOT_LEADER_OR_FOLLOWER");
     }
-    var first = one.advertisedPlace();
+    var first = one.advertisedListenersPlace();
     if (!first.equals(place)) {
       report.related(first, "the first broker");
     }

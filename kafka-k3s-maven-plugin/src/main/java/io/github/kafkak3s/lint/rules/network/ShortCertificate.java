@@ -16,32 +16,32 @@ import java.util.OptionalLong;
  * gets a new key at each renewal.
  */
 public final class ShortCertificate implements LintRule {
-  private static final long DAY = 24 * 3600;
+  private static final long SECONDS_PER_DAY = 24 * 3600;
 
   /**
    * The minimum time, in seconds, that the old certificate should stay valid after a renewal. It
    * matches Kafka's release interval of four months, because each upgrade restarts the pods and so
    * loads the renewed certificate.
    */
-  private static final long MIN_OVERLAP = 120 * DAY;
+  private static final long MIN_OVERLAP_SECONDS = 120 * SECONDS_PER_DAY;
 
   /**
    * The default certificate lifetime in cert-manager, which renews a certificate when a third of
    * its lifetime remains.
    */
-  private static final long DEFAULT_DURATION = 90 * DAY;
+  private static final long DEFAULT_DURATION_SECONDS = 90 * SECONDS_PER_DAY;
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (KafkaNode node : bundle.firstNodes()) {
-      NodeCertificates.of(bundle, node)
-          .forEach(each -> RenewedAuthority.check(each, bundle, reporter));
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
+      NodeCertificates.findServerCertificates(bundle, node)
+          .forEach(each -> RootCaRenewalCheck.check(each, bundle, reporter));
       boolean isRead =
-          node.listeners().stream().anyMatch(each -> each.isEncrypted() && node.loadsStores(each));
+          node.listeners().stream().anyMatch(each -> each.isEncrypted() && node.usesBuiltInSslEngineFactory(each));
       if (isRead && !node.workload().restartsOnConfigChange()) {
-        for (K8sObject certificate : NodeCertificates.of(bundle, node)) {
+        for (K8sObject certificate : NodeCertificates.findServerCertificates(bundle, node)) {
           OptionalLong left = secondsValidAfterRenewal(certificate.node().at("spec"));
-          if (left.isPresent() && left.getAsLong() < MIN_OVERLAP) {
+          if (left.isPresent() && left.getAsLong() < MIN_OVERLAP_SECONDS) {
             report(certificate, node, left.getAsLong(), reporter);
           }
         }
@@ -57,7 +57,7 @@ public final class ShortCertificate implements LintRule {
     }
     String written = spec.textAt("duration");
     OptionalLong lifetime =
-        written.isEmpty() ? OptionalLong.of(DEFAULT_DURATION) : Durations.parseSeconds(written);
+        written.isEmpty() ? OptionalLong.of(DEFAULT_DURATION_SECONDS) : Durations.parseSeconds(written);
     int percentage = Digits.parseOrMinusOne(spec.textAt("renewBeforePercentage"), 2);
     return lifetime.isEmpty()
         ? lifetime
@@ -75,9 +75,9 @@ public final class ShortCertificate implements LintRule {
                 .formatted(
                     certificate.displayName(),
                     node.workload().displayName(),
-                    remainingSeconds < 2 * DAY
+                    remainingSeconds < 2 * SECONDS_PER_DAY
                         ? remainingSeconds / 3600 + " hours"
-                        : remainingSeconds / DAY + " days"))
+                        : remainingSeconds / SECONDS_PER_DAY + " days"))
         .consequence(
             "Kafka uses the certificate that it read at startup: once it has expired, brokers "
                 + "and controllers reject each other's connections, and no leader election "

@@ -14,7 +14,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ExternalAccess;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.Route;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
@@ -55,9 +55,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (KafkaNode node : bundle.firstNodes()) {
-      Optional<String> needed = PodDns.requiredClusterHost(bundle, node);
-      PodDns.bypassingField(node)
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
+      Optional<String> needed = PodDns.findHostRequiringClusterDns(bundle, node);
+      PodDns.findFieldBypassingClusterDns(node)
           .filter(field -> needed.isPresent())
           .ifPresent(field -> reporter
               .at(
@@ -84,7 +84,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         if (problem.isPresent()) {
           reporter
               .at(
-                  node.advertisedPlace(),
+                  node.advertisedListenersPlace(),
                   "listener %s of %s is advertised as \"%s\", %s"
                       .formatted(
                           listener.name(), node.podName(), host, problem.get().text()))
@@ -111,15 +111,15 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   private static void checkBindAddress(
       ManifestModel bundle, KafkaNode node, NodeListener listener, Reporter reporter) {
     if (isUnreachableFromOtherPods(node, listener)) {
-      reportBind(node, listener, " only", reporter)
+      reportBindAddress(node, listener, " only", reporter)
           .consequence("other pods and the kubelet's probes cannot connect to it")
           .impact(listener.isController() ? Impact.CANNOT_RUN : impactOf(bundle, node, listener));
-    } else if (isServiceAddress(bundle, node, listener.bind().host())) {
-      reportBind(node, listener, ", but that is the address of the Service", reporter)
+    } else if (isServiceAddress(bundle, node, listener.bindAddress().host())) {
+      reportBindAddress(node, listener, ", but that is the address of the Service", reporter)
           .consequence("Kafka exits: a pod cannot listen on it (Cannot assign requested address)")
           .impact(Impact.CANNOT_RUN);
     } else if (isRejectedWildcard(node, listener)) {
-      reportBind(node, listener, ", which Kafka 3.9.0 also advertises (fixed in 3.9.1)", reporter)
+      reportBindAddress(node, listener, ", which Kafka 3.9.0 also advertises (fixed in 3.9.1)", reporter)
           .consequence(EXIT_CONSEQUENCE)
           .impact(Impact.CANNOT_RUN);
     }
@@ -137,7 +137,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   private static Impact impactOf(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     return hasPeers(bundle, node) && node.isInterBrokerListener(listener)
         ? Impact.CANNOT_REPLICATE
-        : !node.mayBeInterNodeListener(listener) && isExposed(bundle, node, listener)
+        : !node.mayBeInterNodeListener(listener) && isExposedExternally(bundle, node, listener)
             ? Impact.NO_EXTERNAL_ACCESS
             : Impact.CANNOT_SERVE;
   }
@@ -145,10 +145,10 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   private static boolean isRejectedWildcard(KafkaNode node, NodeListener listener) {
     return listener.isController()
         && node.isController()
-        && listener.bind().host().equals(WILDCARD_ADDRESS)
-        && listener.advertised().isEmpty()
-        && node.declared().complete()
-        && node.rejectsWildcardController();
+        && listener.bindAddress().host().equals(WILDCARD_ADDRESS)
+        && listener.advertisedAddress().isEmpty()
+        && node.declaredConfig().isComplete()
+        && node.rejectsWildcardControllerListener();
   }
 
   /**
@@ -158,9 +158,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   private static boolean isUnreachableFromOtherPods(KafkaNode node, NodeListener listener) {
     boolean isForOthers = listener.isController()
         ? node.isController() && node.workload().replicas() > 1
-        : listener.advertised().isPresent() && !listener.isAdvertisedAsLocalhost();
+        : listener.advertisedAddress().isPresent() && !listener.isAdvertisedAsLocalhost();
     return isForOthers
-        && HostForm.isLoopback(listener.bind().host())
+        && HostSyntax.isLoopback(listener.bindAddress().host())
         && node.workload().containers().size() == 1;
   }
 
@@ -170,19 +170,19 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    */
   private static void checkImplicitAdvertisedHost(
       ManifestModel bundle, KafkaNode node, NodeListener listener, Reporter reporter) {
-    boolean isUnset = node.declared().lacks("advertised.listeners")
-        && node.declared().withImageDefaults("advertised.listeners").isEmpty();
-    boolean isAny = isUnset && listener.bind().host().equals(WILDCARD_ADDRESS);
+    boolean isUnset = node.declaredConfig().isDefinitelyUnset("advertised.listeners")
+        && node.declaredConfig().findExplicitOrImageDefault("advertised.listeners").isEmpty();
+    boolean isAny = isUnset && listener.bindAddress().host().equals(WILDCARD_ADDRESS);
     boolean isNameless =
-        (isUnset || node.declared().findExplicit("advertised.listeners").isPresent())
-            && node.advertisesOwnName(listener)
+        (isUnset || node.declaredConfig().findExplicit("advertised.listeners").isPresent())
+            && node.advertisesPodHostName(listener)
             && lacksDnsName(node.workload());
     if (listener.isController() || !node.isBroker() || !isAny && !isNameless) {
       return;
     }
     reporter
         .at(
-            node.advertisedPlace(),
+            node.advertisedListenersPlace(),
             "advertised.listeners %s, so %s is advertised by %s"
                 .formatted(
                     isUnset ? "is not set" : "has no host",
@@ -203,7 +203,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    */
   private static boolean lacksDnsName(Workload workload) {
     YamlMap pod = workload.podSpec();
-    return !workload.object().is("StatefulSet")
+    return !workload.object().hasKind("StatefulSet")
         && pod.textAt("subdomain").isEmpty()
         && pod.textAt("hostname").isEmpty()
         && !workload.isOnHostNetwork();
@@ -226,7 +226,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * Returns whether a listener is exposed to external clients. KK5017 checks the advertised names
    * of such listeners.
    */
-  private static boolean isExposed(ManifestModel bundle, KafkaNode node, NodeListener listener) {
+  private static boolean isExposedExternally(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     return ExternalAccessMismatch.findClientAccesses(bundle, Route.findAll(bundle), node).stream()
         .anyMatch(access -> access.listener().equals(listener));
   }
@@ -237,7 +237,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    */
   private static String helpText(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     boolean hasNames = !node.workload().subdomain().isEmpty();
-    if (!node.mayBeInterNodeListener(listener) && isExposed(bundle, node, listener)) {
+    if (!node.mayBeInterNodeListener(listener) && isExposedExternally(bundle, node, listener)) {
       return ExternalAccessMismatch.advertiseHelp(bundle, listener.name());
     }
     return bundle.nodes().size() == 1 || !hasNames
@@ -246,7 +246,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
                 .map(address -> ": " + address)
                 .orElse("")
         : "advertise the pod's full DNS name and the listener's port: "
-            + bundle.dns().fullName(node.pod()) + ":" + listener.bind().port();
+            + bundle.dns().fullName(node.pod()) + ":" + listener.bindAddress().port();
   }
 
   /**
@@ -258,15 +258,15 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     return target.kind() == ResolvedHost.Kind.SERVICE && !target.service().get().isHeadless();
   }
 
-  private static Reporter.FindingBuilder reportBind(
+  private static Reporter.FindingBuilder reportBindAddress(
       KafkaNode node, NodeListener listener, String problem, Reporter reporter) {
     return reporter
         .at(
-            node.declared().withDefaults("listeners").orElseThrow().keyPlace(),
+            node.declaredConfig().findOrDefault("listeners").orElseThrow().keyPlace(),
             "the listener %s of %s binds to %s%s"
-                .formatted(listener.name(), node.podName(), listener.bind().host(), problem))
+                .formatted(listener.name(), node.podName(), listener.bindAddress().host(), problem))
         .help("remove the host: %s://:%s"
-            .formatted(listener.name(), listener.bind().port()));
+            .formatted(listener.name(), listener.bindAddress().port()));
   }
 
   /**
@@ -275,9 +275,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * instead.
    */
   private static String advertisedHost(KafkaNode node, NodeListener listener) {
-    String host = listener.advertised().map(ListenerAddress::host).orElse("");
+    String host = listener.advertisedAddress().map(ListenerAddress::host).orElse("");
     boolean isAsked = !listener.isController()
-        || node.declared().findExplicit("controller.quorum.voters").isEmpty();
+        || node.declaredConfig().findExplicit("controller.quorum.voters").isEmpty();
     return isAsked || host.equals(WILDCARD_ADDRESS) ? host : "";
   }
 
@@ -289,18 +289,18 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     ResolvedHost target = bundle.dns().resolve(host, node.namespace());
     if (isPlaceholder(host)
         || target.kind() == ResolvedHost.Kind.UNKNOWN_LABEL
-            && node.advertisedAsWritten(listener).matches(PLACEHOLDER_HOST)) {
+            && node.rawAdvertisedHost(listener).matches(PLACEHOLDER_HOST)) {
       return Problem.error("which is a placeholder, not a host name");
     }
-    int port = listener.advertised().orElseThrow().port();
+    int port = listener.advertisedAddress().orElseThrow().port();
     boolean isOwn = target.pod().filter(node.pod()::equals).isPresent();
     return switch (target.kind()) {
       case WILDCARD -> Problem.error("which is not an address that clients can connect to");
       case LOOPBACK -> findLoopbackProblem(bundle, node, listener);
       case POD ->
-        isOwn && isAdvertisedPortClosed(node, listener) && !isExposed(bundle, node, listener)
+        isOwn && isAdvertisedPortClosed(node, listener) && !isExposedExternally(bundle, node, listener)
             ? Problem.error(
-                "but listens on port %s and not on %s".formatted(listener.bind().port(), port))
+                "but listens on port %s and not on %s".formatted(listener.bindAddress().port(), port))
             : Optional.empty();
       case BARE_POD -> Problem.error("which resolves only inside that pod");
       case BELOW_OTHER_SERVICE, NO_SERVICE ->
@@ -313,7 +313,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       case NO_SUCH_POD ->
         Problem.error("but %s has no such pod".formatted(node.workload().displayName()));
       case SERVICE ->
-        target.mayExposePort(port) || isExposed(bundle, node, listener)
+        target.mayExposePort(port) || isExposedExternally(bundle, node, listener)
             ? Optional.empty()
             : Problem.error("but the Service %s does not serve port %s"
                 .formatted(target.service().get().name(), port));
@@ -353,7 +353,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         && bundle.clusterOf(node).orElseThrow().brokers().stream()
             .filter(other -> !other.equals(node))
             .flatMap(other -> other.listeners().stream())
-            .anyMatch(other -> other.advertised().equals(listener.advertised()));
+            .anyMatch(other -> other.advertisedAddress().equals(listener.advertisedAddress()));
     if (hasPeers(bundle, node) && node.mayBeInterNodeListener(listener) || isShared && isServed) {
       return Problem.error("which each client resolves to itself");
     }
@@ -364,7 +364,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     if (isShared) {
       return Problem.warning("to which only clients in the pod can connect");
     }
-    return isServed && !isExposed(bundle, node, listener)
+    return isServed && !isExposedExternally(bundle, node, listener)
         ? Problem.warning("to which only clients behind kubectl port-forward can connect")
         : Optional.empty();
   }
@@ -377,7 +377,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   private static Optional<Problem> findUnknownHostProblem(
       ManifestModel bundle, KafkaNode node, NodeListener listener, String host) {
     String service = node.workload().subdomain();
-    if (!bundle.set().hasAll("Service") || hasExternalAccess(bundle, node, listener)) {
+    if (!bundle.set().hasAllObjectsOfKind("Service") || hasExternalAccess(bundle, node, listener)) {
       return Optional.empty();
     }
     if (host.indexOf('.') >= 0) {
@@ -393,7 +393,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       return Problem.error("but there is no Service %s, and %s connects to that listener"
           .formatted(host, client.get().object().displayName()));
     }
-    return listener.advertised().orElseThrow().port() == listener.bind().port()
+    return listener.advertisedAddress().orElseThrow().port() == listener.bindAddress().port()
             && bundle.dns().resolve(host, node.workload()).kind() != ResolvedHost.Kind.HOSTS_FILE
         ? Problem.error("but there is no Service " + host)
         : Optional.empty();
@@ -411,9 +411,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
     for (Workload workload : bundle.workloads()) {
       if (bundle.nodesOf(workload).isEmpty()
-          && BootstrapUse.of(bundle, workload).stream()
+          && BootstrapConnection.findAll(bundle, workload).stream()
               .anyMatch(use -> use.target().equals(node.workload())
-                  && use.port() == listener.bind().port())) {
+                  && use.port() == listener.bindAddress().port())) {
         return Optional.of(workload);
       }
     }
@@ -422,9 +422,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
 
   /** Returns whether nothing in the pod listens on the advertised port. */
   private static boolean isAdvertisedPortClosed(KafkaNode node, NodeListener listener) {
-    int port = listener.advertised().orElseThrow().port();
+    int port = listener.advertisedAddress().orElseThrow().port();
     for (NodeListener other : node.listeners()) {
-      if (other.bind().port() == port && other.protocol().equals(listener.protocol())) {
+      if (other.bindAddress().port() == port && other.protocol().equals(listener.protocol())) {
         return false;
       }
     }
@@ -439,6 +439,6 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         }
       }
     }
-    return listener.bind().port() != 0;
+    return listener.bindAddress().port() != 0;
   }
 }

@@ -4,32 +4,32 @@ import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 
 /** KK3013: reports brokers that create topics automatically with default settings. */
 public final class AutoCreateTopics implements ClusterRule {
-  private static final String OPTION = "auto.create.topics.enable";
+  private static final String AUTO_CREATE_PROPERTY = "auto.create.topics.enable";
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     for (KafkaNode broker : cluster.brokers()) {
-      Options options = broker.declared();
+      KafkaNodeConfig options = broker.declaredConfig();
       boolean isSingleReplica = cluster.brokers().size() > 1
-          && options.number("default.replication.factor").orElse(0L) == 1;
+          && options.longValue("default.replication.factor").orElse(0L) == 1;
       boolean isDeclared = reporter.bundle().createsTopics();
-      if (options.flag(OPTION).orElse(false) && (isDeclared || isSingleReplica)) {
+      if (options.booleanValue(AUTO_CREATE_PROPERTY).orElse(false) && (isDeclared || isSingleReplica)) {
         report(reporter, options, isDeclared);
         break;
       }
     }
   }
 
-  private static void report(Reporter reporter, Options options, boolean isDeclared) {
+  private static void report(Reporter reporter, KafkaNodeConfig options, boolean isDeclared) {
     reporter
         .at(
-            options.placeOf(OPTION),
+            options.placeOf(AUTO_CREATE_PROPERTY),
             "auto.create.topics.enable is true"
-                + (options.findExplicit(OPTION).isPresent() ? "" : " (the default)")
+                + (options.findExplicit(AUTO_CREATE_PROPERTY).isPresent() ? "" : " (the default)")
                 + (isDeclared
                     ? ", although the bundle declares its topics"
                     : ", and new topics have one replica"))

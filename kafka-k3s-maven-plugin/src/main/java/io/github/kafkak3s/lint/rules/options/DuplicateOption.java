@@ -8,11 +8,11 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ConfigFile.Entry;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,20 +20,20 @@ import java.util.Optional;
 
 /** KK3012: reports a property that is set twice. */
 public final class DuplicateOption implements NodeRule {
-  private static final List<UnitPair> UNITS = List.of(
-      new UnitPair("log.retention.ms", "log.retention.minutes", 60_000),
-      new UnitPair("log.retention.ms", "log.retention.hours", 3_600_000),
-      new UnitPair("log.retention.minutes", "log.retention.hours", 60),
-      new UnitPair("log.roll.ms", "log.roll.hours", 3_600_000));
+  private static final List<DurationPropertyPair> DURATION_PROPERTY_PAIRS = List.of(
+      new DurationPropertyPair("log.retention.ms", "log.retention.minutes", 60_000),
+      new DurationPropertyPair("log.retention.ms", "log.retention.hours", 3_600_000),
+      new DurationPropertyPair("log.retention.minutes", "log.retention.hours", 60),
+      new DurationPropertyPair("log.roll.ms", "log.roll.hours", 3_600_000));
 
   /**
    * Two properties that set the same duration in different units. The property with the smaller
    * unit takes precedence.
    */
-  private record UnitPair(String smallerUnitProperty, String largerUnitProperty, double factor) {
-    boolean valuesDiffer(Options options) {
-      Optional<Long> time = options.number(smallerUnitProperty);
-      Optional<Long> other = options.number(largerUnitProperty);
+  private record DurationPropertyPair(String smallerUnitProperty, String largerUnitProperty, double factor) {
+    boolean valuesDiffer(KafkaNodeConfig options) {
+      Optional<Long> time = options.longValue(smallerUnitProperty);
+      Optional<Long> other = options.longValue(largerUnitProperty);
       return time.isPresent()
           && other.isPresent()
           && (time.get() < 0 ? other.get() >= 0 : time.get() != other.get() * factor);
@@ -43,24 +43,24 @@ public final class DuplicateOption implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     if (node.propertiesFileInUse().isPresent()) {
-      check(node.propertiesFileInUse().get(), reporter);
+      checkDuplicatesInFile(node.propertiesFileInUse().get(), reporter);
     }
     for (ConfigFile file : node.intendedConfigFiles()) {
-      check(file, reporter);
+      checkDuplicatesInFile(file, reporter);
     }
     if (node.image() == KafkaImage.BITNAMI) {
       checkBitnamiAliases(node, reporter);
     }
     checkAlias("node.id", "broker.id", node, reporter);
     checkAlias("log.dirs", "log.dir", node, reporter);
-    for (UnitPair unit : UNITS) {
-      if (unit.valuesDiffer(node.declared())) {
+    for (DurationPropertyPair unit : DURATION_PROPERTY_PAIRS) {
+      if (unit.valuesDiffer(node.declaredConfig())) {
         checkAlias(unit.smallerUnitProperty(), unit.largerUnitProperty(), node, reporter);
       }
     }
   }
 
-  private static void check(ConfigFile file, Reporter reporter) {
+  private static void checkDuplicatesInFile(ConfigFile file, Reporter reporter) {
     if (file.properties().isEmpty()) {
       return;
     }
@@ -83,12 +83,12 @@ public final class DuplicateOption implements NodeRule {
    * a short name for some properties, and the short name wins.
    */
   private static void checkBitnamiAliases(KafkaNode node, Reporter reporter) {
-    for (Variable variable : node.environment().all()) {
+    for (EnvVariable variable : node.environment().all()) {
       node.image()
           .propertyForVariable(variable.name())
-          .flatMap(node.declared()::findExplicit)
+          .flatMap(node.declaredConfig()::findExplicit)
           .filter(option -> option.isFromVariable() && !option.text().equals(variable.text()))
-          .flatMap(NodeOption::variable)
+          .flatMap(NodeProperty::variable)
           .filter(winner -> !winner.name().equals(variable.name()))
           .ifPresent(winner -> reporter
               .at(
@@ -103,9 +103,9 @@ public final class DuplicateOption implements NodeRule {
 
   private static void checkAlias(
       String effectiveName, String alias, KafkaNode node, Reporter reporter) {
-    Optional<NodeOption> one = node.declared().findExplicit(effectiveName);
-    Optional<NodeOption> other = node.declared().findExplicit(alias);
-    if (one.isEmpty() || other.isEmpty() || node.isZooKeeper()) {
+    Optional<NodeProperty> one = node.declaredConfig().findExplicit(effectiveName);
+    Optional<NodeProperty> other = node.declaredConfig().findExplicit(alias);
+    if (one.isEmpty() || other.isEmpty() || node.usesZooKeeper()) {
       return;
     }
     boolean isId = effectiveName.equals("node.id");
@@ -113,7 +113,7 @@ public final class DuplicateOption implements NodeRule {
     // one pod.
     boolean differs = reporter.bundle().nodesOf(node.workload()).stream()
         .anyMatch(each -> haveDifferentValues(
-            each.declared().findExplicit(effectiveName), each.declared().findExplicit(alias)));
+            each.declaredConfig().findExplicit(effectiveName), each.declaredConfig().findExplicit(alias)));
     reporter
         .at(other.get().keyPlace(), alias + " is set as well as " + effectiveName)
         .about(alias)
@@ -129,9 +129,9 @@ public final class DuplicateOption implements NodeRule {
         .help("remove " + alias);
   }
 
-  private static boolean haveDifferentValues(Optional<NodeOption> one, Optional<NodeOption> other) {
-    Optional<String> value = one.flatMap(NodeOption::value).map(String::trim);
-    Optional<String> otherValue = other.flatMap(NodeOption::value).map(String::trim);
+  private static boolean haveDifferentValues(Optional<NodeProperty> one, Optional<NodeProperty> other) {
+    Optional<String> value = one.flatMap(NodeProperty::value).map(String::trim);
+    Optional<String> otherValue = other.flatMap(NodeProperty::value).map(String::trim);
     return value.isPresent() && otherValue.isPresent() && !value.equals(otherValue);
   }
 }

@@ -4,7 +4,7 @@ import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.List;
 
 /**
@@ -12,14 +12,14 @@ import java.util.List;
  * listener to PLAINTEXT only while that map is unset.
  */
 public final class ImplicitProtocolMap implements NodeRule {
-  private static final String MAP = "listener.security.protocol.map";
+  private static final String PROTOCOL_MAP = "listener.security.protocol.map";
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    Options options = node.declared();
-    boolean isDerived = options.lacks(MAP)
-        && options.withImageDefaults(MAP).isEmpty()
-        && options.list("controller.listener.names").orElse(List.of()).stream()
+    KafkaNodeConfig options = node.declaredConfig();
+    boolean isDerived = options.isDefinitelyUnset(PROTOCOL_MAP)
+        && options.findExplicitOrImageDefault(PROTOCOL_MAP).isEmpty()
+        && options.listValue("controller.listener.names").orElse(List.of()).stream()
             .anyMatch(name -> SecurityProtocol.findByName(name).isEmpty());
     if (isDerived) {
       reporter

@@ -9,7 +9,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.quorum.DuplicateNodeId;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.PodIdentity;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,7 +22,7 @@ public final class InvalidOptionValue implements LintRule {
    * The expected entry format of each property that holds a list of addresses. Kafka parses these
    * lists after its generic config validation.
    */
-  private static final Map<String, String> ADDRESSES = Map.of(
+  private static final Map<String, String> ADDRESS_FORMAT_BY_PROPERTY = Map.of(
       "listeners",
       "NAME://host:port",
       "advertised.listeners",
@@ -36,13 +36,13 @@ public final class InvalidOptionValue implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    ZooKeeperServerId.check(bundle, reporter);
+    ZooKeeperServerIdCheck.check(bundle, reporter);
     Set<String> reported = new HashSet<>();
     for (KafkaNode node : bundle.nodes()) {
-      if (!node.isReleaseKnown() && !node.image().isKnown()) {
+      if (!node.isReleaseKnown() && !node.image().hasKnownEntrypoint()) {
         continue;
       }
-      for (NodeOption setting : node.declared().all()) {
+      for (NodeProperty setting : node.declaredConfig().allProperties()) {
         Optional<String> problem = findValueProblem(setting, node);
         // Report each source line only once, even if the line produces a different invalid value in
         // each pod.
@@ -57,8 +57,8 @@ public final class InvalidOptionValue implements LintRule {
     }
   }
 
-  private static String helpText(NodeOption setting, KafkaNode node) {
-    String form = ADDRESSES.get(setting.name());
+  private static String helpText(NodeProperty setting, KafkaNode node) {
+    String form = ADDRESS_FORMAT_BY_PROPERTY.get(setting.name());
     if (form != null) {
       return "write each entry as %s, with single commas between them".formatted(form);
     }
@@ -66,15 +66,15 @@ public final class InvalidOptionValue implements LintRule {
     return setting.name().equals("node.id")
         ? (isRandom ? "the pod's name ends with random letters; " : "")
             + DuplicateNodeId.helpText(node)
-        : node.declared()
+        : node.declaredConfig()
             .catalogue()
             .findBrokerProperty(setting.name())
             .map(option -> option.unitHelp(setting.value().orElse("")))
             .orElse("");
   }
 
-  private static Optional<String> findValueProblem(NodeOption setting, KafkaNode node) {
-    boolean isImages = setting.isFromVariable() && !node.image().isKnown();
+  private static Optional<String> findValueProblem(NodeProperty setting, KafkaNode node) {
+    boolean isImages = setting.isFromVariable() && !node.image().hasKnownEntrypoint();
     if (!setting.isExplicit() || isImages) {
       return Optional.empty();
     }
@@ -82,7 +82,7 @@ public final class InvalidOptionValue implements LintRule {
     if (address.isPresent() || setting.value().isEmpty()) {
       return address;
     }
-    Optional<KafkaOption> option = node.declared().catalogue().findBrokerProperty(setting.name());
+    Optional<KafkaOption> option = node.declaredConfig().catalogue().findBrokerProperty(setting.name());
     Optional<String> problem =
         option.isPresent() ? option.get().findProblem(setting.value().get()) : Optional.empty();
     return problem.isPresent()
@@ -94,8 +94,8 @@ public final class InvalidOptionValue implements LintRule {
    * Returns an error message for the first malformed address in a list. Skips entries that are
    * partly unknown, and values with a placeholder, which KK3001 reports.
    */
-  private static Optional<String> describeMalformedAddress(NodeOption setting) {
-    String form = ADDRESSES.get(setting.name());
+  private static Optional<String> describeMalformedAddress(NodeProperty setting) {
+    String form = ADDRESS_FORMAT_BY_PROPERTY.get(setting.name());
     if (form == null
         || setting.text().raw().contains("$")
         || setting.text().raw().contains("{{")) {

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.options;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,13 +18,13 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
   private static final String LOCATION = "ssl.keystore.location";
   private static final String TYPE = "ssl.keystore.type";
   private static final String PASSWORD = "ssl.keystore.password";
-  private static final Pattern PEM = Pattern.compile(".*\\.(?:pem|crt|cer|key)");
+  private static final Pattern PEM_FILE_NAME = Pattern.compile(".*\\.(?:pem|crt|cer|key)");
 
   void check() {
     // The image's entrypoint derives key store properties from variables such as
     // KAFKA_SSL_KEYSTORE_CREDENTIALS, so skip the check if that variable may be set.
     boolean isKnown = node.image().mapsAllKafkaVariables()
-        && node.environment().lacks("KAFKA_SSL_KEYSTORE_CREDENTIALS");
+        && node.environment().isDefinitelyUnset("KAFKA_SSL_KEYSTORE_CREDENTIALS");
     for (NodeListener listener : node.listeners()) {
       if (isKnown && listener.isEncrypted() && reportIfInvalid(listener)) {
         return;
@@ -33,20 +33,20 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
   }
 
   private boolean reportIfInvalid(NodeListener listener) {
-    Optional<NodeOption> location = findExplicitOption(listener, LOCATION);
+    Optional<NodeProperty> location = findExplicitOption(listener, LOCATION);
     Optional<String> type = findExplicitOption(listener, TYPE)
-        .map(NodeOption::value)
-        .orElseGet(() -> node.declared().value(TYPE));
-    if (location.isEmpty() || type.isEmpty() || !node.loadsStores(listener)) {
+        .map(NodeProperty::value)
+        .orElseGet(() -> node.declaredConfig().value(TYPE));
+    if (location.isEmpty() || type.isEmpty() || !node.usesBuiltInSslEngineFactory(listener)) {
       return false;
     }
     String path = location.get().value().orElse("").trim().toLowerCase(Locale.ROOT);
     if (type.get().trim().equalsIgnoreCase("PEM")) {
       return reportIfKeyMissing(listener, location.get(), path);
     }
-    boolean isPem = PEM.matcher(path).matches();
+    boolean isPem = PEM_FILE_NAME.matcher(path).matches();
     boolean hasNoPassword =
-        findExplicitOption(listener, PASSWORD).isEmpty() && node.declared().lacks(PASSWORD);
+        findExplicitOption(listener, PASSWORD).isEmpty() && node.declaredConfig().isDefinitelyUnset(PASSWORD);
     if (!isPem && !hasNoPassword) {
       return false;
     }
@@ -68,7 +68,7 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
    * Reports a PEM key store that points to cert-manager's tls.crt, which contains certificates but
    * no private key. Returns whether a finding was reported.
    */
-  private boolean reportIfKeyMissing(NodeListener listener, NodeOption location, String path) {
+  private boolean reportIfKeyMissing(NodeListener listener, NodeProperty location, String path) {
     String secret =
         node.volumeAt(path).map(volume -> volume.textAt("secret", "secretName")).orElse("");
     boolean isOfCertificate = !secret.isEmpty()
@@ -89,7 +89,7 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
     return isOfCertificate;
   }
 
-  private Optional<NodeOption> findExplicitOption(NodeListener listener, String option) {
-    return node.declared().firstExplicit(List.of(listener.prefixedPropertyName(option), option));
+  private Optional<NodeProperty> findExplicitOption(NodeListener listener, String option) {
+    return node.declaredConfig().findFirstExplicit(List.of(listener.prefixedPropertyName(option), option));
   }
 }

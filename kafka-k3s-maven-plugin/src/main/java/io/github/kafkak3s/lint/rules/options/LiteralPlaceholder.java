@@ -8,14 +8,14 @@ import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
-import io.github.kafkak3s.manifests.nodes.OptionOrigin;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.PropertyOrigin;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ConfigFile.Entry;
 import io.github.kafkak3s.manifests.start.Placeholders;
 import io.github.kafkak3s.manifests.start.Placeholders.Reference;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,29 +33,29 @@ public final class LiteralPlaceholder implements NodeRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    for (NodeOption setting : node.effective().all()) {
-      if (setting.origin() == OptionOrigin.ENVIRONMENT) {
+    for (NodeProperty setting : node.effectiveConfig().allProperties()) {
+      if (setting.origin() == PropertyOrigin.ENVIRONMENT) {
         String text = setting
             .variable()
             .filter(variable -> !variable.isSecret())
             .map(variable -> variable.text().raw())
             .orElse("");
-        findUnexpandedPlaceholder(text, node.effective(), node)
+        findUnexpandedPlaceholder(text, node.effectiveConfig(), node)
             .or(() -> findCommandSubstitution(text))
             .or(() -> Placeholders.findUnbracedReferenceInAddress(setting.name(), text))
-            .filter(each -> CheckedOption.isReadByKafka(node, setting.name()))
+            .filter(each -> UnreadOption.isReadByKafka(node, setting.name()))
             .ifPresent(each -> reportPlaceholderInVariable(
                 reporter,
                 setting,
                 each,
-                isNeverExpanded(each, setting.name(), text, node, reporter)));
+                cannotBeSubstitutedBeforeApply(each, setting.name(), text, node, reporter)));
       } else if (setting.isExplicit()) {
         Optional<Reference> literal = findUnexpandedPlaceholder(
-                setting.raw(), node.effective(), node)
-            .or(() -> Placeholders.findUnbracedReferenceInAddress(setting.name(), setting.raw()));
-        if (literal.isPresent() && CheckedOption.isReadByKafka(node, setting.name())) {
-          boolean isCertain = setting.origin() == OptionOrigin.SCRIPT
-              || isNeverExpanded(literal.get(), setting.name(), setting.raw(), node, reporter);
+                setting.rawValue(), node.effectiveConfig(), node)
+            .or(() -> Placeholders.findUnbracedReferenceInAddress(setting.name(), setting.rawValue()));
+        if (literal.isPresent() && UnreadOption.isReadByKafka(node, setting.name())) {
+          boolean isCertain = setting.origin() == PropertyOrigin.SCRIPT
+              || cannotBeSubstitutedBeforeApply(literal.get(), setting.name(), setting.rawValue(), node, reporter);
           reportPlaceholderInFile(
               reporter, setting.name(), setting.keyPlace(), literal.get(), isCertain, node);
         }
@@ -63,25 +63,25 @@ public final class LiteralPlaceholder implements NodeRule {
     }
     for (ConfigFile file : node.intendedConfigFiles()) {
       for (Entry entry : file.properties().orElseThrow().entries()) {
-        findUnexpandedPlaceholder(entry.value(), node.declared(), node)
-            .filter(each -> CheckedOption.isReadByKafka(node, entry.name()))
+        findUnexpandedPlaceholder(entry.value(), node.declaredConfig(), node)
+            .filter(each -> UnreadOption.isReadByKafka(node, entry.name()))
             .ifPresent(each -> reportPlaceholderInFile(
                 reporter,
                 entry.name(),
                 entry.place(),
                 each,
-                isNeverExpanded(each, entry.name(), entry.value(), node, reporter),
+                cannotBeSubstitutedBeforeApply(each, entry.name(), entry.value(), node, reporter),
                 node));
       }
     }
   }
 
   private static Optional<Reference> findUnexpandedPlaceholder(
-      String text, Options options, KafkaNode node) {
+      String text, KafkaNodeConfig options, KafkaNode node) {
     for (Reference reference : Placeholders.findReferences(text)) {
       boolean isShells = reference.text().startsWith("$(");
       boolean isLiteral = reference.provider().isEmpty()
-          ? !isShells || reference.isPlain()
+          ? !isShells || reference.isPlainVariableName()
           : !isResolvedByConfigProvider(reference, options, node);
       if (isLiteral) {
         return Optional.of(reference);
@@ -101,12 +101,12 @@ public final class LiteralPlaceholder implements NodeRule {
   }
 
   private static boolean isResolvedByConfigProvider(
-      Reference reference, Options options, KafkaNode node) {
+      Reference reference, KafkaNodeConfig options, KafkaNode node) {
     boolean isConfigured =
-        options.list("config.providers").orElse(List.of()).contains(reference.provider());
+        options.listValue("config.providers").orElse(List.of()).contains(reference.provider());
     boolean isAbsent =
-        reference.provider().equals("env") && node.environment().lacks(reference.name());
-    return isConfigured && !isAbsent || !isConfigured && !options.complete();
+        reference.provider().equals("env") && node.environment().isDefinitelyUnset(reference.name());
+    return isConfigured && !isAbsent || !isConfigured && !options.isComplete();
   }
 
   /**
@@ -115,7 +115,7 @@ public final class LiteralPlaceholder implements NodeRule {
    * needs a different value. Such tools handle <code>${NAME}</code> and <code>{{ NAME }}</code>,
    * but not config provider references.
    */
-  private static boolean isNeverExpanded(
+  private static boolean cannotBeSubstitutedBeforeApply(
       Reference reference, String option, String text, KafkaNode node, Reporter reporter) {
     String name = reference.name().split("[^A-Za-z0-9_]", 2)[0];
     return reporter.bundle().context().isGenerated()
@@ -136,7 +136,7 @@ public final class LiteralPlaceholder implements NodeRule {
       Reference reference,
       boolean isCertain,
       KafkaNode node) {
-    String name = reference.isPlain() ? reference.name() : "NAME";
+    String name = reference.isPlainVariableName() ? reference.name() : "NAME";
     reporter
         .at(place, reference.text() + " is not expanded in " + option)
         .about(option)
@@ -153,8 +153,8 @@ public final class LiteralPlaceholder implements NodeRule {
   }
 
   private static void reportPlaceholderInVariable(
-      Reporter reporter, NodeOption setting, Reference reference, boolean isCertain) {
-    Variable variable = setting.variable().orElseThrow();
+      Reporter reporter, NodeProperty setting, Reference reference, boolean isCertain) {
+    EnvVariable variable = setting.variable().orElseThrow();
     reporter
         .at(
             variable.valuePlace(),
@@ -175,7 +175,7 @@ public final class LiteralPlaceholder implements NodeRule {
       case "listeners", "advertised.listeners" ->
         "Kafka exits with \"Unable to parse … to a broker endpoint\"";
       default ->
-        node.declared()
+        node.declaredConfig()
                 .catalogue()
                 .findBrokerProperty(option)
                 .filter(KafkaOption::isNumber)

@@ -17,21 +17,21 @@ import java.util.stream.Stream;
 public final class MissingNodeId implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (node.isZooKeeper() || node.declared().withImageDefaults("node.id").isPresent()) {
+    if (node.usesZooKeeper() || node.declaredConfig().findExplicitOrImageDefault("node.id").isPresent()) {
       return;
     }
-    boolean hasNone = node.declared().lacks("node.id") && node.declared().lacks("broker.id");
+    boolean hasNone = node.declaredConfig().isDefinitelyUnset("node.id") && node.declaredConfig().isDefinitelyUnset("broker.id");
     if (hasNone && !node.roles().isEmpty()) {
       reporter
-          .at(node.declared().placeOfAbsent(), "neither node.id nor broker.id is set")
+          .at(node.declaredConfig().placeForMissingProperty(), "neither node.id nor broker.id is set")
           .severity(ERROR)
           .impact(Impact.CANNOT_RUN)
           .consequence("Kafka exits with \"Missing required configuration node.id\"")
           .causedBy(ForeignImageVariable.findCausingRuleId(node, "node.id"))
           .help(
               node.image().isApache()
-                      && node.declared().lacks("process.roles")
-                      && node.isStartedByImage()
+                      && node.declaredConfig().isDefinitelyUnset("process.roles")
+                      && node.isStartedByImageEntrypoint()
                   ? "set node.id, process.roles, controller.quorum.voters, controller.listener.names and the listeners: the image uses its defaults only if you set no option at all"
                   : DuplicateNodeId.helpText(node));
     }

@@ -7,17 +7,17 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
 /** KK3007: reports a cluster in which neither the brokers nor any manifest creates topics. */
 public final class NoTopics implements ClusterRule {
-  private static final String OPTION = "auto.create.topics.enable";
+  private static final String AUTO_CREATE_PROPERTY = "auto.create.topics.enable";
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    if (reporter.bundle().createsTopics() || !reporter.hasAll("Job")) {
+    if (reporter.bundle().createsTopics() || !reporter.hasAllObjectsOfKind("Job")) {
       return;
     }
     cluster.brokers().stream()
-        .map(KafkaNode::declared)
-        .filter(options -> !options.flag(OPTION).orElse(true))
-        .flatMap(options -> options.findExplicit(OPTION).stream())
+        .map(KafkaNode::declaredConfig)
+        .filter(options -> !options.booleanValue(AUTO_CREATE_PROPERTY).orElse(true))
+        .flatMap(options -> options.findExplicit(AUTO_CREATE_PROPERTY).stream())
         .findFirst()
         .ifPresent(option -> reporter
             .at(

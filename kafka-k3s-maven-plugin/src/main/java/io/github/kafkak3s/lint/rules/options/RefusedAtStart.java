@@ -1,11 +1,11 @@
 package io.github.kafkak3s.lint.rules.options;
 
-import io.github.kafkak3s.core.kafka.StartChecks;
+import io.github.kafkak3s.core.kafka.StartupConfigChecks;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -13,21 +13,21 @@ import java.util.stream.Collectors;
 public final class RefusedAtStart implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    Options options = node.declared();
-    List<StartChecks.Rejection> rejections =
-        StartChecks.of(options::number, option -> options.findExplicit(option).isPresent());
-    for (StartChecks.Rejection rejection : rejections) {
+    KafkaNodeConfig options = node.declaredConfig();
+    List<StartupConfigChecks.FailedCheck> rejections =
+        StartupConfigChecks.findFailures(options::longValue, option -> options.findExplicit(option).isPresent());
+    for (StartupConfigChecks.FailedCheck rejection : rejections) {
       report(options, rejection, reporter);
     }
-    new LoginCheck(node, reporter).check();
+    new JaasCheck(node, reporter).check();
     new KeyStoreCheck(node, reporter).check();
-    new TokenCheck(node, reporter).check();
-    TieredStorage.check(node, reporter);
-    FormatFile.check(node, reporter);
+    new OauthBearerCheck(node, reporter).check();
+    TieredStorageCheck.check(node, reporter);
+    FormatConfigCheck.check(node, reporter);
   }
 
-  private static void report(Options options, StartChecks.Rejection rejection, Reporter reporter) {
-    NodeOption setting = options.firstExplicit(rejection.options()).orElseThrow();
+  private static void report(KafkaNodeConfig options, StartupConfigChecks.FailedCheck rejection, Reporter reporter) {
+    NodeProperty setting = options.findFirstExplicit(rejection.options()).orElseThrow();
     reporter
         .at(
             setting.keyPlace(),

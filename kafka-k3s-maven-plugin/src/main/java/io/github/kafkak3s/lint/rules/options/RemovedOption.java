@@ -10,10 +10,10 @@ import io.github.kafkak3s.manifests.ManifestModel;
 public final class RemovedOption implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (CheckedOption option : CheckedOption.findUnreadOptions(bundle)) {
+    for (UnreadOption option : UnreadOption.findUnreadOptions(bundle)) {
       Status status = option.status().status();
-      boolean isZooKeeper = option.node().isZooKeeper();
-      if (isZooKeeper && option.node().release().has(Threshold.KRAFT_ONLY)) {
+      boolean isZooKeeper = option.node().usesZooKeeper();
+      if (isZooKeeper && option.node().release().isAtLeast(Threshold.KRAFT_ONLY)) {
         continue; // KK3019 reports that this node does not start at all.
       }
       if (status == Status.REMOVED || status == Status.WITHOUT_EFFECT && !isZooKeeper) {

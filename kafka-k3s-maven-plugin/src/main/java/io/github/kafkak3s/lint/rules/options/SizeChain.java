@@ -5,21 +5,21 @@ import static io.github.kafkak3s.core.diagnostics.Severity.INFO;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.List;
 
 /**
  * KK3017: reports a {@code message.max.bytes} that exceeds the maximum size of a request or fetch.
  */
 public final class SizeChain implements NodeRule {
-  private static final String MESSAGE = "message.max.bytes";
+  private static final String MESSAGE_MAX_BYTES = "message.max.bytes";
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     if (!node.isBroker()) {
       return;
     }
-    Options options = node.declared();
+    KafkaNodeConfig options = node.declaredConfig();
     if (isBelowMaxMessageSize("socket.request.max.bytes", options)) {
       report(reporter, options, "socket.request.max.bytes")
           .markLatent()
@@ -37,17 +37,17 @@ public final class SizeChain implements NodeRule {
    * Returns whether a limit is below {@code message.max.bytes} and at least one of the two is set
    * explicitly.
    */
-  private static boolean isBelowMaxMessageSize(String limit, Options options) {
-    boolean isWritten = options.firstExplicit(List.of(limit, MESSAGE)).isPresent();
-    long message = options.number(MESSAGE).orElse(0L);
-    long max = options.number(limit).orElse(Long.MAX_VALUE);
+  private static boolean isBelowMaxMessageSize(String limit, KafkaNodeConfig options) {
+    boolean isWritten = options.findFirstExplicit(List.of(limit, MESSAGE_MAX_BYTES)).isPresent();
+    long message = options.longValue(MESSAGE_MAX_BYTES).orElse(0L);
+    long max = options.longValue(limit).orElse(Long.MAX_VALUE);
     // Tolerate a difference of 64 bytes, because even with Kafka's defaults the replica fetch size
     // is 12 bytes below the message limit.
     return isWritten && message - 64 > max;
   }
 
-  private static Reporter.FindingBuilder report(Reporter reporter, Options options, String limit) {
-    return TimeoutChain.report(reporter, options, MESSAGE, options, limit);
+  private static Reporter.FindingBuilder report(Reporter reporter, KafkaNodeConfig options, String limit) {
+    return TimeoutChain.reportConflictingProperties(reporter, options, MESSAGE_MAX_BYTES, options, limit);
   }
 
   private static void markAsSlowFetch(Reporter.FindingBuilder report) {

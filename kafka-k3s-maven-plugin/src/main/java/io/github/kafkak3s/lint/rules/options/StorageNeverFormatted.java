@@ -8,9 +8,9 @@ import io.github.kafkak3s.manifests.nodes.FormatCommand.Formatter;
 import io.github.kafkak3s.manifests.nodes.FormatTarget;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.shell.ShellText;
-import io.github.kafkak3s.manifests.start.KafkaStart;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,17 +19,17 @@ import java.util.Optional;
  * different node.
  */
 public final class StorageNeverFormatted implements NodeRule {
-  private static final String UNFORMATTED =
+  private static final String UNFORMATTED_CONSEQUENCE =
       "Kafka exits with \"No readable meta.properties files found\"";
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (node.isZooKeeper()) {
+    if (node.usesZooKeeper()) {
       return;
     }
-    FormatCommand format = node.format();
+    FormatCommand format = node.formatCommand();
     if (format.formatter() == Formatter.NOTHING) {
-      report(node, "no command formats the log directories", UNFORMATTED, reporter);
+      report(node, "no command formats the log directories", UNFORMATTED_CONSEQUENCE, reporter);
     } else if (lacksClusterId(format)) {
       report(
           node,
@@ -38,14 +38,14 @@ public final class StorageNeverFormatted implements NodeRule {
               + " stays unformatted",
           reporter);
     } else if (format.target().isPresent()) {
-      checkTarget(node, format.target().get(), reporter);
+      checkFormattedDirectories(node, format.target().get(), reporter);
     }
   }
 
-  private static void checkTarget(KafkaNode node, FormatTarget target, Reporter reporter) {
+  private static void checkFormattedDirectories(KafkaNode node, FormatTarget target, Reporter reporter) {
     if (target.includesLogDirectoryOf(node)) {
       checkNodeId(node, target, reporter);
-    } else if (node.start().by() == KafkaStart.By.COMMAND
+    } else if (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.COMMAND
         && !target.directories().isEmpty()
         && !node.logDirectories().isEmpty()) {
       // Report this only for a custom start command, because an image's entrypoint would format the
@@ -55,18 +55,18 @@ public final class StorageNeverFormatted implements NodeRule {
           node,
           "kafka-storage format formats %s in container %s, which is not a log directory of Kafka"
               .formatted(formatted.path(), target.container().name()),
-          UNFORMATTED,
+          UNFORMATTED_CONSEQUENCE,
           reporter);
     }
   }
 
   private static void checkNodeId(KafkaNode node, FormatTarget target, Reporter reporter) {
-    Optional<Long> own = node.effective().number("node.id").filter(id -> id >= 0);
+    Optional<Long> own = node.effectiveConfig().longValue("node.id").filter(id -> id >= 0);
     if (own.isPresent() && target.nodeId().isPresent() && !own.equals(target.nodeId())) {
       long stored = target.nodeId().get();
       reporter
           .at(
-              node.format().place(),
+              node.formatCommand().place(),
               "the disk of %s is formatted with node.id %s from %s, but Kafka starts with node.id %s"
                   .formatted(node.podName(), stored, target.file(), own.get()))
           .consequence("Kafka exits with \"Stored node id %s doesn't match\"".formatted(stored))
@@ -77,10 +77,10 @@ public final class StorageNeverFormatted implements NodeRule {
 
   private static void report(
       KafkaNode node, String problem, String consequence, Reporter reporter) {
-    Place place = node.declared()
-        .firstExplicit(List.of("log.dirs", "log.dir"))
-        .map(NodeOption::keyPlace)
-        .orElse(node.declared().placeOfAbsent());
+    Place place = node.declaredConfig()
+        .findFirstExplicit(List.of("log.dirs", "log.dir"))
+        .map(NodeProperty::keyPlace)
+        .orElse(node.declaredConfig().placeForMissingProperty());
     reporter
         .at(place, problem)
         .consequence(consequence)
@@ -90,8 +90,8 @@ public final class StorageNeverFormatted implements NodeRule {
 
   private static boolean lacksClusterId(FormatCommand format) {
     return format.formatter() == Formatter.SCRIPT
-        && !format.words().isEmpty()
-        && format.words().stream().noneMatch(StorageNeverFormatted::mayBeClusterId);
+        && !format.argumentTexts().isEmpty()
+        && format.argumentTexts().stream().noneMatch(StorageNeverFormatted::mayBeClusterId);
   }
 
   private static boolean mayBeClusterId(ShellText word) {

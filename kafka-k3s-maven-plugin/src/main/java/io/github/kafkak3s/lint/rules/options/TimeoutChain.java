@@ -7,8 +7,8 @@ import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,12 +17,12 @@ import java.util.Optional;
  * that is too short for the heartbeat interval.
  */
 public final class TimeoutChain implements ClusterRule {
-  private static final String HEARTBEAT = "broker.heartbeat.interval.ms";
-  private static final String SESSION = "broker.session.timeout.ms";
-  private static final String WAIT = "replica.fetch.wait.max.ms";
-  private static final String LAG = "replica.lag.time.max.ms";
-  private static final String MIN_SESSION = "group.min.session.timeout.ms";
-  private static final String MAX_SESSION = "group.max.session.timeout.ms";
+  private static final String BROKER_HEARTBEAT_INTERVAL = "broker.heartbeat.interval.ms";
+  private static final String BROKER_SESSION_TIMEOUT = "broker.session.timeout.ms";
+  private static final String REPLICA_FETCH_WAIT_MAX = "replica.fetch.wait.max.ms";
+  private static final String REPLICA_LAG_TIME_MAX = "replica.lag.time.max.ms";
+  private static final String GROUP_MIN_SESSION_TIMEOUT = "group.min.session.timeout.ms";
+  private static final String GROUP_MAX_SESSION_TIMEOUT = "group.max.session.timeout.ms";
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -30,17 +30,17 @@ public final class TimeoutChain implements ClusterRule {
     // setting.
     List<KafkaNode> controllers = cluster.controllers();
     for (KafkaNode broker : cluster.brokers()) {
-      Options options = broker.declared();
+      KafkaNodeConfig options = broker.declaredConfig();
       if (!controllers.isEmpty()) {
-        checkHeartbeatInterval(options, controllers.get(0).declared(), reporter);
+        checkHeartbeatInterval(options, controllers.get(0).declaredConfig(), reporter);
       }
-      if (isAbove(WAIT, LAG, options)) {
-        report(reporter, options, WAIT, options, LAG)
+      if (exceedsUpperBound(REPLICA_FETCH_WAIT_MAX, REPLICA_LAG_TIME_MAX, options)) {
+        reportConflictingProperties(reporter, options, REPLICA_FETCH_WAIT_MAX, options, REPLICA_LAG_TIME_MAX)
             .consequence("Kafka exits at startup: a follower would leave the ISR while it waits")
             .help("set replica.fetch.wait.max.ms well below replica.lag.time.max.ms");
       }
-      if (isAbove(MIN_SESSION, MAX_SESSION, options)) {
-        report(reporter, options, MIN_SESSION, options, MAX_SESSION)
+      if (exceedsUpperBound(GROUP_MIN_SESSION_TIMEOUT, GROUP_MAX_SESSION_TIMEOUT, options)) {
+        reportConflictingProperties(reporter, options, GROUP_MIN_SESSION_TIMEOUT, options, GROUP_MAX_SESSION_TIMEOUT)
             .consequence(
                 "no session timeout is valid: consumers fail with InvalidSessionTimeoutException")
             .help("set group.min.session.timeout.ms below group.max.session.timeout.ms");
@@ -49,17 +49,17 @@ public final class TimeoutChain implements ClusterRule {
   }
 
   private static void checkHeartbeatInterval(
-      Options broker, Options controller, Reporter reporter) {
-    Optional<Long> interval = broker.number(HEARTBEAT);
-    Optional<Long> session = controller.number(SESSION);
+      KafkaNodeConfig broker, KafkaNodeConfig controller, Reporter reporter) {
+    Optional<Long> interval = broker.longValue(BROKER_HEARTBEAT_INTERVAL);
+    Optional<Long> session = controller.longValue(BROKER_SESSION_TIMEOUT);
     if (interval.isEmpty() || session.isEmpty()) {
       return;
     }
-    boolean isWritten = broker.findExplicit(HEARTBEAT).isPresent()
-        || controller.findExplicit(SESSION).isPresent();
+    boolean isWritten = broker.findExplicit(BROKER_HEARTBEAT_INTERVAL).isPresent()
+        || controller.findExplicit(BROKER_SESSION_TIMEOUT).isPresent();
     if (isWritten && interval.get() > session.get() / 2) {
       boolean isLost = interval.get() >= session.get();
-      report(reporter, broker, HEARTBEAT, controller, SESSION)
+      reportConflictingProperties(reporter, broker, BROKER_HEARTBEAT_INTERVAL, controller, BROKER_SESSION_TIMEOUT)
           .severity(isLost ? ERROR : WARNING)
           .consequence(
               isLost
@@ -70,26 +70,26 @@ public final class TimeoutChain implements ClusterRule {
     }
   }
 
-  private static boolean isAbove(String lower, String upper, Options options) {
-    return options.firstExplicit(List.of(lower, upper)).isPresent()
-        && options.number(lower).orElse(0L) > options.number(upper).orElse(Long.MAX_VALUE);
+  private static boolean exceedsUpperBound(String lower, String upper, KafkaNodeConfig options) {
+    return options.findFirstExplicit(List.of(lower, upper)).isPresent()
+        && options.longValue(lower).orElse(0L) > options.longValue(upper).orElse(Long.MAX_VALUE);
   }
 
   /**
    * Reports two conflicting numeric properties. The finding points at whichever property is set
    * explicitly, preferring the first.
    */
-  static Reporter.FindingBuilder report(
-      Reporter reporter, Options one, String first, Options other, String second) {
-    NodeOption option =
+  static Reporter.FindingBuilder reportConflictingProperties(
+      Reporter reporter, KafkaNodeConfig one, String first, KafkaNodeConfig other, String second) {
+    NodeProperty option =
         one.findExplicit(first).or(() -> other.findExplicit(second)).orElseThrow();
     return reporter.at(
         option.keyPlace(),
         "%s is %s, but %s is %s"
             .formatted(
                 first,
-                one.number(first).orElseThrow(),
+                one.longValue(first).orElseThrow(),
                 second,
-                other.number(second).orElseThrow()));
+                other.longValue(second).orElseThrow()));
   }
 }

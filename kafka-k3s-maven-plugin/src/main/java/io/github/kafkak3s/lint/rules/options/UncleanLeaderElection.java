@@ -8,7 +8,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
 /** KK3014: reports unclean leader election, which lets an out-of-sync replica become leader. */
 public final class UncleanLeaderElection implements ClusterRule {
-  private static final String OPTION = "unclean.leader.election.enable";
+  private static final String UNCLEAN_ELECTION_PROPERTY = "unclean.leader.election.enable";
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -16,9 +16,9 @@ public final class UncleanLeaderElection implements ClusterRule {
       return;
     }
     for (KafkaNode node : cluster.nodes()) {
-      if (node.declared().flag(OPTION).orElse(false)) {
-        node.declared()
-            .findExplicit(OPTION)
+      if (node.declaredConfig().booleanValue(UNCLEAN_ELECTION_PROPERTY).orElse(false)) {
+        node.declaredConfig()
+            .findExplicit(UNCLEAN_ELECTION_PROPERTY)
             .ifPresent(option -> reporter
                 .at(option.keyPlace(), "a replica that is out of sync may become leader")
                 .markLatent()
@@ -26,7 +26,7 @@ public final class UncleanLeaderElection implements ClusterRule {
                     "when all in-sync replicas are down, acknowledged records are permanently lost")
                 .help("set it to false, the default: the partition stays offline until an in-sync"
                     + " replica is back")
-                .fix(new Fix.Replace(OPTION, "false")));
+                .fix(new Fix.Replace(UNCLEAN_ELECTION_PROPERTY, "false")));
       }
     }
   }

@@ -1,13 +1,13 @@
 package io.github.kafkak3s.lint.rules.options;
 
 import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.kafka.OptionKind;
+import io.github.kafkak3s.core.kafka.OptionScope;
 import io.github.kafkak3s.core.kafka.OptionStatus.Status;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -22,31 +22,31 @@ public final class UnknownOption implements LintRule {
    * Variables that look like properties but are read by Kafka's start scripts. LOG_DIR is the
    * directory of the broker's application logs.
    */
-  private static final Set<String> READ_BY_KAFKA = Set.of("LOG_DIR");
+  private static final Set<String> START_SCRIPT_VARIABLES = Set.of("LOG_DIR");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     Map<KafkaNode, Set<String>> used = new HashMap<>();
-    for (CheckedOption option : CheckedOption.findUnreadOptions(bundle)) {
+    for (UnreadOption option : UnreadOption.findUnreadOptions(bundle)) {
       Status status = option.status().status();
       if (status != Status.LATER && status != Status.UNKNOWN) {
         continue;
       }
-      Optional<Variable> variable = option.setting().variable();
+      Optional<EnvVariable> variable = option.setting().variable();
       if (!option.setting().isFromVariable()) {
         option.report(reporter).markLatent().consequence(CONSEQUENCE).help(helpText(option));
       } else if (status == Status.LATER) {
         reportVariable(option, variable.orElseThrow(), reporter).markLatent().help("");
       } else if (isMisspelt(option)) {
         reportVariable(option, variable.orElseThrow(), reporter).markLatent();
-      } else if (!StartVariables.isRead(
-          used.computeIfAbsent(option.node(), KafkaNode::usedVariables),
+      } else if (!StartScriptVariables.isUsedByScriptOrVariable(
+          used.computeIfAbsent(option.node(), KafkaNode::referencedVariableNames),
           variable.orElseThrow().name())) {
         reportVariable(option, variable.orElseThrow(), reporter);
       }
     }
-    for (KafkaNode node : bundle.firstNodes()) {
-      if (node.isStartedByImage() && node.image().isKnown()) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
+      if (node.isStartedByImageEntrypoint() && node.image().hasKnownEntrypoint()) {
         checkMissingPrefix(node, reporter);
       }
     }
@@ -58,15 +58,15 @@ public final class UnknownOption implements LintRule {
    */
   private static void checkMissingPrefix(KafkaNode node, Reporter reporter) {
     Set<String> used = null;
-    for (Variable variable : node.environment().all()) {
+    for (EnvVariable variable : node.environment().all()) {
       String option = variable.name().toLowerCase(Locale.ROOT).replace('_', '.');
       boolean isOption = variable.name().indexOf('_') > 0
-          && !READ_BY_KAFKA.contains(variable.name())
-          && variable.source() != Variable.Source.POD
-          && variable.source() != Variable.Source.SCRIPT
-          && node.declared().catalogue().findBrokerProperty(option).isPresent();
+          && !START_SCRIPT_VARIABLES.contains(variable.name())
+          && variable.source() != EnvVariable.Source.POD
+          && variable.source() != EnvVariable.Source.SCRIPT
+          && node.declaredConfig().catalogue().findBrokerProperty(option).isPresent();
       if (isOption) {
-        used = used == null ? node.usedVariables() : used;
+        used = used == null ? node.referencedVariableNames() : used;
         if (!used.contains(variable.name())) {
           String name = node.image().variableForProperty(option).orElse("");
           reporter
@@ -89,21 +89,21 @@ public final class UnknownOption implements LintRule {
    * Returns the help text. If the intended property is also set, the text advises removing the
    * misspelled line.
    */
-  private static String helpText(CheckedOption option) {
-    return NearestName.of(
-            option.setting().name(), option.node().declared().catalogue().names(OptionKind.BROKER))
+  private static String helpText(UnreadOption option) {
+    return NearestName.findAmong(
+            option.setting().name(), option.node().declaredConfig().catalogue().names(OptionScope.BROKER))
         .filter(near -> option.status().status() == Status.UNKNOWN)
-        .filter(near -> option.node().declared().findExplicit(near).isPresent())
+        .filter(near -> option.node().declaredConfig().findExplicit(near).isPresent())
         .map(near -> "remove it: " + near + " is set too")
         .orElse(option.status().help());
   }
 
   private static Reporter.FindingBuilder reportVariable(
-      CheckedOption option, Variable variable, Reporter reporter) {
+      UnreadOption option, EnvVariable variable, Reporter reporter) {
     return option
         .report(reporter)
         .consequence(CONSEQUENCE)
-        .help(StartVariables.helpText(option.node(), variable.name()));
+        .help(StartScriptVariables.helpText(option.node(), variable.name()));
   }
 
   /**
@@ -111,16 +111,16 @@ public final class UnknownOption implements LintRule {
    * from a known property only within one word or in the placement of the dots. This check is
    * needed because images convert every variable with their prefix to a property.
    */
-  private static boolean isMisspelt(CheckedOption option) {
+  private static boolean isMisspelt(UnreadOption option) {
     String name = option.setting().name();
     String letters = name.replace(".", "");
-    for (String known : option.node().declared().catalogue().names(OptionKind.BROKER)) {
+    for (String known : option.node().declaredConfig().catalogue().names(OptionScope.BROKER)) {
       // For example, min.in.sync.replicas is min.insync.replicas with an extra dot.
       if (known.length() >= letters.length() && known.replace(".", "").equals(letters)) {
         return true;
       }
     }
-    return NearestName.of(name, option.node().declared().catalogue().names(OptionKind.BROKER))
+    return NearestName.findAmong(name, option.node().declaredConfig().catalogue().names(OptionScope.BROKER))
         .filter(near -> differsInOneWord(name.split("\\."), near.split("\\.")))
         .isPresent();
   }

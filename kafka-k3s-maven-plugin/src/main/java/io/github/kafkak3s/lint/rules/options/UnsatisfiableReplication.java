@@ -7,10 +7,10 @@ import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.replication.ReplicaCounts;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.TopicCall;
+import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,18 +20,18 @@ import java.util.stream.Collectors;
 
 /** KK3006: reports a replication factor that exceeds the number of brokers. */
 public final class UnsatisfiableReplication implements ClusterRule {
-  private static final String OFFSETS = "offsets.topic.replication.factor";
-  private static final String SHARE = "share.coordinator.state.topic.replication.factor";
-  private static final String TRANSACTIONS = "transaction.state.log.replication.factor";
-  private static final List<String> FACTORS =
-      List.of("default.replication.factor", OFFSETS, TRANSACTIONS, SHARE);
+  private static final String OFFSETS_REPLICATION_FACTOR = "offsets.topic.replication.factor";
+  private static final String SHARE_STATE_REPLICATION_FACTOR = "share.coordinator.state.topic.replication.factor";
+  private static final String TRANSACTION_LOG_REPLICATION_FACTOR = "transaction.state.log.replication.factor";
+  private static final List<String> REPLICATION_FACTOR_PROPERTIES =
+      List.of("default.replication.factor", OFFSETS_REPLICATION_FACTOR, TRANSACTION_LOG_REPLICATION_FACTOR, SHARE_STATE_REPLICATION_FACTOR);
 
   /**
    * Maps the replication factor property of each optional internal topic to the failure that occurs
    * if the topic cannot be created. Many clusters never need these topics.
    */
-  private static final Map<String, String> OPTIONAL_TOPIC_FAILURES = Map.of(
-      TRANSACTIONS, "transactional producers time out", SHARE, "share consumers get no records");
+  private static final Map<String, String> CONSEQUENCE_BY_OPTIONAL_TOPIC_PROPERTY = Map.of(
+      TRANSACTION_LOG_REPLICATION_FACTOR, "transactional producers time out", SHARE_STATE_REPLICATION_FACTOR, "share consumers get no records");
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -39,8 +39,8 @@ public final class UnsatisfiableReplication implements ClusterRule {
     if (cluster.nodesWithUnknownRoles().isEmpty()
         && brokers.isPresent()
         && !brokers.get().isEmpty()) {
-      check(cluster, brokers.get().size(), reporter);
-      TieredStorage.checkBrokers(cluster, brokers.get().size(), reporter);
+      checkReplicationFactorProperties(cluster, brokers.get().size(), reporter);
+      TieredStorageCheck.checkBrokerCount(cluster, brokers.get().size(), reporter);
       // Check scripts only if the bundle has a single cluster. Otherwise it is unknown which
       // cluster a script connects to.
       if (reporter.bundle().clusters().size() == 1) {
@@ -51,8 +51,8 @@ public final class UnsatisfiableReplication implements ClusterRule {
 
   private static void checkTopicCreationCalls(
       ManifestModel bundle, KafkaCluster cluster, int brokers, Reporter reporter) {
-    for (TopicCall call : bundle.topicCalls()) {
-      if (call.factor().orElse(0L) > brokers
+    for (TopicCreateCommand call : bundle.topicCalls()) {
+      if (call.replicationFactor().orElse(0L) > brokers
           && !call.targetsOtherCluster(cluster, bundle)
           && !hasFallback(call, bundle, brokers)) {
         reporter
@@ -61,7 +61,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
                 "%s creates a topic with replication factor %s, but the %s"
                     .formatted(
                         call.object().displayName(),
-                        call.factor().get(),
+                        call.replicationFactor().get(),
                         describeBrokerCount(cluster, brokers)))
             .consequence("kafka-topics fails with InvalidReplicationFactorException, and the topic "
                 + "is not created")
@@ -74,22 +74,22 @@ public final class UnsatisfiableReplication implements ClusterRule {
    * Returns whether another branch of the script creates the topic with a replication factor that
    * does not exceed the number of brokers.
    */
-  private static boolean hasFallback(TopicCall call, ManifestModel bundle, int brokers) {
+  private static boolean hasFallback(TopicCreateCommand call, ManifestModel bundle, int brokers) {
     return bundle.topicCalls().stream()
-        .filter(other -> other.factor().orElse(0L) <= brokers && other.object() == call.object())
+        .filter(other -> other.replicationFactor().orElse(0L) <= brokers && other.object() == call.object())
         .anyMatch(other -> other.topic().isPresent() && other.topic().equals(call.topic()));
   }
 
-  private static void check(KafkaCluster cluster, int brokers, Reporter reporter) {
-    Map<String, NodeOption> tooMany = new LinkedHashMap<>();
-    for (String factor : FACTORS) {
+  private static void checkReplicationFactorProperties(KafkaCluster cluster, int brokers, Reporter reporter) {
+    Map<String, NodeProperty> tooMany = new LinkedHashMap<>();
+    for (String factor : REPLICATION_FACTOR_PROPERTIES) {
       for (KafkaNode broker : cluster.brokers()) {
-        NodeOption option = broker.declared().withDefaults(factor).orElse(null);
+        NodeProperty option = broker.declaredConfig().findOrDefault(factor).orElse(null);
         if (option != null
-            && broker.declared().number(factor).orElse(0L) > brokers
-            && (!factor.equals(SHARE)
+            && broker.declaredConfig().longValue(factor).orElse(0L) > brokers
+            && (!factor.equals(SHARE_STATE_REPLICATION_FACTOR)
                 || option.isExplicit()
-                || cluster.release().has(Threshold.SHARE_GROUPS_BY_DEFAULT))) {
+                || cluster.oldestRelease().isAtLeast(Threshold.SHARE_GROUPS_BY_DEFAULT))) {
           tooMany.putIfAbsent(factor, option);
         }
       }
@@ -100,7 +100,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
     String factors = tooMany.values().stream()
         .map(ReplicaCounts::describeSetting)
         .collect(Collectors.joining(", "));
-    boolean isOnDemand = OPTIONAL_TOPIC_FAILURES.keySet().containsAll(tooMany.keySet());
+    boolean isOnDemand = CONSEQUENCE_BY_OPTIONAL_TOPIC_PROPERTY.keySet().containsAll(tooMany.keySet());
     Reporter.FindingBuilder report = reporter
         .at(
             cluster.brokers().get(0).workload().replicasPlace(),
@@ -108,20 +108,20 @@ public final class UnsatisfiableReplication implements ClusterRule {
         .consequence(
             isOnDemand
                 ? tooMany.keySet().stream()
-                    .map(OPTIONAL_TOPIC_FAILURES::get)
+                    .map(CONSEQUENCE_BY_OPTIONAL_TOPIC_PROPERTY::get)
                     .collect(Collectors.joining(", "))
                 : "topics with this factor cannot be created (InvalidReplicationFactorException)"
-                    + (tooMany.containsKey(OFFSETS)
+                    + (tooMany.containsKey(OFFSETS_REPLICATION_FACTOR)
                         ? "; without the offsets topic, consumers get no records and no error"
                         : ""))
         .help("set %s to %s, or run as many brokers, each with its own node id"
             .formatted(String.join(" and ", tooMany.keySet()), brokers));
-    for (NodeOption option : tooMany.values()) {
+    for (NodeProperty option : tooMany.values()) {
       if (option.isExplicit()) {
         report.related(option.keyPlace(), option.name() + " is set here");
       }
     }
-    if (isOnDemand && tooMany.values().stream().noneMatch(NodeOption::isExplicit)) {
+    if (isOnDemand && tooMany.values().stream().noneMatch(NodeProperty::isExplicit)) {
       report.severity(WARNING);
     }
   }

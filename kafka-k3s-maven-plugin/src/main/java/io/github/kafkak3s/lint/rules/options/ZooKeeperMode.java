@@ -7,14 +7,14 @@ import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 
 /** KK3019: reports a cluster in ZooKeeper mode, which Kafka supports only up to 3.9. */
 public final class ZooKeeperMode implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     for (KafkaNode node : cluster.nodes()) {
-      if (node.isZooKeeper()) {
+      if (node.usesZooKeeper()) {
         report(node, reporter);
         break;
       }
@@ -22,11 +22,11 @@ public final class ZooKeeperMode implements ClusterRule {
   }
 
   private static void report(KafkaNode node, Reporter reporter) {
-    NodeOption connect = node.declared().findExplicit("zookeeper.connect").orElseThrow();
-    boolean isOver = node.release().has(Threshold.KRAFT_ONLY);
+    NodeProperty connect = node.declaredConfig().findExplicit("zookeeper.connect").orElseThrow();
+    boolean isOver = node.release().isAtLeast(Threshold.KRAFT_ONLY);
     // The apache/kafka image cannot run in ZooKeeper mode in any release, because its entrypoint
     // always formats the disk, and formatting fails without process.roles.
-    boolean isFormatted = node.image().isApache() && node.isStartedByImage();
+    boolean isFormatted = node.image().isApache() && node.isStartedByImageEntrypoint();
     if (isOver || isFormatted) {
       reporter
           .at(

@@ -18,12 +18,12 @@ import java.util.Set;
  * partition assignment.
  */
 public final class AutoscaledQuorum implements LintRule {
-  private static final Set<String> SCALERS = Set.of("HorizontalPodAutoscaler", "ScaledObject");
+  private static final Set<String> AUTOSCALER_KINDS = Set.of("HorizontalPodAutoscaler", "ScaledObject");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (K8sObject scaler : bundle.set().objects()) {
-      if (SCALERS.contains(scaler.kind())) {
+      if (AUTOSCALER_KINDS.contains(scaler.kind())) {
         bundle.kafkaWorkloads().stream()
             .filter(workload -> targetsWorkload(scaler, workload.object()))
             .forEach(workload -> report(reporter, scaler, workload, bundle.nodesOf(workload)));
@@ -35,7 +35,7 @@ public final class AutoscaledQuorum implements LintRule {
     String kind = scaler.node().textAt("spec", "scaleTargetRef", "kind");
     return scaler.node().textAt("spec", "scaleTargetRef", "name").equals(workload.name())
         && (kind.isEmpty() ? "Deployment" : kind).equals(workload.kind())
-        && K8sObject.maybeSameNamespace(scaler.namespace(), workload.namespace());
+        && K8sObject.mayBeSameNamespace(scaler.namespace(), workload.namespace());
   }
 
   /**
@@ -43,7 +43,7 @@ public final class AutoscaledQuorum implements LintRule {
    * or 0 for KEDA.
    */
   private static int minReplicas(K8sObject scaler) {
-    boolean isKeda = scaler.is("ScaledObject");
+    boolean isKeda = scaler.hasKind("ScaledObject");
     String written = scaler.node().textAt("spec", isKeda ? "minReplicaCount" : "minReplicas");
     return written.isEmpty() ? isKeda ? 0 : 1 : Digits.parseOrMinusOne(written, 9);
   }

@@ -19,8 +19,8 @@ import java.util.Optional;
 public final class ClusterIdInvalid implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    FormatCommand format = node.format();
-    if (format.clusterId().isEmpty() || node.isZooKeeper()) {
+    FormatCommand format = node.formatCommand();
+    if (format.clusterId().isEmpty() || node.usesZooKeeper()) {
       return;
     }
     String id = format.clusterId().get();
@@ -35,7 +35,7 @@ public final class ClusterIdInvalid implements NodeRule {
               "an entrypoint that requires an id exits; Kafka itself starts, but cannot detect a"
                   + " disk or node of another cluster without an id")
           .help("generate an id once with kafka-storage random-uuid, and keep it in Git");
-    } else if (node.isBefore(Threshold.CLUSTER_ID_AS_TEXT)
+    } else if (node.runsReleaseBefore(Threshold.CLUSTER_ID_AS_TEXT)
         && !ClusterIds.isUuid(id)
         && Placeholders.findReferences(id).isEmpty()) {
       reporter
@@ -43,7 +43,7 @@ public final class ClusterIdInvalid implements NodeRule {
           .consequence("up to Kafka 3.6, kafka-storage format exits with \"does not appear to be a"
               + " valid UUID\", and Kafka never starts")
           .help("generate an id once with kafka-storage random-uuid, and keep it in Git");
-    } else if (isOtherForm && node.isBefore(Threshold.CLUSTER_ID_AS_TEXT)) {
+    } else if (isOtherForm && node.runsReleaseBefore(Threshold.CLUSTER_ID_AS_TEXT)) {
       reporter
           .at(format.clusterIdPlace(), "the cluster id " + id + " " + problem.orElseThrow())
           .severity(WARNING)

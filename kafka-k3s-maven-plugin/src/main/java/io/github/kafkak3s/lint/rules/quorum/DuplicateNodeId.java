@@ -23,14 +23,14 @@ public final class DuplicateNodeId implements WorkloadRule {
     // The lint model represents a DaemonSet as one pod, but a real DaemonSet runs a pod on every
     // eligible Kubernetes node, so those pods share the node id.
     int hosts = reporter.bundle().context().schedulableNodes().map(List::size).orElse(-1);
-    boolean isOnEach = workload.object().is("DaemonSet")
+    boolean isOnEach = workload.object().hasKind("DaemonSet")
         && (hosts < 0 || hosts > 1)
-        && Set.of(NodeRequirements.OPERATING_SYSTEM)
+        && Set.of(NodeRequirements.OPERATING_SYSTEM_LABEL)
             .containsAll(NodeRequirements.of(workload).labels());
     for (KafkaNode node : reporter.bundle().nodesOf(workload)) {
       KafkaNode first =
           node.nodeId().map(id -> isOnEach ? node : byId.putIfAbsent(id, node)).orElse(null);
-      if (first != null && node.idOption().isPresent()) {
+      if (first != null && node.nodeIdProperty().isPresent()) {
         boolean isOnlyVoter = node.isController()
             && node.voters()
                 .filter(voters -> voters.ids().equals(Set.of(node.nodeId().get())))
@@ -38,8 +38,8 @@ public final class DuplicateNodeId implements WorkloadRule {
         boolean starts = isOnlyVoter || !node.isController();
         reporter
             .at(
-                node.idOption().get().definitionPlace(),
-                (workload.object().is("StatefulSet")
+                node.nodeIdProperty().get().definitionPlace(),
+                (workload.object().hasKind("StatefulSet")
                         ? "the pods %s and %s both".formatted(first.podName(), node.podName())
                         : "all pods of " + workload.displayName())
                     + " have the node id " + node.nodeId().get())
@@ -52,7 +52,7 @@ public final class DuplicateNodeId implements WorkloadRule {
                         ? "only one of them can register as a broker, and the others exit"
                         : "the quorum elects no leader, port 9092 never opens, and each pod exits after about a minute")
             .help(helpText(node)
-                + (isOnlyVoter && workload.object().is("StatefulSet")
+                + (isOnlyVoter && workload.object().hasKind("StatefulSet")
                     ? ", and list each pod in controller.quorum.voters"
                     : ""));
         break;
@@ -62,11 +62,11 @@ public final class DuplicateNodeId implements WorkloadRule {
 
   /** Returns help text that explains how to give each pod of the workload a unique node id. */
   public static String helpText(KafkaNode node) {
-    String id = node.isZooKeeper() ? "broker.id" : "node.id";
-    if (node.workload().object().is("StatefulSet")) {
+    String id = node.usesZooKeeper() ? "broker.id" : "node.id";
+    if (node.workload().object().hasKind("StatefulSet")) {
       return "derive " + id + " from the pod's ordinal: ${HOSTNAME##*-} in a start script";
     }
-    return node.workload().replicas() == 1 && !node.workload().object().is("DaemonSet")
+    return node.workload().replicas() == 1 && !node.workload().object().hasKind("DaemonSet")
         ? "set " + id + " to a number"
         : "run a single pod, or use a StatefulSet: only its pods have numbers to derive " + id
             + " from";

@@ -5,7 +5,7 @@ import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.Formatter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
@@ -45,11 +45,11 @@ public final class DynamicQuorumFormat implements LintRule {
       checkQuorumHasVoters(bundle, cluster, reporter);
     }
     for (KafkaNode node : bundle.nodes()) {
-      FormatCommand format = node.format();
-      if (isFormattedByApacheImage(node) && isDynamic(node) && !isStatic(node)) {
+      FormatCommand format = node.formatCommand();
+      if (isFormattedByApacheImage(node) && usesDynamicQuorum(node) && !usesStaticQuorum(node)) {
         reporter
             .at(
-                node.declared().findExplicit(BOOTSTRAP_SERVERS).orElseThrow().keyPlace(),
+                node.declaredConfig().findExplicit(BOOTSTRAP_SERVERS).orElseThrow().keyPlace(),
                 "the quorum is dynamic, and the image "
                     + Texts.shortenForDisplay(node.container().image().text())
                     + " formats a controller's disk without naming the initial voters")
@@ -62,8 +62,8 @@ public final class DynamicQuorumFormat implements LintRule {
       if (!isFormattedByKnownScript(node)) {
         continue;
       }
-      Optional<String> flag = findFlag(format.arguments(), VOTER_FLAGS);
-      if (isStatic(node) && flag.isPresent()) {
+      Optional<String> flag = findFlag(format.displayArguments(), VOTER_FLAGS);
+      if (usesStaticQuorum(node) && flag.isPresent()) {
         reporter
             .at(
                 format.place(),
@@ -72,10 +72,10 @@ public final class DynamicQuorumFormat implements LintRule {
                 "kafka-storage format rejects the flag, which is for dynamic quorums, and the disk"
                     + " stays unformatted")
             .help("remove the flag, or use controller.quorum.bootstrap.servers");
-      } else if (!isStatic(node)
-          && isDynamic(node)
+      } else if (!usesStaticQuorum(node)
+          && usesDynamicQuorum(node)
           && flag.isEmpty()
-          && findFlag(format.arguments(), OBSERVER_FLAGS).isEmpty()) {
+          && findFlag(format.displayArguments(), OBSERVER_FLAGS).isEmpty()) {
         reporter
             .at(
                 format.place(),
@@ -105,14 +105,14 @@ public final class DynamicQuorumFormat implements LintRule {
    * known.
    */
   private static boolean isFormattedByKnownScript(KafkaNode node) {
-    for (ShellText word : node.format().words()) {
+    for (ShellText word : node.formatCommand().argumentTexts()) {
       if (!word.isKnown() || word.raw().indexOf('$') >= 0 || word.raw().isEmpty()) {
         return false;
       }
     }
-    return node.format().formatter() == Formatter.SCRIPT
+    return node.formatCommand().formatter() == Formatter.SCRIPT
         && node.isController()
-        && node.declared().complete();
+        && node.declaredConfig().isComplete();
   }
 
   /** Returns the first argument that is one of the given flags. */
@@ -135,8 +135,8 @@ public final class DynamicQuorumFormat implements LintRule {
     List<KafkaNode> alone = new ArrayList<>();
     List<KafkaNode> observers = new ArrayList<>();
     for (KafkaNode node : cluster.controllers()) {
-      List<String> arguments = node.format().arguments();
-      if (node.format().formatter() == Formatter.SCRIPT && !isStatic(node)) {
+      List<String> arguments = node.formatCommand().displayArguments();
+      if (node.formatCommand().formatter() == Formatter.SCRIPT && !usesStaticQuorum(node)) {
         if (arguments.contains("--standalone") || arguments.contains("-s")) {
           alone.add(node);
         } else if (findFlag(arguments, OBSERVER_FLAGS).isPresent()
@@ -152,7 +152,7 @@ public final class DynamicQuorumFormat implements LintRule {
       KafkaNode second = alone.get(1);
       reporter
           .at(
-              second.format().place(),
+              second.formatCommand().place(),
               "%s and %s are both formatted with --standalone"
                   .formatted(alone.get(0).podName(), second.podName()))
           .impact(Impact.CANNOT_REPLICATE)
@@ -168,7 +168,7 @@ public final class DynamicQuorumFormat implements LintRule {
   private static void reportOnlyVoter(KafkaNode voter, KafkaNode observer, Reporter reporter) {
     reporter
         .at(
-            observer.format().place(),
+            observer.formatCommand().place(),
             "%s is the only voter in the quorum: %s is formatted with --no-initial-controllers, and never joins"
                 .formatted(voter.podName(), observer.podName()))
         .markLatent()
@@ -182,14 +182,14 @@ public final class DynamicQuorumFormat implements LintRule {
    * {@code add-controller}.
    */
   private static boolean mayJoinQuorum(ManifestModel bundle, KafkaNode node) {
-    return !node.declared().complete()
-        || node.declared().flag(AUTO_JOIN).orElse(false)
-        || bundle.hasScriptWith("kafka-metadata-quorum", "add-controller");
+    return !node.declaredConfig().isComplete()
+        || node.declaredConfig().booleanValue(AUTO_JOIN).orElse(false)
+        || bundle.hasCommandContaining("kafka-metadata-quorum", "add-controller");
   }
 
   /** Returns the message fragment that explains how a controller becomes a voter. */
   private static String joinHelp(KafkaNode node) {
-    return (node.declared().catalogue().findBrokerProperty(AUTO_JOIN).isPresent()
+    return (node.declaredConfig().catalogue().findBrokerProperty(AUTO_JOIN).isPresent()
             ? "join by " + AUTO_JOIN + "=true, or "
             : "join ")
         + "with kafka-metadata-quorum add-controller";
@@ -201,14 +201,14 @@ public final class DynamicQuorumFormat implements LintRule {
    */
   private static void checkQuorumHasVoters(
       ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
-    if (cluster.isDynamic()) {
+    if (cluster.hasDynamicQuorum()) {
       return;
     }
     for (KafkaNode node : cluster.nodes()) {
       boolean isObserver = isFormattedByKnownScript(node)
-          && !isStatic(node)
-          && isDynamic(node)
-          && findFlag(node.format().arguments(), OBSERVER_FLAGS).isPresent();
+          && !usesStaticQuorum(node)
+          && usesDynamicQuorum(node)
+          && findFlag(node.formatCommand().displayArguments(), OBSERVER_FLAGS).isPresent();
       boolean isBrokerOnly = node.isBroker() && !node.isController();
       if (!isObserver && !isBrokerOnly) {
         return;
@@ -217,8 +217,8 @@ public final class DynamicQuorumFormat implements LintRule {
     for (KafkaNode node : cluster.controllers()) {
       // Report nothing if a bootstrap server is outside these manifests, because the controllers
       // may join a quorum that is defined elsewhere.
-      for (String server : node.declared().list(BOOTSTRAP_SERVERS).orElse(List.of())) {
-        if (!bundle.resolve(HostForm.withoutPort(server), cluster).refersToBundle()) {
+      for (String server : node.declaredConfig().listValue(BOOTSTRAP_SERVERS).orElse(List.of())) {
+        if (!bundle.resolve(HostSyntax.withoutPort(server), cluster).refersToBundle()) {
           return;
         }
       }
@@ -227,7 +227,7 @@ public final class DynamicQuorumFormat implements LintRule {
       int count = cluster.controllers().size();
       reporter
           .at(
-              cluster.controllers().get(0).format().place(),
+              cluster.controllers().get(0).formatCommand().place(),
               (count == 1 ? "the only controller is" : "all %s controllers are".formatted(count))
                   + " formatted with --no-initial-controllers")
           .consequence("the quorum has no voters and elects no leader: no node ever becomes ready")
@@ -244,17 +244,17 @@ public final class DynamicQuorumFormat implements LintRule {
    * no flag that defines the initial voters (see {@code KafkaDockerWrapper} in Kafka 3.9 to 4.4).
    */
   private static boolean isFormattedByApacheImage(KafkaNode node) {
-    return node.format().formatter() == Formatter.IMAGE
+    return node.formatCommand().formatter() == Formatter.IMAGE
         && node.image().isApache()
         && node.isController()
-        && node.declared().complete();
+        && node.declaredConfig().isComplete();
   }
 
-  private static boolean isStatic(KafkaNode node) {
-    return node.declared().findExplicit("controller.quorum.voters").isPresent();
+  private static boolean usesStaticQuorum(KafkaNode node) {
+    return node.declaredConfig().findExplicit("controller.quorum.voters").isPresent();
   }
 
-  private static boolean isDynamic(KafkaNode node) {
-    return node.declared().findExplicit(BOOTSTRAP_SERVERS).isPresent();
+  private static boolean usesDynamicQuorum(KafkaNode node) {
+    return node.declaredConfig().findExplicit(BOOTSTRAP_SERVERS).isPresent();
   }
 }

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.quorum;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.storage.EphemeralData;
-import io.github.kafkak3s.manifests.nodes.DeletedLogDirectory;
+import io.github.kafkak3s.manifests.nodes.LogDirectoryDeletion;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** KK2118: reports controllers whose metadata log is not on a persistent volume. */
 public final class EphemeralQuorum implements ClusterRule {
-  private static final String METADATA = "metadata.log.dir";
+  private static final String METADATA_LOG_DIR = "metadata.log.dir";
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -27,7 +27,7 @@ public final class EphemeralQuorum implements ClusterRule {
             .consequence("a rescheduled pod starts with an empty disk; a majority of empty voters"
                 + " elects a leader with an empty log, and the cluster's data is lost");
       } else {
-        DeletedLogDirectory.of(node)
+        LogDirectoryDeletion.findIn(node)
             .ifPresent(emptied -> EphemeralData.reportDeletedDirectory(node, emptied, reporter)
                 .consequence("each restart deletes the metadata log of a voter and all replicas of"
                     + " its broker; after a rolling restart the cluster's data is lost"));
@@ -39,14 +39,14 @@ public final class EphemeralQuorum implements ClusterRule {
   private static Optional<LogDirectory> metadataDirectory(KafkaNode node) {
     List<LogDirectory> directories = node.logDirectories();
     for (LogDirectory directory : directories) {
-      if (directory.option().name().equals(METADATA)) {
+      if (directory.property().name().equals(METADATA_LOG_DIR)) {
         return Optional.of(directory);
       }
     }
-    if (node.declared().findExplicit(METADATA).isEmpty()) {
+    if (node.declaredConfig().findExplicit(METADATA_LOG_DIR).isEmpty()) {
       return directories.stream().findFirst();
     }
-    String path = node.declared().value(METADATA).orElse(null);
+    String path = node.declaredConfig().value(METADATA_LOG_DIR).orElse(null);
     return directories.stream()
         .filter(directory -> directory.path().equals(path))
         .findFirst();

@@ -13,8 +13,8 @@ public final class EvenVoters implements ClusterRule {
   public void check(KafkaCluster cluster, Reporter reporter) {
     if (cluster.voters().isPresent()) {
       Voters voters = cluster.voters().get();
-      report(reporter, voters.option().valuePlace(), voters.ids().size());
-    } else if (cluster.isComplete() && !cluster.controllers().isEmpty()) {
+      report(reporter, voters.property().valuePlace(), voters.ids().size());
+    } else if (cluster.isFullyAnalyzed() && !cluster.controllers().isEmpty()) {
       KafkaNode first = cluster.controllers().get(0);
       report(reporter, first.workload().replicasPlace(), cluster.controllers().size());
     }

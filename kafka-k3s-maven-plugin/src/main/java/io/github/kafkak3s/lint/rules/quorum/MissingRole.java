@@ -5,7 +5,7 @@ import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class MissingRole implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    if (!cluster.isComplete() || cluster.isZooKeeper()) {
+    if (!cluster.isFullyAnalyzed() || cluster.usesZooKeeper()) {
       return;
     }
     if (cluster.controllers().isEmpty() && !hasExternalQuorum(cluster, reporter.bundle())) {
@@ -35,8 +35,8 @@ public final class MissingRole implements ClusterRule {
     Stream<String> voters = cluster.voterList().stream().map(Voter::host);
     Stream<String> bootstrap = cluster.nodes().stream()
         .flatMap(node ->
-            node.declared().list("controller.quorum.bootstrap.servers").orElse(List.of()).stream())
-        .map(HostForm::withoutPort);
+            node.declaredConfig().listValue("controller.quorum.bootstrap.servers").orElse(List.of()).stream())
+        .map(HostSyntax::withoutPort);
     return Stream.concat(voters, bootstrap)
         .anyMatch(host -> !bundle.resolve(host, cluster).refersToBundle());
   }
@@ -46,7 +46,7 @@ public final class MissingRole implements ClusterRule {
 
     reporter
         .at(
-            cluster.nodes().get(0).declared().placeOf("process.roles"),
+            cluster.nodes().get(0).declaredConfig().placeOf("process.roles"),
             "no node of the cluster has the role " + missing.configValue())
         .consequence(consequence)
         .help("add nodes with this role, or set process.roles=broker,controller on the existing"

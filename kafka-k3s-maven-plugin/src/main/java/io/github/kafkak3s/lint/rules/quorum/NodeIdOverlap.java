@@ -24,7 +24,7 @@ public final class NodeIdOverlap implements ClusterRule {
   private static void report(Reporter reporter, KafkaNode first, KafkaNode node) {
     Reporter.FindingBuilder report = reporter
         .at(
-            node.idOption().orElseThrow().definitionPlace(),
+            node.nodeIdProperty().orElseThrow().definitionPlace(),
             "%s and %s both have the node id %s"
                 .formatted(first.podName(), node.podName(), node.nodeId().orElseThrow()))
         .consequence(
@@ -32,7 +32,7 @@ public final class NodeIdOverlap implements ClusterRule {
                 + " with the same id reject each other's votes")
         .help("use separate ranges of node ids: 0, 1, 2 for controllers, 100, 101, … for brokers");
     first
-        .idOption()
+        .nodeIdProperty()
         .ifPresent(option -> report.related(option.definitionPlace(), "the same id is set here"));
   }
 }

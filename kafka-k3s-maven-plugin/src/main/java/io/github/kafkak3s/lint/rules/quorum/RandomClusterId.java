@@ -22,18 +22,18 @@ public final class RandomClusterId implements ClusterRule {
   public void check(KafkaCluster cluster, Reporter reporter) {
     for (Workload workload : cluster.workloads()) {
       List<KafkaNode> nodes = reporter.bundle().nodesOf(workload);
-      FormatCommand format = nodes.get(0).format();
+      FormatCommand format = nodes.get(0).formatCommand();
       Set<String> ids = new HashSet<>();
       for (KafkaNode node : nodes) {
-        node.format().clusterId().ifPresent(ids::add);
+        node.formatCommand().clusterId().ifPresent(ids::add);
       }
-      if (!format.isRandom() && ids.size() < 2) {
+      if (!format.hasRandomClusterId() && ids.size() < 2) {
         continue;
       }
       reporter
           .at(
               format.clusterIdPlace(),
-              format.isRandom()
+              format.hasRandomClusterId()
                   ? "each format generates a new cluster id"
                   : "each pod of " + workload.displayName() + " has a cluster id of its own")
           .severity(cluster.isSingleNode() ? WARNING : ERROR)

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.quorum;
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
-import io.github.kafkak3s.manifests.nodes.FormatCommand.Guard;
+import io.github.kafkak3s.manifests.nodes.FormatCommand.EmptyDiskGuard;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.start.ConfigFile;
@@ -16,8 +16,8 @@ import java.util.Optional;
  * KK2117: reports a format policy that allows a majority of the voters to be reformatted at once.
  */
 public final class ReformatMajority implements ClusterRule {
-  private static final String POLICY = "format.policy";
-  private static final String REFORMAT = "reformat=";
+  private static final String FORMAT_POLICY_FILE = "format.policy";
+  private static final String REFORMAT_LINE_PREFIX = "reformat=";
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -25,7 +25,7 @@ public final class ReformatMajority implements ClusterRule {
     Map<String, Place> empty = new LinkedHashMap<>();
     for (KafkaNode node : controllers) {
       Optional<Place> place =
-          node.format().guard() != Guard.NONE ? findReformatPolicyLine(node) : Optional.empty();
+          node.formatCommand().guard() != EmptyDiskGuard.NONE ? findReformatPolicyLine(node) : Optional.empty();
       if (place.isPresent()) {
         empty.put(node.podName(), place.get());
       }
@@ -49,10 +49,10 @@ public final class ReformatMajority implements ClusterRule {
    */
   private static Optional<Place> findReformatPolicyLine(KafkaNode node) {
     for (ConfigFile file : node.files()) {
-      if (file.key().equals(POLICY)) {
+      if (file.key().equals(FORMAT_POLICY_FILE)) {
         String[] lines = file.text().text().renderWithPlaceholder("").split("\n", -1);
         for (int i = 0; i < lines.length; i++) {
-          if (lines[i].equals(REFORMAT + node.podName())) {
+          if (lines[i].equals(REFORMAT_LINE_PREFIX + node.podName())) {
             return Optional.of(file.text().placeOfLine(i + 1));
           }
         }

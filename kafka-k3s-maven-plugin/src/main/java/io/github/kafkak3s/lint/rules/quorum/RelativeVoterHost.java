@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.quorum;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.Voters;
@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class RelativeVoterHost implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    Optional<Voters> voters = cluster.voters().filter(each -> each.option().isExplicit());
+    Optional<Voters> voters = cluster.voters().filter(each -> each.property().isExplicit());
     if (voters.isEmpty()) {
       return;
     }
@@ -23,7 +23,7 @@ public final class RelativeVoterHost implements ClusterRule {
       if (isRelative(resolved)) {
         reporter
             .at(
-                voters.get().option().valuePlace(),
+                voters.get().property().valuePlace(),
                 "the voter host " + host + " is a relative name")
             .consequence("it resolves only with the search domains of the pod's namespace: not from"
                 + " another namespace, not with dnsPolicy Default or None; each lookup tries several"
@@ -40,7 +40,7 @@ public final class RelativeVoterHost implements ClusterRule {
         && (host.isClusterInternal() && host.kind() != ResolvedHost.Kind.BELOW_OTHER_SERVICE
             || host.host().indexOf('.') < 0
                 && !host.host().isEmpty()
-                && !HostForm.isAddress(host.host())
+                && !HostSyntax.isIpAddress(host.host())
                 && host.kind() != ResolvedHost.Kind.LOOPBACK);
   }
 }

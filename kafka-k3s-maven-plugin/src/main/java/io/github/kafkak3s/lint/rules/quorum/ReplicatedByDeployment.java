@@ -16,14 +16,14 @@ import java.util.List;
  * stopped.
  */
 public final class ReplicatedByDeployment implements WorkloadRule {
-  private static final String RECREATE =
+  private static final String RECREATE_CONSEQUENCE =
       "an update waits until the old pod has stopped, but a drain does not: the Deployment"
           + " replaces an evicted or deleted pod before it has stopped, with the same node id and"
           + " disk, and the new pod has another name";
-  private static final String EMPTY_DISK =
+  private static final String EMPTY_DISK_CONSEQUENCE =
       "an update starts a second broker with the same node id and an empty disk before the first"
           + " has stopped: clients connect to either, and then all topics are lost";
-  private static final String SHARED_DISK =
+  private static final String SHARED_DISK_CONSEQUENCE =
       "an update starts a second broker with the same node id and disk before the first has"
           + " stopped: it corrupts the metadata log or exits with Failed to acquire lock, and the"
           + " rollout never completes";
@@ -31,19 +31,19 @@ public final class ReplicatedByDeployment implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
     K8sObject object = workload.object();
-    if (!object.is("Deployment")) {
+    if (!object.hasKind("Deployment")) {
       return;
     }
     boolean stopsOldFirst = object.node().textAt("spec", "strategy", "type").equals("Recreate")
         || isZero(object.node().textAt("spec", "strategy", "rollingUpdate", "maxSurge"));
-    boolean startsEmpty = startsEmpty(workload, reporter.bundle().nodesOf(workload));
+    boolean startsEmpty = isSinglePodWithEphemeralStorage(workload, reporter.bundle().nodesOf(workload));
     reporter
         .at(
             object.keyPlaceOf("spec", "strategy"),
             object.displayName() + " runs a Kafka node"
                 + (stopsOldFirst ? "" : " by rolling updates"))
         .severity(stopsOldFirst || startsEmpty ? WARNING : ERROR)
-        .consequence(stopsOldFirst ? RECREATE : startsEmpty ? EMPTY_DISK : SHARED_DISK)
+        .consequence(stopsOldFirst ? RECREATE_CONSEQUENCE : startsEmpty ? EMPTY_DISK_CONSEQUENCE : SHARED_DISK_CONSEQUENCE)
         .help("use a StatefulSet");
   }
 
@@ -51,7 +51,7 @@ public final class ReplicatedByDeployment implements WorkloadRule {
    * Returns whether a Deployment has a single pod without a persistent volume. During an update,
    * its old and new pods then share a node id but not a disk.
    */
-  private static boolean startsEmpty(Workload workload, List<KafkaNode> nodes) {
+  private static boolean isSinglePodWithEphemeralStorage(Workload workload, List<KafkaNode> nodes) {
     boolean isKnown = nodes.stream().noneMatch(node -> node.logDirectories().isEmpty());
     return workload.replicas() == 1
         && (isKnown && !nodes.isEmpty()

@@ -12,7 +12,7 @@ public final class SingleController implements ClusterRule {
     boolean isAlone = cluster.controllers().size() == 1
         && cluster.voters().filter(voters -> voters.ids().size() > 1).isEmpty();
     int brokers = cluster.brokers().size();
-    if (cluster.isComplete() && isAlone && brokers > 1) {
+    if (cluster.isFullyAnalyzed() && isAlone && brokers > 1) {
       KafkaNode controller = cluster.controllers().get(0);
       reporter
           .at(

@@ -13,10 +13,10 @@ public final class StaticQuorum implements ClusterRule {
   public void check(KafkaCluster cluster, Reporter reporter) {
     cluster
         .voters()
-        .filter(voters -> voters.option().isExplicit() && !cluster.isDynamic())
+        .filter(voters -> voters.property().isExplicit() && !cluster.hasDynamicQuorum())
         .ifPresent(voters -> reporter
             .at(
-                voters.option().valuePlace(),
+                voters.property().valuePlace(),
                 "the controller quorum is a fixed list: " + formatVoterIds(voters))
             .consequence(
                 "adding a controller changes the list in every pod, and new controllers with"

@@ -4,7 +4,7 @@ import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.Formatter;
-import io.github.kafkak3s.manifests.nodes.FormatCommand.Guard;
+import io.github.kafkak3s.manifests.nodes.FormatCommand.EmptyDiskGuard;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
@@ -19,11 +19,11 @@ public final class UnguardedFormat implements ClusterRule {
       return;
     }
     for (KafkaNode node : cluster.controllers()) {
-      FormatCommand format = node.format();
+      FormatCommand format = node.formatCommand();
       boolean formats =
           (format.formatter() == Formatter.IMAGE || format.formatter() == Formatter.SCRIPT)
               && format.clusterId().filter(String::isEmpty).isEmpty();
-      if (formats && format.guard() == Guard.NONE && isStatic(node)) {
+      if (formats && format.guard() == EmptyDiskGuard.NONE && usesStaticQuorum(node)) {
         reporter
             .at(format.place(), "a controller whose disk is empty is formatted at every start")
             .consequence(
@@ -36,9 +36,9 @@ public final class UnguardedFormat implements ClusterRule {
     }
   }
 
-  private static boolean isStatic(KafkaNode node) {
+  private static boolean usesStaticQuorum(KafkaNode node) {
     return node.voters().isPresent()
-        || node.format().arguments().stream()
+        || node.formatCommand().displayArguments().stream()
             .anyMatch(word -> word.startsWith("--initial-controllers") || word.startsWith("-I"));
   }
 }

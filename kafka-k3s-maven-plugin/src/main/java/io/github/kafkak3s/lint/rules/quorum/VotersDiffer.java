@@ -31,14 +31,14 @@ public final class VotersDiffer implements ClusterRule {
       } else if (!haveSameVoters(first, node)) {
         reporter
             .at(
-                node.voters().get().option().valuePlace(),
+                node.voters().get().property().valuePlace(),
                 "%s has the voters %s, but %s has %s"
                     .formatted(
                         node.podName(),
                         formatVoterList(node),
                         first.podName(),
                         formatVoterList(first)))
-            .related(first.voters().get().option().valuePlace(), "the other list")
+            .related(first.voters().get().property().valuePlace(), "the other list")
             .consequence(
                 "a node with a different list elects itself or only observes: the cluster looks"
                     + " healthy until a node fails, and can then have two active controllers")
@@ -83,8 +83,8 @@ public final class VotersDiffer implements ClusterRule {
   private static void checkClusterIds(KafkaCluster cluster, Reporter reporter) {
     FormatCommand first = null;
     for (KafkaNode node : cluster.nodes()) {
-      FormatCommand format = node.format();
-      if (format.clusterId().isEmpty() || format.isRandom()) {
+      FormatCommand format = node.formatCommand();
+      if (format.clusterId().isEmpty() || format.hasRandomClusterId()) {
         continue;
       }
       if (first == null) {

@@ -5,12 +5,12 @@ import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.dns.HostForm;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.Voters;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Service;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /** KK2102: reports a static voter list that does not match the cluster's controllers. */
 public final class VotersMismatch implements ClusterRule {
-  private static final String SERVERS = "controller.quorum.bootstrap.servers";
+  private static final String QUORUM_BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers";
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -36,7 +36,7 @@ public final class VotersMismatch implements ClusterRule {
     }
     if (areRolesAndIdsKnown(cluster) && !cluster.controllers().isEmpty()) {
       for (Voters voters : distinctVoterLists(cluster)) {
-        check(voters, cluster, reporter);
+        checkVoterList(voters, cluster, reporter);
       }
       for (KafkaNode node : cluster.nodes()) {
         if (!node.isController() && node.workload().containers().size() == 1) {
@@ -53,7 +53,7 @@ public final class VotersMismatch implements ClusterRule {
   private static Collection<Voters> distinctVoterLists(KafkaCluster cluster) {
     Map<List<Voter>, Voters> lists = new LinkedHashMap<>();
     cluster.voters().ifPresent(voters -> lists.put(voters.voters(), voters));
-    if (!cluster.isDynamic()) {
+    if (!cluster.hasDynamicQuorum()) {
       for (KafkaNode node : cluster.nodes()) {
         node.voters().ifPresent(voters -> lists.putIfAbsent(voters.voters(), voters));
       }
@@ -64,10 +64,10 @@ public final class VotersMismatch implements ClusterRule {
   /** Reports a voter with the host 0.0.0.0, which makes every node reject the whole list. */
   private static void checkWildcardVoter(KafkaNode node, KafkaCluster cluster, Reporter reporter) {
     for (Voter voter : node.voterList()) {
-      if (voter.host().equals("0.0.0.0") && !node.isBefore(Threshold.ROUTABLE_VOTERS)) {
+      if (voter.host().equals("0.0.0.0") && !node.runsReleaseBefore(Threshold.ROUTABLE_VOTERS)) {
         reporter
             .at(
-                node.voters().orElseThrow().option().valuePlace(),
+                node.voters().orElseThrow().property().valuePlace(),
                 "controller.quorum.voters contains %s, but 0.0.0.0 is only valid as a bind address"
                     .formatted(voter))
             .consequence("Kafka exits at startup: Host string (0.0.0.0) is not routeable")
@@ -81,10 +81,10 @@ public final class VotersMismatch implements ClusterRule {
   /** Reports a broker-only node whose voter list points to localhost. */
   private static void checkLocalhostVoter(KafkaNode broker, Reporter reporter) {
     for (Voter voter : broker.voterList()) {
-      if (HostForm.isLoopback(voter.host())) {
+      if (HostSyntax.isLoopback(voter.host())) {
         reporter
             .at(
-                broker.voters().orElseThrow().option().valuePlace(),
+                broker.voters().orElseThrow().property().valuePlace(),
                 "the voter %s points to localhost, but %s is not a controller"
                     .formatted(voter, broker.podName()))
             .consequence("the broker finds no controller and exits")
@@ -100,10 +100,10 @@ public final class VotersMismatch implements ClusterRule {
    */
   private static void checkBootstrapServers(
       KafkaNode broker, KafkaCluster cluster, Reporter reporter) {
-    Optional<NodeOption> option = broker.declared().findExplicit(SERVERS);
-    List<String> servers = broker.declared().list(SERVERS).orElse(List.of());
+    Optional<NodeProperty> option = broker.declaredConfig().findExplicit(QUORUM_BOOTSTRAP_SERVERS);
+    List<String> servers = broker.declaredConfig().listValue(QUORUM_BOOTSTRAP_SERVERS).orElse(List.of());
     for (String server : servers) {
-      ResolvedHost host = reporter.bundle().resolve(HostForm.withoutPort(server), cluster);
+      ResolvedHost host = reporter.bundle().resolve(HostSyntax.withoutPort(server), cluster);
       if (!isUnresolvable(host) && host.kind() != ResolvedHost.Kind.NO_SUCH_POD) {
         return;
       }
@@ -113,23 +113,23 @@ public final class VotersMismatch implements ClusterRule {
           .at(
               option.get().valuePlace(),
               "%s of %s names no Service or pod that exists: %s"
-                  .formatted(SERVERS, broker.podName(), String.join(", ", servers)))
+                  .formatted(QUORUM_BOOTSTRAP_SERVERS, broker.podName(), String.join(", ", servers)))
           .consequence("the broker finds no controller and exits")
           .help("write the Service or the pods of the controllers: <pod>.<service>:<port>");
     }
   }
 
-  private static void check(Voters voters, KafkaCluster cluster, Reporter reporter) {
+  private static void checkVoterList(Voters voters, KafkaCluster cluster, Reporter reporter) {
     Optional<String> problem = findVoterProblem(voters, cluster, reporter.bundle());
     if (problem.isPresent()) {
       Reporter.FindingBuilder report = reporter
-          .at(voters.option().valuePlace(), problem.get())
+          .at(voters.property().valuePlace(), problem.get())
           .consequence(
               "a controller that is not in the list exits at startup, and a voter that does"
                   + " not exist counts as down")
           .help("list each controller once: <node id>@<its host>:<port of its controller"
               + " listener>");
-      if (hasMajority(voters, cluster, reporter.bundle())) {
+      if (hasMajorityOfValidVoters(voters, cluster, reporter.bundle())) {
         report.markLatent();
       }
       return;
@@ -197,7 +197,7 @@ public final class VotersMismatch implements ClusterRule {
    * Returns whether the voter list includes every controller, and a majority of its entries point
    * to the right controller.
    */
-  private static boolean hasMajority(Voters voters, KafkaCluster cluster, ManifestModel bundle) {
+  private static boolean hasMajorityOfValidVoters(Voters voters, KafkaCluster cluster, ManifestModel bundle) {
     Map<Integer, KafkaNode> controllers = controllersById(cluster);
     int found = 0;
     for (Voter voter : voters.voters()) {
@@ -220,7 +220,7 @@ public final class VotersMismatch implements ClusterRule {
         : bundle.nodeOf(host);
     if (host.kind() == ResolvedHost.Kind.OTHER_NAMESPACE
         || named.isPresent()
-            && !K8sObject.maybeSameNamespace(named.get().namespace(), node.namespace())) {
+            && !K8sObject.mayBeSameNamespace(named.get().namespace(), node.namespace())) {
       return Optional.of("the voter %s is in the namespace %s, but %s is in %s"
           .formatted(voter, host.namespace(), node.podName(), node.namespace()));
     }
@@ -243,7 +243,7 @@ public final class VotersMismatch implements ClusterRule {
     List<Integer> ports = new ArrayList<>();
     for (NodeListener listener : node.listeners()) {
       if (listener.isController()) {
-        ports.add(listener.bind().port());
+        ports.add(listener.bindAddress().port());
       }
     }
     return named.isPresent() && !ports.isEmpty() && !ports.contains(voter.port())
@@ -262,7 +262,7 @@ public final class VotersMismatch implements ClusterRule {
         Service service = host.service().orElseThrow();
         reporter
             .at(
-                voters.option().valuePlace(),
+                voters.property().valuePlace(),
                 "the voter %s names the Service %s, which has no port %s"
                     .formatted(voter, service.name(), voter.port()))
             .consequence(

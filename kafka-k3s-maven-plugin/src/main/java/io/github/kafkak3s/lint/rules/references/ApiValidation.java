@@ -24,25 +24,25 @@ import java.util.regex.Pattern;
  * cannot express.
  */
 public final class ApiValidation implements LintRule {
-  private static final String HELP = "correct the field";
-  private static final int MAX_CHARACTERS = 1 << 20;
-  private static final Pattern KEY = Pattern.compile("(?!\\.$|\\.\\.)[-._a-zA-Z0-9]{1,253}");
+  private static final String DEFAULT_HELP = "correct the field";
+  private static final int MAX_CONFIG_MAP_CHARACTERS = 1 << 20;
+  private static final Pattern CONFIG_MAP_KEY = Pattern.compile("(?!\\.$|\\.\\.)[-._a-zA-Z0-9]{1,253}");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (ValidatedObject validated : ValidatedObjects.of(reporter)) {
       K8sObject object = validated.object();
       for (ConstraintError error : validated.constraintErrors()) {
-        String help = error.help().isEmpty() ? HELP : error.help();
+        String help = error.help().isEmpty() ? DEFAULT_HELP : error.help();
         report(error.place(), error.message(), help, object, reporter);
       }
-      if (object.is("ConfigMap") && ApiGroups.isBuiltIn(object.group())) {
-        checkConfigMap(object, (place, fault) -> report(place, fault, HELP, object, reporter));
+      if (object.hasKind("ConfigMap") && ApiGroups.isBuiltIn(object.group())) {
+        checkConfigMap(object, (place, fault) -> report(place, fault, DEFAULT_HELP, object, reporter));
       }
     }
     for (Workload workload : bundle.workloads()) {
       BiConsumer<Place, String> faults =
-          (place, fault) -> report(place, fault, HELP, workload.object(), reporter);
+          (place, fault) -> report(place, fault, DEFAULT_HELP, workload.object(), reporter);
       workload.podSpec().mapsAt("volumes").forEach(volume -> checkVolumeSources(volume, faults));
       for (Container container : workload.allContainers()) {
         checkResourceRequests(container.node(), faults);
@@ -56,13 +56,13 @@ public final class ApiValidation implements LintRule {
     for (YamlMap.Entry entry : object.node().entriesAt("data")) {
       String key = entry.name();
       characters += entry.value().textAt().length();
-      if (!KEY.matcher(key).matches()) {
+      if (!CONFIG_MAP_KEY.matcher(key).matches()) {
         faults.accept(entry.keyPlace(), "the key %s is not a valid file name".formatted(key));
       } else if (object.node().at("binaryData", key) != null) {
         faults.accept(entry.keyPlace(), "the key %s is in data and in binaryData".formatted(key));
       }
     }
-    if (characters > MAX_CHARACTERS) {
+    if (characters > MAX_CONFIG_MAP_CHARACTERS) {
       faults.accept(object.keyPlaceOf("data"), "the data is larger than 1 MiB");
     }
   }
@@ -90,7 +90,7 @@ public final class ApiValidation implements LintRule {
   private static void checkSubPath(
       Workload workload, YamlMap mount, BiConsumer<Place, String> faults) {
     String path = mount.textAt("subPath");
-    String source = workload.volumeSource(mount.textAt("name"));
+    String source = workload.volumeSourceType(mount.textAt("name"));
     if (path.indexOf('/') > 0
         && !List.of(path.split("/")).contains("..")
         && List.of("configMap", "secret").contains(source)

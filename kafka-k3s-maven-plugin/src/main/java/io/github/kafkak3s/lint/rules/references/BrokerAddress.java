@@ -11,7 +11,7 @@ import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Ports;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,9 +34,9 @@ import java.util.regex.Pattern;
  *     string if a shell or parser may first remove quotes from it
  */
 public record BrokerAddress(
-    String scheme, String host, int port, Use use, YamlScalar node, int line, String literal) {
+    String scheme, String host, int port, Usage use, YamlScalar node, int line, String literal) {
   /** How a client uses a broker address. */
-  public enum Use {
+  public enum Usage {
     /** The address is set in an environment variable or a command-line argument. */
     DIRECT,
     /** The address is in a ConfigMap, which may also contain unused addresses. */
@@ -49,7 +49,7 @@ public record BrokerAddress(
    * Matches a key that introduces bootstrap servers. All quantifiers are bounded to prevent slow
    * matches.
    */
-  private static final Pattern KEY = Pattern.compile(
+  private static final Pattern BOOTSTRAP_SERVERS_KEY = Pattern.compile(
       "(?<!quorum[._-])(?:(?:bootstrap|kafka|broker)[._-]?"
           + "(?:bootstrap|brokers?|servers?|list|connect|hosts?|ur[il]|addr(?:ess(?:es)?)?)"
           + "|\\bbrokers|(?<!\\S)-b)[\"']?[ ]{0,4}[=: ][ ]{0,4}([\"']?)",
@@ -63,13 +63,13 @@ public record BrokerAddress(
       "[, ]{0,4}(?:(?!(?:py)?amqp|redis|mqtt|nats|pulsar|stomp|wss?:)([A-Za-z][\\w+-]{0,19})://)?"
           + "([a-z0-9][a-z0-9.-]{0,252}):([0-9]{2,5})(?![0-9])");
 
-  private static final Pattern WAIT = Pattern.compile("\\b(?:nc|ncat|netcat)"
+  private static final Pattern NETCAT_WAIT = Pattern.compile("\\b(?:nc|ncat|netcat)"
       + "(?: -[A-Za-z]{1,5}(?: ?[0-9]{1,4})?){1,5} ([a-z0-9][a-z0-9.-]{0,252}) ([0-9]{2,5})\\b");
 
   private static final Pattern ANY_HOST_PORT =
       Pattern.compile("(?<![A-Za-z0-9._-])([a-z0-9][a-z0-9.-]*):([0-9]{2,5})(?![0-9])");
 
-  private static final Set<String> TRIGGERS = Set.of("kafka", "apache-kafka");
+  private static final Set<String> KEDA_TRIGGER_TYPES = Set.of("kafka", "apache-kafka");
 
   /** The maximum number of addresses to collect. Further addresses are ignored. */
   private static final int MAX_ADDRESSES = 100;
@@ -78,7 +78,7 @@ public record BrokerAddress(
    * Returns the bootstrap servers in the environment variables and arguments of a workload's
    * containers, in order. If there are none, searches the workload's ConfigMaps.
    */
-  public static List<BrokerAddress> of(ManifestModel bundle, Workload client) {
+  public static List<BrokerAddress> findBootstrapServers(ManifestModel bundle, Workload client) {
     List<BrokerAddress> found = new ArrayList<>();
     for (Container container : client.allContainers()) {
       if (usesKubectl(container)) {
@@ -86,25 +86,25 @@ public record BrokerAddress(
       }
       for (Container.EnvEntry entry : container.env()) {
         if (entry.node().at("value") instanceof YamlScalar value) {
-          collectAddresses(entry.name() + "=", value, Use.DIRECT, found);
+          collectAddresses(entry.name() + "=", value, Usage.DIRECT, found);
         }
       }
       for (String field : List.of("command", "args")) {
         String before = "";
         for (YamlScalar word : container.commandWords(field)) {
-          collectAddresses(before.startsWith("-") ? before + " " : "", word, Use.DIRECT, found);
+          collectAddresses(before.startsWith("-") ? before + " " : "", word, Usage.DIRECT, found);
           before = word.text();
         }
       }
     }
-    if (found.stream().allMatch(address -> address.use() == Use.WAIT)
+    if (found.stream().allMatch(address -> address.use() == Usage.WAIT)
         && !hasBootstrapVariableFrom(client, "secretKeyRef")) {
       boolean isByFile = !hasBootstrapVariableFrom(client, "configMapKeyRef")
           && !hasBootstrapVariableFrom(client, "value")
           && client.allContainers().stream()
               .flatMap(container -> container.node().itemsAt("envFrom").stream())
               .allMatch(source -> source.at("secretRef") == null);
-      for (Reference reference : Reference.of(client)) {
+      for (ObjectReference reference : ObjectReference.findAllIn(client)) {
         if (reference.kind().equals("ConfigMap")) {
           bundle
               .set()
@@ -124,7 +124,7 @@ public record BrokerAddress(
     for (Container container : client.allContainers()) {
       for (Container.EnvEntry entry : container.env()) {
         if ((entry.node().at(source) != null || entry.node().at("valueFrom", source) != null)
-            && KEY.matcher(entry.name() + "=").find()) {
+            && BOOTSTRAP_SERVERS_KEY.matcher(entry.name() + "=").find()) {
           return true;
         }
       }
@@ -144,12 +144,12 @@ public record BrokerAddress(
   /**
    * Returns the bootstrap servers of a ScaledObject's triggers, to which KEDA's operator connects.
    */
-  static List<BrokerAddress> ofTriggers(K8sObject scaler) {
+  static List<BrokerAddress> findInKedaTriggers(K8sObject scaler) {
     List<BrokerAddress> found = new ArrayList<>();
     for (YamlNode trigger : scaler.node().itemsAt("spec", "triggers")) {
-      if (TRIGGERS.contains(trigger.textAt("type"))
+      if (KEDA_TRIGGER_TYPES.contains(trigger.textAt("type"))
           && trigger.at("metadata", "bootstrapServers") instanceof YamlScalar servers) {
-        collectAddresses("bootstrapServers=", servers, Use.DIRECT, found);
+        collectAddresses("bootstrapServers=", servers, Usage.DIRECT, found);
       }
     }
     return List.copyOf(found);
@@ -187,7 +187,7 @@ public record BrokerAddress(
             while (matcher.find()) {
               int port = Ports.parsePort(matcher.group(2));
               found.add(
-                  new BrokerAddress("", matcher.group(1), port, Use.DIRECT, scalar, i + 1, ""));
+                  new BrokerAddress("", matcher.group(1), port, Usage.DIRECT, scalar, i + 1, ""));
             }
           }
         }
@@ -197,14 +197,14 @@ public record BrokerAddress(
   }
 
   private static void collectFromConfigMap(
-      K8sObject configMap, Reference reference, boolean isByFile, List<BrokerAddress> result) {
+      K8sObject configMap, ObjectReference reference, boolean isByFile, List<BrokerAddress> result) {
     for (YamlMap.Entry entry : configMap.node().entriesAt("data")) {
       if (entry.value() instanceof YamlScalar value
           && reference.key().orElse(entry.name()).equals(entry.name())) {
         if (value.text().indexOf('\n') < 0) {
-          collectAddresses(entry.name() + "=", value, Use.CONFIG_MAP, result);
+          collectAddresses(entry.name() + "=", value, Usage.CONFIG_MAP, result);
         } else if (isByFile) {
-          collectAddresses("", value, Use.CONFIG_MAP, result);
+          collectAddresses("", value, Usage.CONFIG_MAP, result);
         }
       }
     }
@@ -215,19 +215,19 @@ public record BrokerAddress(
    * templates.
    */
   private static void collectAddresses(
-      String keyPrefix, YamlScalar node, Use use, List<BrokerAddress> result) {
+      String keyPrefix, YamlScalar node, Usage use, List<BrokerAddress> result) {
     String[] lines = node.text().split("\n", -1);
     for (int i = 0; i < lines.length; i++) {
       String line = i == 0 ? keyPrefix + lines[i] : lines[i];
       if (line.indexOf('$') < 0 && !line.contains("{{") && !line.stripLeading().startsWith("#")) {
-        Matcher wait = WAIT.matcher(line);
-        while (use == Use.DIRECT && result.size() < MAX_ADDRESSES && wait.find()) {
+        Matcher wait = NETCAT_WAIT.matcher(line);
+        while (use == Usage.DIRECT && result.size() < MAX_ADDRESSES && wait.find()) {
           int port = Ports.parsePort(wait.group(2));
-          result.add(new BrokerAddress("", wait.group(1), port, Use.WAIT, node, i + 1, ""));
+          result.add(new BrokerAddress("", wait.group(1), port, Usage.WAIT, node, i + 1, ""));
         }
-        Matcher key = KEY.matcher(line);
+        Matcher key = BOOTSTRAP_SERVERS_KEY.matcher(line);
         while (line.indexOf(':') >= 0 && key.find()) {
-          String literal = isLiteral(keyPrefix, node, line, key)
+          String literal = reachesClientUnchanged(keyPrefix, node, line, key)
               ? line.substring(key.start(1)).strip()
               : "";
           Matcher address = ADDRESS.matcher(line).region(key.end(), line.length());
@@ -247,7 +247,7 @@ public record BrokerAddress(
    * Returns whether the value that follows a key reaches the client unchanged. This is the case for
    * a whole environment variable or argument, and for a value in a properties file.
    */
-  private static boolean isLiteral(String keyPrefix, YamlScalar node, String line, Matcher key) {
+  private static boolean reachesClientUnchanged(String keyPrefix, YamlScalar node, String line, Matcher key) {
     if (node.pointer().endsWith(".properties")) {
       return line.substring(0, key.start()).matches("\\s*[\\w.-]*");
     }
@@ -262,12 +262,12 @@ public record BrokerAddress(
    */
   List<NodeListener> findTargetListeners(ManifestModel bundle, ResolvedHost target) {
     List<NodeListener> listeners = new ArrayList<>();
-    for (KafkaNode node : bundle.firstNodes()) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
       if (target.refersTo(node.workload())) {
         if (node.listeners().isEmpty()) {
           return List.of();
         }
-        target.portOf(node.workload(), port).flatMap(node::listenerAt).ifPresent(listeners::add);
+        target.findTargetPort(node.workload(), port).flatMap(node::listenerAt).ifPresent(listeners::add);
       }
     }
     return List.copyOf(listeners);

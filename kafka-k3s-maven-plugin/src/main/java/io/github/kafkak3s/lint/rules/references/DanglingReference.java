@@ -10,12 +10,12 @@ import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.files.EncryptedDocument;
+import io.github.kafkak3s.manifests.files.SopsDetector;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
@@ -43,17 +43,17 @@ public final class DanglingReference implements LintRule {
       "ServiceAccount",
       "StorageClass");
 
-  static final Set<String> CLUSTER_WIDE = Set.of("StorageClass", "PriorityClass");
+  static final Set<String> CLUSTER_SCOPED_KINDS = Set.of("StorageClass", "PriorityClass");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     boolean isReadable =
-        bundle.set().otherDocuments().stream().noneMatch(EncryptedDocument::isFullyEncrypted);
-    Set<String> made = ObjectSources.possibleNames(bundle);
+        bundle.set().otherDocuments().stream().noneMatch(SopsDetector::isFullyEncrypted);
+    Set<String> made = OperatorCreatedObjects.possibleNames(bundle);
     MisplacedObjects misplaced = new MisplacedObjects(bundle);
-    new SyncWaves(bundle, reporter).check();
+    new SyncWaveCheck(bundle, reporter).check();
     for (Workload workload : bundle.workloads()) {
-      for (Mount mount : Mounts.findUndeclaredMounts(workload)) {
+      for (Mount mount : UndeclaredMounts.findUndeclaredMounts(workload)) {
         reporter
             .at(
                 mount.place(),
@@ -62,50 +62,50 @@ public final class DanglingReference implements LintRule {
             .impact(Impact.REJECTED)
             .consequence("the API server rejects the " + workload.object().kind())
             .affectsKafka()
-            .help(Mounts.helpText(workload, mount));
+            .help(UndeclaredMounts.helpText(workload, mount));
       }
-      for (Reference reference : Reference.of(workload)) {
+      for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
         if (reference.isOptional()) {
           continue;
         }
         String namespace =
-            CLUSTER_WIDE.contains(reference.kind()) ? "" : workload.object().namespace();
+            CLUSTER_SCOPED_KINDS.contains(reference.kind()) ? "" : workload.object().namespace();
         Optional<K8sObject> object =
             bundle.set().find(reference.kind(), namespace, reference.name());
         if (object.isPresent()) {
           reportIfUnusable(workload, reference, object.get(), reporter);
         } else if (isReadable
-            && reporter.hasAll(reference.kind())
+            && reporter.hasAllObjectsOfKind(reference.kind())
             && !made.contains(reference.name())
             && misplaced.findIntendedObject(reference).isEmpty()) {
           reportMissingObject(workload, reference, reporter);
         }
       }
     }
-    if (isReadable && reporter.hasAll("Service")) {
-      new BrokerNames(bundle, ObjectSources.mayCreatePods(reporter)).check(reporter);
+    if (isReadable && reporter.hasAllObjectsOfKind("Service")) {
+      new BootstrapHostCheck(bundle, OperatorCreatedObjects.mayCreatePods(reporter)).check(reporter);
     }
   }
 
   private static void reportMissingObject(
-      Workload workload, Reference reference, Reporter reporter) {
+      Workload workload, ObjectReference reference, Reporter reporter) {
     ManifestModel bundle = reporter.bundle();
     boolean isElsewhere =
         BUILT_IN_OBJECTS.getOrDefault(reference.kind(), Set.of()).contains(reference.name())
-            || reference.use() == Reference.Use.STORAGE_CLASS
-                && hasVolumes(bundle.set(), reference.name())
-            || reference.use() == Reference.Use.CLAIM
-                && isClaimOfStatefulSet(bundle, workload.object().namespace(), reference)
-            || bundle.context().secrets().contains(reference.name())
+            || reference.purpose() == ObjectReference.ReferencePurpose.STORAGE_CLASS
+                && hasVolumesOfStorageClass(bundle.set(), reference.name())
+            || reference.purpose() == ObjectReference.ReferencePurpose.CLAIM
+                && isPvcCreatedByStatefulSet(bundle, workload.object().namespace(), reference)
+            || bundle.context().externalSecretNames().contains(reference.name())
             || bundle.context().isGenerated() && isNamedInKafkaYaml(reference);
     boolean isSaidBefore =
-        reference.use() == Reference.Use.FILES && reference.key().isPresent();
+        reference.purpose() == ObjectReference.ReferencePurpose.FILES && reference.key().isPresent();
     if (!isElsewhere && !isSaidBefore) {
       // A single Kafka node has no peers that need the Service for DNS names. If a host name under
       // the Service is used anyway, KK5016 reports it.
       boolean hasNoPeers =
-          reference.use() == Reference.Use.PEERS && bundle.hasOnlySingleNodeClusters();
-      boolean isOfCluster = reference.use() == Reference.Use.STORAGE_CLASS
+          reference.purpose() == ObjectReference.ReferencePurpose.PEERS && bundle.hasOnlySingleNodeClusters();
+      boolean isOfCluster = reference.purpose() == ObjectReference.ReferencePurpose.STORAGE_CLASS
           && new StorageClass(reference.name(), Optional.empty()).isLikelyPreinstalled();
       boolean isMisspelt = isMisspelt(reference, bundle);
       boolean mayLiveOutside =
@@ -133,7 +133,7 @@ public final class DanglingReference implements LintRule {
   }
 
   private static void reportIfUnusable(
-      Workload workload, Reference reference, K8sObject object, Reporter reporter) {
+      Workload workload, ObjectReference reference, K8sObject object, Reporter reporter) {
     if (reference.kind().equals("Secret")) {
       SecretNotBase64.firstInvalidEntry(object)
           .ifPresent(fault -> reporter
@@ -166,28 +166,28 @@ public final class DanglingReference implements LintRule {
    * generated bundle, a missing object is always treated as a typo, because the generator creates
    * every object that kafka.yaml does not declare as external.
    */
-  private static boolean isMisspelt(Reference reference, ManifestModel bundle) {
+  private static boolean isMisspelt(ObjectReference reference, ManifestModel bundle) {
     List<String> names =
         bundle.set().ofKind(reference.kind()).stream().map(K8sObject::name).toList();
     return !reference.kind().equals("Secret")
         && (bundle.context().isGenerated()
-            || NearestName.of(reference.name(), names).isPresent());
+            || NearestName.findAmong(reference.name(), names).isPresent());
   }
 
   /**
    * Returns whether the bundle has PersistentVolumes of a storage class, in which case no
    * StorageClass object is needed.
    */
-  private static boolean hasVolumes(ManifestSet set, String storageClass) {
-    return PersistentVolume.of(set.objects()).stream()
+  private static boolean hasVolumesOfStorageClass(ManifestSet set, String storageClass) {
+    return PersistentVolume.findAllIn(set.objects()).stream()
         .anyMatch(volume -> volume.storageClass().equals(storageClass));
   }
 
   /** Returns whether a StatefulSet creates the referenced PVC for one of its pods. */
-  private static boolean isClaimOfStatefulSet(
-      ManifestModel bundle, String namespace, Reference reference) {
+  private static boolean isPvcCreatedByStatefulSet(
+      ManifestModel bundle, String namespace, ObjectReference reference) {
     return bundle.workloads().stream()
-        .filter(set -> K8sObject.maybeSameNamespace(set.object().namespace(), namespace))
+        .filter(set -> K8sObject.mayBeSameNamespace(set.object().namespace(), namespace))
         .anyMatch(set -> set.claimTemplates().stream()
             .flatMap(template -> IntStream.range(0, set.replicas())
                 .mapToObj(index -> template.textAt("metadata", "name") + "-" + set.podName(index)))
@@ -195,11 +195,11 @@ public final class DanglingReference implements LintRule {
   }
 
   /** Returns whether a reference comes from a kafka.yaml field that names a pre-existing object. */
-  private static boolean isNamedInKafkaYaml(Reference reference) {
-    return CLUSTER_WIDE.contains(reference.kind()) || reference.use() == Reference.Use.IMAGE_PULL;
+  private static boolean isNamedInKafkaYaml(ObjectReference reference) {
+    return CLUSTER_SCOPED_KINDS.contains(reference.kind()) || reference.purpose() == ObjectReference.ReferencePurpose.IMAGE_PULL;
   }
 
-  private static boolean lacksReferencedKey(K8sObject configMap, Reference reference) {
+  private static boolean lacksReferencedKey(K8sObject configMap, ObjectReference reference) {
     return reference.key().isPresent()
         && !configMap.isPopulatedByController()
         && !containsKey(configMap, "data", reference.key().get())
@@ -210,8 +210,8 @@ public final class DanglingReference implements LintRule {
     return configMap.node().at(field) instanceof YamlMap map && map.byName().containsKey(key);
   }
 
-  private static String describeConsequence(Reference reference) {
-    return switch (reference.use()) {
+  private static String describeConsequence(ObjectReference reference) {
+    return switch (reference.purpose()) {
       case FILES -> "the pods stay in ContainerCreating or Init:0/1 (FailedMount)";
       case CLAIM -> "the pods stay Pending";
       case VARIABLES -> "the pods stay in CreateContainerConfigError";

@@ -46,7 +46,7 @@ public final class DuplicateListKey implements LintRule {
       checkPodSpec(workload, reporter);
     }
     for (K8sObject service : bundle.set().ofKind("Service")) {
-      check(
+      checkMergeKeys(
           "port",
           service.node().itemsAt("spec", "ports"),
           "port protocol",
@@ -59,25 +59,25 @@ public final class DuplicateListKey implements LintRule {
     YamlNode spec = workload.podSpec();
     List<YamlNode> containers = new ArrayList<>(spec.itemsAt("initContainers"));
     containers.addAll(spec.itemsAt("containers"));
-    check("container", containers, "name", Effect.REJECTED, reporter);
+    checkMergeKeys("container", containers, "name", Effect.REJECTED, reporter);
     for (YamlNode container : containers) {
-      check("variable", container.itemsAt("env"), "name", Effect.LAST_USED, reporter);
-      check("mount", container.itemsAt("volumeMounts"), "mountPath", Effect.REJECTED, reporter);
-      check(
+      checkMergeKeys("variable", container.itemsAt("env"), "name", Effect.LAST_USED, reporter);
+      checkMergeKeys("mount", container.itemsAt("volumeMounts"), "mountPath", Effect.REJECTED, reporter);
+      checkMergeKeys(
           "port", container.itemsAt("ports"), "containerPort protocol", Effect.LAST_USED, reporter);
     }
-    check("volume", spec.itemsAt("volumes"), "name", Effect.REJECTED, reporter);
-    check("pull secret", spec.itemsAt("imagePullSecrets"), "name", Effect.LAST_USED, reporter);
-    check("host alias", spec.itemsAt("hostAliases"), "ip", Effect.LAST_USED, reporter);
+    checkMergeKeys("volume", spec.itemsAt("volumes"), "name", Effect.REJECTED, reporter);
+    checkMergeKeys("pull secret", spec.itemsAt("imagePullSecrets"), "name", Effect.LAST_USED, reporter);
+    checkMergeKeys("host alias", spec.itemsAt("hostAliases"), "ip", Effect.LAST_USED, reporter);
     List<YamlNode> tolerations = spec.itemsAt("tolerations");
-    check("toleration", tolerations, "key operator value effect", Effect.NONE, reporter);
+    checkMergeKeys("toleration", tolerations, "key operator value effect", Effect.NONE, reporter);
     List<YamlNode> spread = spec.itemsAt("topologySpreadConstraints");
-    check("spread constraint", spread, "topologyKey whenUnsatisfiable", Effect.REJECTED, reporter);
+    checkMergeKeys("spread constraint", spread, "topologyKey whenUnsatisfiable", Effect.REJECTED, reporter);
     List<YamlNode> claims = workload.claimTemplates().stream()
         .map(claim -> claim.at("metadata"))
         .filter(Objects::nonNull)
         .toList();
-    check("claim template", claims, "name", Effect.ONE_CLAIM, reporter);
+    checkMergeKeys("claim template", claims, "name", Effect.ONE_CLAIM, reporter);
   }
 
   /**
@@ -85,7 +85,7 @@ public final class DuplicateListKey implements LintRule {
    *
    * @param keys the names of the fields that form the merge key, separated by spaces
    */
-  private static void check(
+  private static void checkMergeKeys(
       String description, List<YamlNode> items, String keys, Effect effect, Reporter reporter) {
     if (items.size() < 2) {
       return;

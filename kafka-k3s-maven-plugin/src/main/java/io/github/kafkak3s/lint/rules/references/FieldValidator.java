@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.references;
 
-import static io.github.kafkak3s.core.kubernetes.FieldValues.isAbsent;
+import static io.github.kafkak3s.core.kubernetes.FieldValidationRules.isMissingOrEmpty;
 
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Place;
@@ -8,9 +8,9 @@ import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.kubernetes.FieldConflict;
 import io.github.kafkak3s.core.kubernetes.FieldSyntax;
-import io.github.kafkak3s.core.kubernetes.FieldValues;
-import io.github.kafkak3s.core.kubernetes.FieldValues.FieldConstraint;
-import io.github.kafkak3s.core.kubernetes.FieldValues.TypeConstraints;
+import io.github.kafkak3s.core.kubernetes.FieldValidationRules;
+import io.github.kafkak3s.core.kubernetes.FieldValidationRules.FieldConstraint;
+import io.github.kafkak3s.core.kubernetes.FieldValidationRules.TypeConstraints;
 import io.github.kafkak3s.core.kubernetes.Names;
 import io.github.kafkak3s.core.yaml.YamlList;
 import io.github.kafkak3s.core.yaml.YamlMap;
@@ -46,13 +46,13 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
    *
    * @param values all values of the object
    */
-  void check(List<TypedValue> values) {
+  void validate(List<TypedValue> values) {
     for (TypedValue value : values) {
       // Skip the status, because the API server ignores it in a manifest. Only Kubernetes
       // controllers write it.
       if (value.node() instanceof YamlMap map && !map.pointer().startsWith("/status")) {
-        check(value, map, FieldValues.of(value.type()));
-      } else if (value.isEmptyItem() && FieldValues.of(value.type()).requiresAnyField()) {
+        checkTypeConstraints(value, map, FieldValidationRules.constraintsFor(value.type()));
+      } else if (value.isEmptyItem() && FieldValidationRules.constraintsFor(value.type()).requiresAnyField()) {
         errors.add(value.place(), value.path() + " is empty", "remove the dash, or add the fields");
       }
     }
@@ -61,10 +61,10 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
     }
   }
 
-  private void check(TypedValue value, YamlMap map, TypeConstraints demands) {
+  private void checkTypeConstraints(TypedValue value, YamlMap map, TypeConstraints demands) {
     for (FieldConstraint demand : demands.fields()) {
       YamlNode field = map.at(demand.field());
-      if (!isAbsent(field)) {
+      if (!isMissingOrEmpty(field)) {
         checkValue(field, demand);
       } else if (demand.isRequired()) {
         errors.add(
@@ -72,7 +72,7 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
       }
     }
     for (FieldConflict conflict : demands.conflicts()) {
-      conflict.check(map, value.place(), (place, fault) -> errors.add(place, fault, ""));
+      conflict.reportIfPresent(map, value.place(), (place, fault) -> errors.add(place, fault, ""));
     }
     long count =
         demands.exactlyOneOf().stream().filter(each -> isSet(map, each)).count();
@@ -101,7 +101,7 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
       list.items().forEach(item -> checkValue(item, demand));
     } else if (node instanceof YamlMap map && demand.syntax().isPresent()) {
       checkMapEntries(map, demand.syntax().get());
-    } else if (node instanceof YamlScalar scalar && !ManifestValues.isVariable(scalar)) {
+    } else if (node instanceof YamlScalar scalar && !ValueTypeCheck.containsSubstitutionVariable(scalar)) {
       demand.syntax().ifPresent(each -> checkSyntax(scalar, each));
       Optional<String> fault = demand.validationError(scalar.text());
       if (fault.isPresent()) {
@@ -130,7 +130,7 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
   }
 
   private void checkSyntax(YamlScalar scalar, FieldSyntax expected) {
-    if (!scalar.isNull() && !ManifestValues.isVariable(scalar)) {
+    if (!scalar.isNull() && !ValueTypeCheck.containsSubstitutionVariable(scalar)) {
       expected.validationError(scalar.text()).ifPresent(fault -> syntaxErrors.add(scalar, fault));
     }
   }
@@ -141,8 +141,8 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
    */
   private void checkName() {
     YamlNode name = object.node().at("metadata", "name");
-    if (isAbsent(name)) {
-      if (isAbsent(object.node().at("metadata", "generateName"))) {
+    if (isMissingOrEmpty(name)) {
+      if (isMissingOrEmpty(object.node().at("metadata", "generateName"))) {
         errors.add(object.place(), "metadata has no name", "");
       }
     } else if (name instanceof YamlScalar scalar) {

@@ -2,7 +2,7 @@ package io.github.kafkak3s.lint.rules.references;
 
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +25,7 @@ final class MisplacedObjects {
   }
 
   /** Returns the object in another namespace that a reference probably intends. */
-  Optional<K8sObject> findIntendedObject(Reference reference) {
+  Optional<K8sObject> findIntendedObject(ObjectReference reference) {
     if (found == null) {
       found = indexMisplacedObjects();
     }
@@ -35,7 +35,7 @@ final class MisplacedObjects {
   private Map<String, K8sObject> indexMisplacedObjects() {
     Map<String, Set<String>> needed = new HashMap<>();
     for (Workload workload : bundle.workloads()) {
-      for (Reference reference : Reference.of(workload)) {
+      for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
         needed
             .computeIfAbsent(indexKey(reference.kind(), reference.name()), key -> new HashSet<>())
             .add(workload.object().namespace());

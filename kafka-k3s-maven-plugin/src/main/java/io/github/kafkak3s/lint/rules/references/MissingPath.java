@@ -30,15 +30,15 @@ public final class MissingPath implements LintRule {
       /bin/ /sbin/ /lib /dev/ /proc/ /sys/ /home/ /root/ /var/ /mnt/ /bitnami/ /docker-entrypoint \
       """.split(" "));
 
-  private static final Set<String> HARMLESS_PROGRAMS = Set.of("""
+  private static final Set<String> NON_WRITING_PROGRAMS = Set.of("""
       chmod chown kafka-server-start kafka-server-start.sh kafka-storage kafka-storage.sh mkdir rm \
       sleep \
       """.split(" "));
 
   /** The image entrypoints, which write no files other than Kafka's configuration. */
   private static final Set<String> ENTRYPOINTS = Set.of(
-      KafkaImage.APACHE.startPrograms().get(0),
-      KafkaImage.CONFLUENT.startPrograms().get(0));
+      KafkaImage.APACHE.entrypointPrograms().get(0),
+      KafkaImage.CONFLUENT.entrypointPrograms().get(0));
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -46,7 +46,7 @@ public final class MissingPath implements LintRule {
       for (Mount mount : node.container().mounts()) {
         checkSubPathKey(bundle, node, mount, reporter);
       }
-      Optional<String> config = node.start().configPath();
+      Optional<String> config = node.startMethod().configPath();
       if (config.isPresent()) {
         checkMountedFile(node, config.get(), findPathLocation(node, config.get()), reporter);
       }
@@ -59,10 +59,10 @@ public final class MissingPath implements LintRule {
         if (program.isPresent()) {
           checkFileExists(node, program.get().text(), program.get().place(), reporter);
         }
-        for (String path : node.format().filesWrittenLater()) {
+        for (String path : node.formatCommand().filesWrittenLater()) {
           reportWrittenTooLate(node, path, reporter);
         }
-        node.format()
+        node.formatCommand()
             .missingConfigFile()
             .ifPresent(path -> reportMissingFormatConfig(node, path, reporter));
         for (YamlScalar word : node.container().commandLine()) {
@@ -72,18 +72,18 @@ public final class MissingPath implements LintRule {
         }
       }
     }
-    for (KafkaNode node : bundle.firstNodes()) {
-      node.container().mounts().forEach(mount -> checkKomposeClaim(bundle, node, mount, reporter));
-      new MissingStores(node, reporter).check();
-      new MissingAgent(node, reporter).check();
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
+      node.container().mounts().forEach(mount -> checkKomposePvc(bundle, node, mount, reporter));
+      new TlsStoreFileCheck(node, reporter).check();
+      new JavaAgentCheck(node, reporter).check();
       for (ContainerRun run : node.runs()) {
-        new ForeignPath(run.container(), reporter).check(run);
+        new ImagePathCheck(run.container(), reporter).checkMountedScripts(run);
       }
     }
     for (Workload workload : bundle.workloads()) {
       for (Container container : workload.allContainers()) {
-        container.mounts().forEach(mount -> SubPathOfFile.check(workload, mount, reporter));
-        new ForeignPath(container, reporter).check();
+        container.mounts().forEach(mount -> HostPathSubPathCheck.check(workload, mount, reporter));
+        new ImagePathCheck(container, reporter).checkCommandText();
       }
     }
   }
@@ -117,7 +117,7 @@ public final class MissingPath implements LintRule {
    * Reports a PVC that kompose generated from a bind mount (named {@code <service>-claim<number>}).
    * Such a PVC starts empty, so it is only suitable for Kafka's data.
    */
-  private static void checkKomposeClaim(
+  private static void checkKomposePvc(
       ManifestModel bundle, KafkaNode node, Mount mount, Reporter reporter) {
     String claim = node.workload()
         .volume(mount.volume())
@@ -146,12 +146,12 @@ public final class MissingPath implements LintRule {
    * it.
    */
   private static void reportWrittenTooLate(KafkaNode node, String path, Reporter reporter) {
-    if (node.container().image().kafkaImageFamily().mayContain(path)) {
+    if (node.container().image().kafkaImageFamily().mayContainFile(path)) {
       return;
     }
     reporter
         .at(
-            node.format().place(),
+            node.formatCommand().place(),
             "kafka-storage format reads %s, which the script of %s writes only afterwards"
                 .formatted(path, node.workload().object().displayName()))
         .consequence(
@@ -161,12 +161,12 @@ public final class MissingPath implements LintRule {
 
   /** Reports a missing config file that only {@code kafka-storage format} reads. */
   private static void reportMissingFormatConfig(KafkaNode node, String path, Reporter reporter) {
-    Container container = node.format().container().orElseThrow();
+    Container container = node.formatCommand().container().orElseThrow();
     boolean isInit = node.workload().initContainers().contains(container);
     String hint = NearestName.didYouMeanHint(path, mountedFilePaths(node));
     reporter
         .at(
-            node.format().place(),
+            node.formatCommand().place(),
             "kafka-storage format reads %s, which does not exist in the container %s"
                 .formatted(path, container.name()))
         .consequence("kafka-storage format fails with NoSuchFileException, and the pod is in %s"
@@ -179,11 +179,11 @@ public final class MissingPath implements LintRule {
 
   /** Reports a file that is not provided by a mount, a script or a supported image. */
   private static void checkFileExists(KafkaNode node, String path, Place place, Reporter reporter) {
-    if (!node.image().isKnown()
+    if (!node.image().hasKnownEntrypoint()
         || !isPath(path)
         || isSystemPath(path)
-        || node.container().image().kafkaImageFamily().mayContain(path)
-        || mayBeProvided(node, path)) {
+        || node.container().image().kafkaImageFamily().mayContainFile(path)
+        || mayExistAtRuntime(node, path)) {
       return;
     }
     String hint = NearestName.didYouMeanHint(path, mountedFilePaths(node));
@@ -205,30 +205,30 @@ public final class MissingPath implements LintRule {
    * Returns whether a file may exist at runtime, because it is under a mount (including mounts that
    * Kubernetes or a webhook adds) or a script may write it.
    */
-  static boolean mayBeProvided(KafkaNode node, String path) {
+  static boolean mayExistAtRuntime(KafkaNode node, String path) {
     return node.container().mountOf(path).isPresent()
         || path.matches("(?:/var)?/run/secrets/[^/]+\\.(?:io|com)/.*")
         || node.workload().hasInjectedFiles()
-        || mayBeWritten(node, path);
+        || mayBeWrittenByScript(node, path);
   }
 
   /**
    * Returns whether a start script may write a file. Assumes that any program may write it, except
    * for the image entrypoints and a few known programs such as {@code mkdir}.
    */
-  private static boolean mayBeWritten(KafkaNode node, String path) {
+  private static boolean mayBeWrittenByScript(KafkaNode node, String path) {
     for (ContainerRun container : node.runs()) {
       if (container.isInit()) {
         continue;
       }
       for (ScriptRun run : container.runs()) {
-        boolean isWritten = !run.isFullyAnalyzed() || run.files().containsKey(path);
-        for (ScriptRun.Start start : run.starts()) {
+        boolean isWritten = !run.isFullyAnalyzed() || run.writtenFiles().containsKey(path);
+        for (ScriptRun.MainProcess start : run.mainProcesses()) {
           isWritten |= start.files().containsKey(path);
         }
         for (Command command : run.commands()) {
           isWritten |=
-              !HARMLESS_PROGRAMS.contains(command.program().valueIfKnown().orElse(""))
+              !NON_WRITING_PROGRAMS.contains(command.program().valueIfKnown().orElse(""))
                   && !ENTRYPOINTS.contains(command.words().get(0).text().raw());
         }
         if (isWritten) {
@@ -249,7 +249,7 @@ public final class MissingPath implements LintRule {
         return word.place();
       }
     }
-    return node.start().place();
+    return node.startMethod().place();
   }
 
   private static boolean isPath(String word) {
@@ -291,9 +291,9 @@ public final class MissingPath implements LintRule {
     // The content is also known if the volume holds only files that an init container copied, and
     // Kafka's config file is not among them.
     boolean isOfCopies = mount.readOnly()
-        && node.start().configPath().equals(Optional.of(path))
+        && node.startMethod().configPath().equals(Optional.of(path))
         && node.resolvedPod().propertiesFileText().isEmpty()
-        && !node.resolvedPod().files().mayHold(path);
+        && !node.resolvedPod().files().isUnderUnknownMount(path);
     return (isOfKeys || isOfCopies) && mount.subPath().isEmpty() && hasFiles(node, mount);
   }
 

@@ -4,7 +4,7 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Selector;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.LinkedHashSet;
@@ -25,12 +25,12 @@ public final class NamespaceMismatch implements LintRule {
     MisplacedObjects misplaced = new MisplacedObjects(bundle);
     for (Workload workload : bundle.kafkaWorkloads()) {
       if (!workload.object().namespace().isEmpty()) {
-        check(bundle, workload, relatedObjects(bundle, workload, misplaced), reporter);
+        checkRelatedObjectNamespaces(bundle, workload, relatedObjects(bundle, workload, misplaced), reporter);
       }
     }
   }
 
-  private static void check(
+  private static void checkRelatedObjectNamespaces(
       ManifestModel bundle, Workload workload, Set<K8sObject> parts, Reporter reporter) {
     Set<String> others = new LinkedHashSet<>();
     String own = workload.object().namespace();
@@ -38,7 +38,7 @@ public final class NamespaceMismatch implements LintRule {
     boolean isAlone = !parts.isEmpty();
     for (K8sObject part : parts) {
       others.add(part.namespace());
-      isAlone &= !K8sObject.maybeSameNamespace(part.namespace(), own);
+      isAlone &= !K8sObject.mayBeSameNamespace(part.namespace(), own);
     }
     Optional<K8sObject> only = findSoleUnusedNamespace(bundle);
     if (!isDeclared && (only.isPresent() || isAlone && others.size() == 1)) {
@@ -50,10 +50,10 @@ public final class NamespaceMismatch implements LintRule {
       return;
     }
     for (K8sObject part : parts) {
-      if (!K8sObject.maybeSameNamespace(part.namespace(), own)) {
+      if (!K8sObject.mayBeSameNamespace(part.namespace(), own)) {
         Reporter.FindingBuilder report = report(part, part.namespace(), own, reporter)
             .related(workload.object().place(), workload.displayName());
-        if (part.is("PodDisruptionBudget") || part.is("NetworkPolicy")) {
+        if (part.hasKind("PodDisruptionBudget") || part.hasKind("NetworkPolicy")) {
           report.markLatent();
         }
       }
@@ -80,7 +80,7 @@ public final class NamespaceMismatch implements LintRule {
         && bundle.workloads().stream()
             .map(workload -> workload.object().namespace())
             .noneMatch(
-                used -> K8sObject.maybeSameNamespace(used, namespaces.get(0).name()));
+                used -> K8sObject.mayBeSameNamespace(used, namespaces.get(0).name()));
     return isUnused ? Optional.of(namespaces.get(0)) : Optional.empty();
   }
 
@@ -89,8 +89,8 @@ public final class NamespaceMismatch implements LintRule {
       ManifestModel bundle, Workload workload, MisplacedObjects misplaced) {
     Set<K8sObject> parts = new LinkedHashSet<>();
     String own = workload.object().namespace();
-    for (Reference reference : Reference.of(workload)) {
-      if (!DanglingReference.CLUSTER_WIDE.contains(reference.kind())) {
+    for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
+      if (!DanglingReference.CLUSTER_SCOPED_KINDS.contains(reference.kind())) {
         bundle
             .set()
             .find(reference.kind(), own, reference.name())
@@ -103,8 +103,8 @@ public final class NamespaceMismatch implements LintRule {
         Selector selector = selectorOf(object);
         if (!selector.isEmpty()
             && workload.isSelectedBy(selector)
-            && (K8sObject.maybeSameNamespace(object.namespace(), own)
-                || !matchesInOwnNamespace(bundle, object, selector))) {
+            && (K8sObject.mayBeSameNamespace(object.namespace(), own)
+                || !selectsPodsInSameNamespace(bundle, object, selector))) {
           parts.add(object);
         }
       }
@@ -113,10 +113,10 @@ public final class NamespaceMismatch implements LintRule {
   }
 
   /** Returns whether an object's selector matches pods in the object's own namespace. */
-  private static boolean matchesInOwnNamespace(
+  private static boolean selectsPodsInSameNamespace(
       ManifestModel bundle, K8sObject object, Selector selector) {
     return bundle.workloads().stream()
-        .filter(each -> K8sObject.maybeSameNamespace(each.object().namespace(), object.namespace()))
+        .filter(each -> K8sObject.mayBeSameNamespace(each.object().namespace(), object.namespace()))
         .anyMatch(each -> each.isSelectedBy(selector));
   }
 

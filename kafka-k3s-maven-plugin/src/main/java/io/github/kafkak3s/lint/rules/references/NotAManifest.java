@@ -6,7 +6,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.files.EncryptedDocument;
+import io.github.kafkak3s.manifests.files.SopsDetector;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import java.util.List;
 
@@ -15,7 +15,7 @@ import java.util.List;
  * is reported by the parser instead.
  */
 public final class NotAManifest implements LintRule {
-  private static final List<String> REQUIRED = List.of("apiVersion", "kind");
+  private static final List<String> REQUIRED_FIELDS = List.of("apiVersion", "kind");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -23,15 +23,15 @@ public final class NotAManifest implements LintRule {
     for (YamlNode stray : set.otherDocuments()) {
       boolean isListed = set.isReadByKustomize(stray.file());
       boolean isApplied = set.kustomizations().isEmpty() || isListed;
-      if (isApplied && !isHelmChartFile(stray) && !EncryptedDocument.isFullyEncrypted(stray)) {
+      if (isApplied && !isHelmChartFile(stray) && !SopsDetector.isFullyEncrypted(stray)) {
         List<String> absent =
-            REQUIRED.stream().filter(field -> stray.textAt(field).isEmpty()).toList();
+            REQUIRED_FIELDS.stream().filter(field -> stray.textAt(field).isEmpty()).toList();
         String fields = String.join(" and ", absent);
         // Report an error only if the document appears to be intended as a manifest, because the
         // directory may also contain YAML files of other programs that are never passed to kubectl
         // apply.
         boolean isMeant = isListed
-            || absent.size() < REQUIRED.size()
+            || absent.size() < REQUIRED_FIELDS.size()
             || stray.at("metadata") != null
             || stray.at("spec") != null;
         reporter

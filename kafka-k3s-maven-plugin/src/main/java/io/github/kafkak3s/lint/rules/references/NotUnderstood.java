@@ -8,10 +8,10 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.files.EncryptedDocument;
+import io.github.kafkak3s.manifests.files.SopsDetector;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Unresolved;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,7 +26,7 @@ public final class NotUnderstood implements LintRule {
       Set.of("Application", "ApplicationSet", "AppProject");
 
   private static final String KAFKA = "kafka";
-  private static final String RENDER = "run lint on the output of kubectl kustomize";
+  private static final String LINT_BUILD_OUTPUT_HELP = "run lint on the output of kubectl kustomize";
   private static final Set<String> FLUX_REFERENCE_KINDS =
       Set.of("kustomize.toolkit.fluxcd.io", "source.toolkit.fluxcd.io");
 
@@ -47,14 +47,14 @@ public final class NotUnderstood implements LintRule {
       }
     }
     reported.addAll(reportUncheckedBrokers(bundle, reporter));
-    for (Unresolved unknown : bundle.unknowns()) {
+    for (UnresolvedConstruct unknown : bundle.unresolvedConstructs()) {
       if (reported.add(unknown.place())) {
-        report(unknown, reporter);
+        reportUnresolved(unknown, reporter);
       }
     }
-    for (Unresolved unknown : Proof.unknowns(bundle)) {
+    for (UnresolvedConstruct unknown : Proof.findUnresolvedValues(bundle)) {
       if (!reported.contains(unknown.place())) {
-        report(unknown, reporter);
+        reportUnresolved(unknown, reporter);
       }
     }
     unseen.forEach((group, kinds) -> reportCustomResources(group, kinds, reporter));
@@ -64,7 +64,7 @@ public final class NotUnderstood implements LintRule {
             .at(stray.place(), "values of a Helm chart, not a manifest")
             .consequence("the output of the chart is not checked")
             .help("run lint on the output of helm template");
-      } else if (EncryptedDocument.isFullyEncrypted(stray)) {
+      } else if (SopsDetector.isFullyEncrypted(stray)) {
         reporter
             .at(stray.place(), "SOPS has encrypted the whole object, its kind and name included")
             .consequence("lint does not report missing objects, because this could be any of them")
@@ -104,51 +104,51 @@ public final class NotUnderstood implements LintRule {
   private static Set<Place> reportUncheckedBrokers(ManifestModel bundle, Reporter reporter) {
     Set<Place> reported = new HashSet<>();
     for (Workload workload : bundle.kafkaWorkloads()) {
-      Unresolved change = bundle.set().kustomized().unresolvedChanges().get(workload.object());
+      UnresolvedConstruct change = bundle.set().kustomizeOutcome().unresolvedChanges().get(workload.object());
       if (change != null && reported.add(change.place())) {
-        report(
+        reportUnresolvedAsWarning(
             change,
             workload.object().displayName() + " is checked as it is written",
             "the applied manifest may have other errors",
             reporter);
       }
     }
-    List<K8sObject> lost = bundle.set().kustomized().unmatchedPatches().stream()
+    List<K8sObject> lost = bundle.set().kustomizeOutcome().unmatchedPatches().stream()
         .filter(patch -> patch.node().at("spec", "template") != null && mentionsKafka(patch.node()))
         .toList();
-    for (var external : bundle.set().kustomized().external().entrySet()) {
-      Unresolved absent = external.getKey();
+    for (var external : bundle.set().kustomizeOutcome().externalSources().entrySet()) {
+      UnresolvedConstruct absent = external.getKey();
       if ((!lost.isEmpty() || external.getValue().name().contains(KAFKA))
           && reported.add(absent.place())) {
         String what = lost.isEmpty() ? "Kafka" : lost.get(0).displayName();
-        report(
+        reportUnresolvedAsWarning(
             absent, what + " is not checked", "lint reports no errors of these brokers", reporter);
       }
     }
     return reported;
   }
 
-  private static void report(
-      Unresolved unknown, String description, String consequence, Reporter reporter) {
+  private static void reportUnresolvedAsWarning(
+      UnresolvedConstruct unknown, String description, String consequence, Reporter reporter) {
     reporter
         .at(
             unknown.place(),
             "%s: lint cannot follow %s".formatted(description, unknown.description()))
         .severity(Severity.WARNING)
         .consequence(consequence)
-        .help(RENDER);
+        .help(LINT_BUILD_OUTPUT_HELP);
   }
 
   private static boolean mentionsKafka(YamlNode node) {
     return node.scalarsAt().stream().anyMatch(text -> text.text().contains(KAFKA));
   }
 
-  private static void report(Unresolved unknown, Reporter reporter) {
+  private static void reportUnresolved(UnresolvedConstruct unknown, Reporter reporter) {
     Reporter.FindingBuilder report = reporter
         .at(unknown.place(), "lint cannot follow " + unknown.description())
         .consequence("rules that depend on it report nothing");
     if (FileNames.isKustomization(unknown.place().file())) {
-      report.help(RENDER);
+      report.help(LINT_BUILD_OUTPUT_HELP);
     }
   }
 

@@ -4,26 +4,26 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.Workload;
-import io.github.kafkak3s.manifests.start.Variable;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Determines which ports the broker and controller pods open. */
 public final class OpenPorts {
-  private static final List<String> COMMAND = List.of("command", "args");
-  private static final Pattern ADDRESSES = Pattern.compile(
+  private static final List<String> COMMAND_FIELDS = List.of("command", "args");
+  private static final Pattern ADDRESS_SETTING_NAME = Pattern.compile(
       "(?i)advertised.listeners$|quorum.voters$|bootstrap.servers$|zookeeper.connect$");
 
   /**
    * Matches a script's assignment to a property or variable that holds advertised or remote
    * addresses.
    */
-  private static final Pattern ASSIGNMENTS = Pattern.compile(
+  private static final Pattern ADDRESS_ASSIGNMENT = Pattern.compile(
       "(?i)(?:advertised.listeners|quorum.voters|bootstrap.servers|zookeeper.connect)=(?:\"[^\"]{0,9999}\"|\\S{0,9999})");
 
   /**
@@ -61,24 +61,24 @@ public final class OpenPorts {
    * that Kafka connects to or advertises.
    */
   public static boolean neverOpens(KafkaNode node, int port) {
-    if (!node.declared().complete()
-        || !node.environment().complete()
+    if (!node.declaredConfig().isComplete()
+        || !node.environment().isComplete()
         || SERVICE_MESH_PORTS.contains(port)
         || node.listeners().isEmpty()
-        || node.listeners().stream().map(each -> each.bind().port()).distinct().count()
+        || node.listeners().stream().map(each -> each.bindAddress().port()).distinct().count()
             < node.listeners().size()
         || node.listenerAt(port).isPresent()) {
       return false;
     }
     Pattern number = Pattern.compile("(?<![0-9])" + port + "(?![0-9])");
-    for (NodeOption fact : node.declared().all()) {
-      if (!ADDRESSES.matcher(fact.name()).find() && number.matcher(fact.raw()).find()) {
+    for (NodeProperty fact : node.declaredConfig().allProperties()) {
+      if (!ADDRESS_SETTING_NAME.matcher(fact.name()).find() && number.matcher(fact.rawValue()).find()) {
         return false;
       }
     }
-    for (Variable variable : node.environment().all()) {
-      if (!ADDRESSES.matcher(variable.name()).find()
-          && number.matcher(variable.raw()).find()) {
+    for (EnvVariable variable : node.environment().all()) {
+      if (!ADDRESS_SETTING_NAME.matcher(variable.name()).find()
+          && number.matcher(variable.rawValue()).find()) {
         return false;
       }
     }
@@ -87,9 +87,9 @@ public final class OpenPorts {
       if (isOther && container.node().itemsAt("ports").isEmpty()) {
         return false;
       }
-      for (String field : isOther ? List.of("ports", "env", "command", "args") : COMMAND) {
+      for (String field : isOther ? List.of("ports", "env", "command", "args") : COMMAND_FIELDS) {
         for (YamlScalar text : container.node().scalarsAt(field)) {
-          if (number.matcher(ASSIGNMENTS.matcher(text.text()).replaceAll("")).find()) {
+          if (number.matcher(ADDRESS_ASSIGNMENT.matcher(text.text()).replaceAll("")).find()) {
             return false;
           }
         }
@@ -100,7 +100,7 @@ public final class OpenPorts {
 
   public static String describeListenerPorts(KafkaNode node) {
     return node.listeners().stream()
-        .map(each -> each.name() + " " + each.bind().port())
+        .map(each -> each.name() + " " + each.bindAddress().port())
         .collect(Collectors.joining(", "));
   }
 }

@@ -32,9 +32,9 @@ import java.util.stream.Collectors;
  * skipped, because their ports have no effect. KK7020 covers port numbers in probes.
  */
 public final class PortMismatch implements LintRule {
-  private static final Pattern MONITORING = Pattern.compile("metrics|jmx|prometheus|exporter");
-  private static final String CLIENT_PORT = "use the port of a client listener";
-  private static final List<String> HANDLERS = List.of("tcpSocket", "httpGet");
+  private static final Pattern MONITORING_PORT_NAME = Pattern.compile("metrics|jmx|prometheus|exporter");
+  private static final String CLIENT_PORT_HELP = "use the port of a client listener";
+  private static final List<String> PROBE_HANDLER_FIELDS = List.of("tcpSocket", "httpGet");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -54,13 +54,13 @@ public final class PortMismatch implements LintRule {
             break;
           }
         }
-        List<BrokerAddress> servers = BrokerAddress.of(bundle, workload);
+        List<BrokerAddress> servers = BrokerAddress.findBootstrapServers(bundle, workload);
         checkBootstrapServers(
             bundle,
             object,
             object.namespace(),
             servers,
-            PlainClient.isUnsecured(workload),
+            PlaintextClientDetector.isUnsecured(workload),
             reporter);
       }
     }
@@ -68,8 +68,8 @@ public final class PortMismatch implements LintRule {
       checkBootstrapServers(
           bundle,
           scaler,
-          BrokerNames.KEDA_NAMESPACE,
-          BrokerAddress.ofTriggers(scaler),
+          BootstrapHostCheck.KEDA_NAMESPACE,
+          BrokerAddress.findInKedaTriggers(scaler),
           false,
           reporter);
     }
@@ -86,17 +86,17 @@ public final class PortMismatch implements LintRule {
     List<Workload> workloads =
         bundle.workloads().stream().filter(service::selects).toList();
     for (Service.Port port : service.ports()) {
-      checkForwardsToController(bundle, service, port, reporter);
-      if (!port.target().isEmpty() && isClosed(bundle, workloads, port.target())) {
+      reportIfForwardedToController(bundle, service, port, reporter);
+      if (!port.targetPort().isEmpty() && isPortClosedInAllPods(bundle, workloads, port.targetPort())) {
         Reporter.FindingBuilder report = report(
             port.node().placeOf("targetPort"),
             service.object().displayName(),
-            port.target(),
+            port.targetPort(),
             workloads.get(0),
             "connections to port %s of the Service are refused".formatted(port.port()),
             reporter);
         report.impact(service.isExternal() ? Impact.NO_EXTERNAL_ACCESS : Impact.CANNOT_SERVE);
-        if (MONITORING
+        if (MONITORING_PORT_NAME
             .matcher(service.name() + " " + port.node().textAt("name"))
             .find()) {
           report.markLatent(); // A wrong monitoring port does not affect Kafka clients, so mark the
@@ -107,9 +107,9 @@ public final class PortMismatch implements LintRule {
   }
 
   /** Reports a Service that forwards a client listener's port to the controller listener. */
-  private static void checkForwardsToController(
+  private static void reportIfForwardedToController(
       ManifestModel bundle, Service service, Service.Port port, Reporter reporter) {
-    for (KafkaNode node : bundle.firstNodes()) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
       if (!node.isSelectedBy(service)) {
         continue;
       }
@@ -157,7 +157,7 @@ public final class PortMismatch implements LintRule {
         ResolvedHost host = bundle.dns().resolve(address.host(), namespace);
         findNodeWithClosedPort(bundle, host, address.port()).ifPresent(closed::add);
         List<NodeListener> own = address.findTargetListeners(bundle, host);
-        isKnown &= !own.isEmpty() && address.use() != BrokerAddress.Use.WAIT;
+        isKnown &= !own.isEmpty() && address.use() != BrokerAddress.Usage.WAIT;
         listeners.addAll(own);
       }
       BrokerAddress first = list.get(0);
@@ -170,12 +170,12 @@ public final class PortMismatch implements LintRule {
                 connects + ", but Kafka listens on "
                     + OpenPorts.describeListenerPorts(closed.get(0)))
             .consequence("it cannot connect to Kafka")
-            .help(CLIENT_PORT);
+            .help(CLIENT_PORT_HELP);
       } else if (isKnown && listeners.stream().allMatch(NodeListener::isController)) {
         report = reporter
             .at(first.place(), connects + ", which is the controller listener")
             .consequence("controllers do not serve clients, and it times out")
-            .help(CLIENT_PORT);
+            .help(CLIENT_PORT_HELP);
       } else if (isKnown && isPlain && listeners.stream().allMatch(PortMismatch::isSecured)) {
         report = reporter
             .at(
@@ -205,7 +205,7 @@ public final class PortMismatch implements LintRule {
     Optional<KafkaNode> closed = Optional.empty();
     if (host.pod().isPresent() || host.service().filter(Service::isHeadless).isPresent()) {
       for (Workload workload : bundle.workloads()) {
-        if (host.resolves() && host.refersTo(workload)) {
+        if (host.resolvesToServiceOrPod() && host.refersTo(workload)) {
           List<KafkaNode> nodes = bundle.nodesOf(workload);
           if (!OpenPorts.neverOpens(nodes, port)) {
             return Optional.empty();
@@ -230,7 +230,7 @@ public final class PortMismatch implements LintRule {
     ManifestModel bundle = reporter.bundle();
     ResolvedHost host = bundle.dns().resolve(address.host(), namespace);
     Optional<Service> service = host.mayExposePort(address.port())
-            || bundle.firstNodes().stream().noneMatch(node -> host.refersTo(node.workload()))
+            || bundle.firstNodePerWorkload().stream().noneMatch(node -> host.refersTo(node.workload()))
         ? Optional.empty()
         : host.service();
     if (service.isPresent()) {
@@ -254,8 +254,8 @@ public final class PortMismatch implements LintRule {
   }
 
   private static void checkProbePorts(Workload workload, Container container, Reporter reporter) {
-    for (Probe probe : Probe.all(container)) {
-      for (String handler : HANDLERS) {
+    for (Probe probe : Probe.findAllIn(container)) {
+      for (String handler : PROBE_HANDLER_FIELDS) {
         if (probe.node().at(handler, "port") instanceof YamlScalar port
             && Ports.parsePort(port.text()) == 0
             && isPortName(port.text())
@@ -268,7 +268,7 @@ public final class PortMismatch implements LintRule {
                   "the probe always fails: the pod never becomes ready, or the kubelet restarts it"
                       + " repeatedly",
                   reporter)
-              .impact(ProbeOnWrongPort.impact(workload, probe.field()));
+              .impact(ProbeOnWrongPort.impactOfFailingProbe(workload, probe.field()));
         }
       }
     }
@@ -283,7 +283,7 @@ public final class PortMismatch implements LintRule {
         String target = port.textAt("port");
         if (!target.isEmpty()
             && port.at("endPort") == null
-            && isClosed(bundle, workloads, target)) {
+            && isPortClosedInAllPods(bundle, workloads, target)) {
           report(
               port.at("port").place(),
               policy.object().displayName(),
@@ -297,7 +297,7 @@ public final class PortMismatch implements LintRule {
   }
 
   /** Returns whether the given port is closed in all pods of the workloads. */
-  private static boolean isClosed(ManifestModel bundle, List<Workload> workloads, String target) {
+  private static boolean isPortClosedInAllPods(ManifestModel bundle, List<Workload> workloads, String target) {
     for (Workload workload : workloads) {
       boolean mayOpen = Ports.parsePort(target) == 0
           ? !isPortName(target) || Ports.resolve(workload, target).isPresent()

@@ -17,8 +17,8 @@ import java.util.Optional;
 public final class RemovedApi implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    Optional<Integer> target = bundle.context().kubernetes().flatMap(ApiVersions::minor);
-    int served = target.orElse(ApiVersions.OLDEST_MINOR);
+    Optional<Integer> target = bundle.context().kubernetesVersion().flatMap(ApiVersions::parseMinorVersion);
+    int served = target.orElse(ApiVersions.OLDEST_SUPPORTED_MINOR);
     for (K8sObject object : bundle.set().objects()) {
       String version = object.node().textAt("apiVersion");
       Optional<ApiVersions.Removal> removed =
@@ -44,7 +44,7 @@ public final class RemovedApi implements LintRule {
   }
 
   private static void checkKindIsServed(K8sObject object, String version, Reporter reporter) {
-    Optional<ApiKinds.VersionedKind> served = ApiKinds.suggest(object.group(), object.kind());
+    Optional<ApiKinds.VersionedKind> served = ApiKinds.suggestKind(object.group(), object.kind());
     if (served.isPresent()) {
       boolean isKind = served.get().kind().equals(object.kind());
       reporter
@@ -80,6 +80,6 @@ public final class RemovedApi implements LintRule {
   }
 
   private static String formatTargetVersion(Optional<Integer> target) {
-    return target.map(minor -> "1." + minor).orElse("1." + ApiVersions.OLDEST_MINOR + " or later");
+    return target.map(minor -> "1." + minor).orElse("1." + ApiVersions.OLDEST_SUPPORTED_MINOR + " or later");
   }
 }

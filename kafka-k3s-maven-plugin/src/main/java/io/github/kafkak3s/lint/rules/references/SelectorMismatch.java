@@ -37,7 +37,7 @@ public final class SelectorMismatch implements LintRule {
     for (Workload workload : bundle.workloads()) {
       checkWorkloadSelector(workload, reporter);
     }
-    if (!ObjectSources.mayCreatePods(reporter)) {
+    if (!OperatorCreatedObjects.mayCreatePods(reporter)) {
       for (Service service : bundle.services()) {
         checkSelectsPods(service.object(), service.selector(), reporter);
       }
@@ -49,7 +49,7 @@ public final class SelectorMismatch implements LintRule {
       }
     }
     for (Service service : bundle.services()) {
-      checkSelectsControllers(bundle, service, reporter);
+      reportIfSelectsControllers(bundle, service, reporter);
     }
   }
 
@@ -86,13 +86,13 @@ public final class SelectorMismatch implements LintRule {
       Workload workload = near.get();
       Reporter.FindingBuilder report = reporter
           .at(
-              object.keyPlaceOf("spec", object.is("NetworkPolicy") ? "podSelector" : "selector"),
+              object.keyPlaceOf("spec", object.hasKind("NetworkPolicy") ? "podSelector" : "selector"),
               "%s selects %s, which no pod of the bundle has"
                   .formatted(object.displayName(), formatLabels(selector)))
           .consequence(NO_MATCH_CONSEQUENCES.get(object.kind()))
           .help("select by labels of the pods: " + formatLabels(workload.podLabels()))
           .related(workload.template().place(), "the pods of " + workload.displayName());
-      if (!object.is("Service")) {
+      if (!object.hasKind("Service")) {
         report.markLatent();
       } else if (bundle.hasOnlySingleNodeClusters() || !Service.of(object).isHeadless()) {
         report.impact(
@@ -108,7 +108,7 @@ public final class SelectorMismatch implements LintRule {
   private static Optional<Workload> intendedWorkload(
       ManifestModel bundle, K8sObject object, Selector selector) {
     List<Workload> inReach = bundle.workloads().stream()
-        .filter(each -> K8sObject.maybeSameNamespace(each.object().namespace(), object.namespace()))
+        .filter(each -> K8sObject.mayBeSameNamespace(each.object().namespace(), object.namespace()))
         .toList();
     List<Workload> near = inReach.stream()
         .filter(each -> hasRelatedName(each, object, selector) || hasSimilarLabel(each, selector))
@@ -118,7 +118,7 @@ public final class SelectorMismatch implements LintRule {
     return near.isEmpty()
         ? Optional.empty()
         : inReach.stream()
-            .filter(each -> opensPortOf(bundle, object, each))
+            .filter(each -> listensOnServiceTargetPort(bundle, object, each))
             .findFirst()
             .or(() -> near.stream()
                 .filter(each -> hasRelatedName(each, object, selector))
@@ -139,8 +139,8 @@ public final class SelectorMismatch implements LintRule {
   }
 
   /** Returns whether a Service targets a port that the workload's Kafka nodes listen on. */
-  private static boolean opensPortOf(ManifestModel bundle, K8sObject object, Workload workload) {
-    return object.is("Service")
+  private static boolean listensOnServiceTargetPort(ManifestModel bundle, K8sObject object, Workload workload) {
+    return object.hasKind("Service")
         && bundle.nodesOf(workload).stream()
             .anyMatch(node -> targetsClientListener(Service.of(object), node));
   }
@@ -157,14 +157,14 @@ public final class SelectorMismatch implements LintRule {
    * Reports a client Service that also selects controllers. Headless Services are exempt, because
    * they are meant to select every node.
    */
-  private static void checkSelectsControllers(
+  private static void reportIfSelectsControllers(
       ManifestModel bundle, Service service, Reporter reporter) {
     if (service.isHeadless() || service.selector().isEmpty()) {
       return;
     }
     KafkaNode broker = null;
     KafkaNode other = null;
-    for (KafkaNode node : bundle.firstNodes()) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
       if (!service.selects(node.workload())) {
         continue;
       }

@@ -28,16 +28,16 @@ record TypedValue(String name, YamlNode node, Type type, Place place) {
    * Returns all values of an object, parents first. For an unknown kind, returns only the metadata
    * values.
    */
-  static List<TypedValue> of(K8sObject object) {
+  static List<TypedValue> allValuesOf(K8sObject object) {
     Optional<Type> type =
-        ApiFields.instance().kind(object.node().textAt("apiVersion"), object.kind());
+        ApiFields.instance().findSchema(object.node().textAt("apiVersion"), object.kind());
     List<TypedValue> values = new ArrayList<>();
     if (type.isPresent()) {
       addRecursively(new TypedValue("", object.node(), type.get(), object.place()), values);
     } else if (object.node().at(METADATA) instanceof YamlMap metadata) {
-      Type any = ApiFields.instance().kind("v1", "ConfigMap").orElseThrow();
+      Type any = ApiFields.instance().findSchema("v1", "ConfigMap").orElseThrow();
       Place place = object.keyPlaceOf(METADATA);
-      addRecursively(new TypedValue(METADATA, metadata, any.field(METADATA), place), values);
+      addRecursively(new TypedValue(METADATA, metadata, any.fieldType(METADATA), place), values);
     }
     return values;
   }
@@ -46,7 +46,7 @@ record TypedValue(String name, YamlNode node, Type type, Place place) {
     values.add(value);
     Type type = value.type;
     for (YamlMap.Entry entry : value.node.entriesAt()) {
-      Type field = type.field(entry.name());
+      Type field = type.fieldType(entry.name());
       if (field != null) {
         addRecursively(
             new TypedValue(entry.name(), entry.value(), field, entry.keyPlace()), values);

@@ -21,7 +21,7 @@ public final class UnknownManifestField implements LintRule {
         Type type = value.type();
         for (YamlMap.Entry entry : value.node().entriesAt()) {
           if (type.shape() == Shape.OBJECT
-              && type.field(entry.name()) == null
+              && type.fieldType(entry.name()) == null
               && !isSopsMetadata(entry, object)) {
             report(entry, type, object, reporter);
           }

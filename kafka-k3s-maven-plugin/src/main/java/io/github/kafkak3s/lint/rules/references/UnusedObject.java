@@ -9,7 +9,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.Collections;
 import java.util.HashSet;
@@ -26,17 +26,17 @@ public final class UnusedObject implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     bundle.workloads().forEach(workload -> checkUnusedVolumes(workload, reporter));
-    if (bundle.kafkaWorkloads().isEmpty() || !reporter.hasAll("Pod")) {
+    if (bundle.kafkaWorkloads().isEmpty() || !reporter.hasAllObjectsOfKind("Pod")) {
       return;
     }
     Set<String> used = bundle.workloads().stream()
-        .flatMap(workload -> Reference.of(workload).stream())
+        .flatMap(workload -> ObjectReference.findAllIn(workload).stream())
         .filter(reference -> reference.kind().equals("ConfigMap"))
-        .map(Reference::name)
+        .map(ObjectReference::name)
         .collect(Collectors.toSet());
     List<K8sObject> unused = bundle.set().ofKind("ConfigMap").stream()
         .filter(configMap -> !configMap.name().isEmpty() && !used.contains(configMap.name()))
-        .filter(configMap -> !isFoundByLabel(configMap))
+        .filter(configMap -> !hasDiscoveryLabel(configMap))
         .toList();
     Set<String> named = new HashSet<>();
     if (!unused.isEmpty()) {
@@ -59,7 +59,7 @@ public final class UnusedObject implements LintRule {
    * reports that mistake.
    */
   private static void checkUnusedVolumes(Workload workload, Reporter reporter) {
-    if (!Mounts.findUndeclaredMounts(workload).isEmpty()) {
+    if (!UndeclaredMounts.findUndeclaredMounts(workload).isEmpty()) {
       return;
     }
     Set<String> mounted = new HashSet<>();
@@ -90,7 +90,7 @@ public final class UnusedObject implements LintRule {
   /**
    * Returns whether a ConfigMap has a label through which a program such as Grafana discovers it.
    */
-  private static boolean isFoundByLabel(K8sObject configMap) {
+  private static boolean hasDiscoveryLabel(K8sObject configMap) {
     return configMap.labels().keySet().stream()
         .anyMatch(label -> label.contains("dashboard") || label.contains("grafana"));
   }

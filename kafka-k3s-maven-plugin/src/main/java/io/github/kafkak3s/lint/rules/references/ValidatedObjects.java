@@ -33,7 +33,7 @@ record ValidatedObjects(List<ValidatedObject> objects) {
   private static ValidatedObjects validate(ManifestModel bundle) {
     List<ValidatedObject> objects = new ArrayList<>();
     for (K8sObject object : bundle.set().objects()) {
-      List<TypedValue> values = TypedValue.of(object);
+      List<TypedValue> values = TypedValue.allValuesOf(object);
       List<SyntaxError> syntaxErrors = new ArrayList<>();
       List<ConstraintError> constraintErrors = new ArrayList<>();
       new FieldValidator(
@@ -41,7 +41,7 @@ record ValidatedObjects(List<ValidatedObject> objects) {
               (node, message) -> syntaxErrors.add(new SyntaxError(node, message)),
               (place, message, help) ->
                   constraintErrors.add(new ConstraintError(place, message, help)))
-          .check(values);
+          .validate(values);
       objects.add(new ValidatedObject(object, values, syntaxErrors, constraintErrors));
     }
     return new ValidatedObjects(objects);

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** KK1004: reports a value of the wrong type or a string with invalid syntax. */
 public final class WrongManifestType implements LintRule {
-  private static final String CORRECT = "correct the value";
+  private static final String CORRECT_VALUE_HELP = "correct the value";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -25,7 +25,7 @@ public final class WrongManifestType implements LintRule {
     for (ValidatedObject validated : ValidatedObjects.of(reporter)) {
       K8sObject object = validated.object();
       for (TypedValue value : validated.values()) {
-        Optional<String> fault = ManifestValues.findTypeError(
+        Optional<String> fault = ValueTypeCheck.findTypeError(
             value.name(), value.node(), value.type().shape());
         if (fault.isPresent()) {
           report(value.node(), fault.get(), object, reporter)
@@ -33,7 +33,7 @@ public final class WrongManifestType implements LintRule {
         }
       }
       for (SyntaxError error : validated.syntaxErrors()) {
-        report(error.node(), error.message(), object, reporter).help(CORRECT);
+        report(error.node(), error.message(), object, reporter).help(CORRECT_VALUE_HELP);
       }
     }
   }
@@ -48,7 +48,7 @@ public final class WrongManifestType implements LintRule {
     texts.addAll(object.node().scalarsAt("commonAnnotations"));
     object.node().itemsAt("labels").forEach(each -> texts.addAll(each.scalarsAt("pairs")));
     for (YamlScalar text : texts) {
-      ManifestValues.findTypeError("", text, ApiFields.Shape.TEXT)
+      ValueTypeCheck.findTypeError("", text, ApiFields.Shape.TEXT)
           .ifPresent(fault -> report(text, fault, object, reporter)
               .help(helpText(text, ApiFields.Shape.TEXT))
               .impact(Impact.NOT_APPLIED)
@@ -60,7 +60,7 @@ public final class WrongManifestType implements LintRule {
       YamlNode node, String problem, K8sObject object, Reporter reporter) {
     String shown = node instanceof YamlScalar scalar
         ? Texts.shortenForDisplay(scalar.text()) + ": it is "
-        : node.kind() + ", ";
+        : node.describeKind() + ", ";
     return reporter
         .at(
             node.place(),
@@ -83,6 +83,6 @@ public final class WrongManifestType implements LintRule {
     boolean needsString = shape == ApiFields.Shape.TEXT || shape == ApiFields.Shape.BYTES;
     return needsString && node instanceof YamlScalar scalar
         ? "quote it: \"%s\"".formatted(Texts.shortenForDisplay(scalar.text()))
-        : CORRECT;
+        : CORRECT_VALUE_HELP;
   }
 }

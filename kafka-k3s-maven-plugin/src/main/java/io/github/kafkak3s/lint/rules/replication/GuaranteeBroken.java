@@ -4,13 +4,13 @@ import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
-import io.github.kafkak3s.lint.proof.Cause;
-import io.github.kafkak3s.lint.proof.Failure;
+import io.github.kafkak3s.lint.proof.AffectedComponent;
+import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.Domain;
-import io.github.kafkak3s.manifests.Guarantee.Promise;
+import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
+import io.github.kafkak3s.manifests.Guarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.List;
 import java.util.Optional;
@@ -28,18 +28,18 @@ public final class GuaranteeBroken implements LintRule {
     }
     for (Proof proof : Proof.of(bundle)) {
       for (Guarantee guarantee : guarantees) {
-        check(guarantee, proof, reporter);
+        checkGuarantee(guarantee, proof, reporter);
       }
     }
   }
 
-  private static void check(Guarantee guarantee, Proof proof, Reporter reporter) {
+  private static void checkGuarantee(Guarantee guarantee, Proof proof, Reporter reporter) {
     // If the guarantee requires tolerating zero failures, the failure domain is irrelevant, so use
     // pod failures.
-    Failure failure = guarantee.failures() == 0
-        ? Failure.POD
-        : guarantee.domain() == Domain.NODE ? Failure.NODE : Failure.ZONE;
-    Optional<MinimalFailure> smallest = proof.smallestFailure(guarantee.promise(), failure);
+    FailureType failure = guarantee.toleratedFailures() == 0
+        ? FailureType.POD
+        : guarantee.domain() == FailureDomain.NODE ? FailureType.NODE : FailureType.ZONE;
+    Optional<MinimalFailure> smallest = proof.smallestFailure(guarantee.capability(), failure);
     if (smallest.isEmpty()) {
       reporter
           .at(
@@ -50,26 +50,26 @@ public final class GuaranteeBroken implements LintRule {
           .consequence("the guarantee may or may not hold")
           .help(
               proof.unprovableReason().isEmpty()
-                  ? guarantee.domain() == Domain.NODE
+                  ? guarantee.domain() == FailureDomain.NODE
                       ? "set spread: required for every pool, or declare the nodes under "
                           + "target.nodes"
                       : "set a zone for every pool, or declare the nodes with their zones under "
                           + "target.nodes"
                   : "write it in kafka.yaml, or remove the guarantee");
-    } else if (smallest.get().toleratedFailures() < guarantee.failures()) {
+    } else if (smallest.get().toleratedFailures() < guarantee.toleratedFailures()) {
       reporter
           .at(
               guarantee.place(),
-              "%s is %s, but ".formatted(fieldPathOf(guarantee), guarantee.failures())
-                  + proof.describeFailure(guarantee.promise(), failure))
-          .consequence(describeConsequence(guarantee.promise(), smallest.get().cause()))
+              "%s is %s, but ".formatted(fieldPathOf(guarantee), guarantee.toleratedFailures())
+                  + proof.describeFailure(guarantee.capability(), failure))
+          .consequence(describeConsequence(guarantee.capability(), smallest.get().cause()))
           .help(helpText(guarantee, smallest.get().cause(), proof));
     }
   }
 
   private static String fieldPathOf(Guarantee guarantee) {
     return "guarantees.%s.%sFailures"
-        .formatted(guarantee.promise().displayName(), guarantee.domain().displayName());
+        .formatted(guarantee.capability().displayName(), guarantee.domain().displayName());
   }
 
   private static String describeWhyUnprovable(Guarantee guarantee, Proof proof) {
@@ -78,13 +78,13 @@ public final class GuaranteeBroken implements LintRule {
         : proof.unprovableReason();
   }
 
-  private static String describeConsequence(Promise promise, Cause cause) {
+  private static String describeConsequence(Capability promise, AffectedComponent cause) {
     if (cause.isQuorum()) {
-      return promise == Promise.DURABILITY
+      return promise == Capability.DURABILITY
           ? "voters with empty disks elect a leader with an empty log: all records are lost"
           : "the quorum has no majority: no leader is elected and no topic is created";
     }
-    return promise == Promise.WRITES
+    return promise == Capability.WRITES
         ? "%s: an acknowledgement waits for %s of %s replicas"
             .formatted(cause.description(), cause.minIsr(), cause.replicas())
         : "%s: a partition has %s"
@@ -93,10 +93,10 @@ public final class GuaranteeBroken implements LintRule {
                 cause.replicas() == 1 ? "one replica" : cause.replicas() + " replicas");
   }
 
-  private static String helpText(Guarantee guarantee, Cause cause, Proof proof) {
-    int failures = guarantee.failures();
+  private static String helpText(Guarantee guarantee, AffectedComponent cause, Proof proof) {
+    int failures = guarantee.toleratedFailures();
     String domain = guarantee.domain().displayName();
-    if (cause.isQuorum() && guarantee.promise() == Promise.DURABILITY) {
+    if (cause.isQuorum() && guarantee.capability() == Capability.DURABILITY) {
       return "set bootstrap: false once the cluster has formed";
     }
     if (cause.isQuorum()) {
@@ -109,14 +109,14 @@ public final class GuaranteeBroken implements LintRule {
     if (cause.replicas() > proof.brokers()) {
       return "run at least %s brokers, or lower the replication factor".formatted(cause.replicas());
     }
-    int kept = guarantee.promise() == Promise.WRITES ? cause.minIsr() : 1;
+    int kept = guarantee.capability() == Capability.WRITES ? cause.minIsr() : 1;
     if (cause.replicas() - kept < failures) {
       int needed = kept + failures;
       return "raise the replication factor of %s to %s%s"
           .formatted(
               cause.description(), needed, proof.brokers() < needed ? ", on as many brokers" : "");
     }
-    return guarantee.domain() == Domain.NODE
+    return guarantee.domain() == FailureDomain.NODE
         ? "keep the brokers on different nodes: spread: required"
         : "spread the brokers over %s zones, each pool with its zone".formatted(cause.replicas());
   }

@@ -17,10 +17,10 @@ public final class InternalTopicMinIsr implements ClusterRule {
     // are enough brokers.
     int brokers = cluster.brokerIds().isPresent() ? cluster.brokers().size() : Integer.MAX_VALUE;
     for (KafkaNode broker : cluster.brokers()) {
-      Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofTopicDefaults(broker.declared());
+      Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofTopicDefaults(broker.declaredConfig());
       boolean hasSlack =
           ofDefault.isPresent() && ofDefault.get().minInSync() < ofDefault.get().replicas();
-      for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(broker.declared())) {
+      for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(broker.declaredConfig())) {
         boolean isOffsets = counts.minIsr().name().equals(ReplicaCounts.MIN_ISR);
         boolean isChecked =
             counts.isSetExplicitly() && counts.replicas() <= brokers && (!isOffsets || hasSlack);

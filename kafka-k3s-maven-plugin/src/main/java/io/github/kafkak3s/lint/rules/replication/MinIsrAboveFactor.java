@@ -18,20 +18,20 @@ public final class MinIsrAboveFactor implements ClusterRule {
     for (KafkaNode broker : cluster.brokers()) {
       // Skip a cluster of several brokers that leaves the replication factor at its default of 1,
       // because KK3503 reports that case.
-      Optional<ReplicaCounts> counts = ReplicaCounts.ofTopicDefaults(broker.declared());
+      Optional<ReplicaCounts> counts = ReplicaCounts.ofTopicDefaults(broker.declaredConfig());
       if (counts.isPresent() && (counts.get().factor().isExplicit() || isOne)) {
-        check(counts.get(), broker, cluster.brokers().size(), reporter);
+        checkReplicaCounts(counts.get(), broker, cluster.brokers().size(), reporter);
       }
     }
   }
 
-  private static void check(
+  private static void checkReplicaCounts(
       ReplicaCounts counts, KafkaNode broker, int brokers, Reporter reporter) {
     if (counts.minInSync() <= counts.replicas() || !counts.minIsr().isExplicit()) {
       return;
     }
     boolean isUnused =
-        brokers > 1 && counts.replicas() == 1 && !reporter.bundle().usesDefaultFactor(broker);
+        brokers > 1 && counts.replicas() == 1 && !reporter.bundle().usesDefaultReplicationFactor(broker);
     reporter
         .at(
             counts.minIsr().keyPlace(),

@@ -13,15 +13,15 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 public final class MinIsrFrozen implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    boolean isSetLater = bundle.hasScriptWith("kafka-configs", ReplicaCounts.MIN_ISR);
+    boolean isSetLater = bundle.hasCommandContaining("kafka-configs", ReplicaCounts.MIN_ISR);
     if (bundle.context().isGenerated() || isSetLater) {
       return;
     }
     for (KafkaCluster cluster : bundle.clusters()) {
       cluster.nodes().stream()
-          .filter(node -> node.release().has(Threshold.ELIGIBLE_LEADERS))
-          .filter(node -> !node.format().mayDisableEligibleLeaders())
-          .flatMap(node -> node.declared().findExplicit(ReplicaCounts.MIN_ISR).stream())
+          .filter(node -> node.release().isAtLeast(Threshold.ELIGIBLE_LEADERS))
+          .filter(node -> !node.formatCommand().mayDisableEligibleLeaders())
+          .flatMap(node -> node.declaredConfig().findExplicit(ReplicaCounts.MIN_ISR).stream())
           .findFirst()
           .ifPresent(fact -> reporter
               .at(

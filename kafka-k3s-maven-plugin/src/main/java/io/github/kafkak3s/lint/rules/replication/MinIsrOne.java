@@ -13,7 +13,7 @@ public final class MinIsrOne implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     for (KafkaNode broker : cluster.brokers()) {
-      ReplicaCounts.ofTopicDefaults(broker.declared())
+      ReplicaCounts.ofTopicDefaults(broker.declaredConfig())
           .filter(counts -> counts.replicas() > 1 && counts.minInSync() == 1)
           .ifPresent(counts -> reporter
               .at(

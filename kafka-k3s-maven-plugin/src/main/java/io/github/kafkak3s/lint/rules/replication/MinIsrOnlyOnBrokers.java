@@ -5,8 +5,8 @@ import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,9 +15,9 @@ import java.util.Optional;
  * controller's values apply to topics that an admin client creates.
  */
 public final class MinIsrOnlyOnBrokers implements ClusterRule {
-  private static final String TIERED = "remote.log.storage.system.enable";
-  private static final List<String> OPTIONS =
-      List.of(ReplicaCounts.MIN_ISR, ReplicaCounts.DEFAULT_FACTOR, "num.partitions", TIERED);
+  private static final String TIERED_STORAGE_PROPERTY = "remote.log.storage.system.enable";
+  private static final List<String> TOPIC_DEFAULT_PROPERTIES =
+      List.of(ReplicaCounts.MIN_ISR, ReplicaCounts.DEFAULT_REPLICATION_FACTOR, "num.partitions", TIERED_STORAGE_PROPERTY);
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -25,21 +25,21 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
       if (node.isBroker()) {
         continue;
       }
-      for (String option : OPTIONS) {
+      for (String option : TOPIC_DEFAULT_PROPERTIES) {
         boolean isReadFromBrokers = option.equals(ReplicaCounts.MIN_ISR)
-            && !cluster.release().has(Threshold.ELIGIBLE_LEADERS);
+            && !cluster.oldestRelease().isAtLeast(Threshold.ELIGIBLE_LEADERS);
         if (!isReadFromBrokers) {
-          check(option, node.declared(), cluster.brokers(), reporter);
+          checkBrokersMatchController(option, node.declaredConfig(), cluster.brokers(), reporter);
         }
       }
     }
   }
 
-  private static void check(
-      String option, Options controller, List<KafkaNode> brokers, Reporter reporter) {
+  private static void checkBrokersMatchController(
+      String option, KafkaNodeConfig controller, List<KafkaNode> brokers, Reporter reporter) {
     Optional<String> applied = normalizedValue(option, controller);
-    Optional<NodeOption> differing = brokers.stream()
-        .map(KafkaNode::declared)
+    Optional<NodeProperty> differing = brokers.stream()
+        .map(KafkaNode::declaredConfig)
         .filter(
             options -> applied.isPresent() && normalizedValue(option, options).isPresent())
         .filter(options -> !normalizedValue(option, options).equals(applied))
@@ -48,7 +48,7 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
     if (differing.isEmpty()) {
       return;
     }
-    NodeOption fact = differing.get();
+    NodeProperty fact = differing.get();
     Reporter.FindingBuilder report = reporter
         .at(
             controller.placeOf(option),
@@ -61,15 +61,15 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
         .help("set " + option + " to the same value on controllers and brokers");
     // A differing replication factor is not a latent problem, because topics may already be created
     // with a single replica, as in KK3503.
-    if (!option.equals(ReplicaCounts.DEFAULT_FACTOR) && !option.equals(TIERED)) {
+    if (!option.equals(ReplicaCounts.DEFAULT_REPLICATION_FACTOR) && !option.equals(TIERED_STORAGE_PROPERTY)) {
       report.markLatent();
     }
   }
 
-  private static Optional<String> normalizedValue(String option, Options options) {
-    return option.equals(TIERED)
-        ? options.flag(option).map(String::valueOf)
-        : options.number(option).map(String::valueOf);
+  private static Optional<String> normalizedValue(String option, KafkaNodeConfig options) {
+    return option.equals(TIERED_STORAGE_PROPERTY)
+        ? options.booleanValue(option).map(String::valueOf)
+        : options.longValue(option).map(String::valueOf);
   }
 
   private static String describeConsequence(String option) {
@@ -77,7 +77,7 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
       case ReplicaCounts.MIN_ISR ->
         "the active controller's value applies to all topics: acks=all is acknowledged "
             + "by fewer replicas than the brokers' value demands";
-      case TIERED ->
+      case TIERED_STORAGE_PROPERTY ->
         "the active controller rejects topics with remote.storage.enable=true, or accepts those "
             + "that no broker uploads";
       default ->

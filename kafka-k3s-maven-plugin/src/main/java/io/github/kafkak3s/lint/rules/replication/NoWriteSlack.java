@@ -5,7 +5,7 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.TopicCall;
+import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.Optional;
@@ -17,11 +17,11 @@ import java.util.Optional;
 public final class NoWriteSlack implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    bundle.topicCalls().forEach(call -> check(call, bundle, reporter));
+    bundle.topicCalls().forEach(call -> checkCreatedTopic(call, bundle, reporter));
     for (KafkaCluster cluster : bundle.clusters()) {
       for (KafkaNode broker : cluster.brokers()) {
-        ReplicaCounts.ofTopicDefaults(broker.declared())
-            .ifPresent(counts -> check(counts, broker, cluster, reporter));
+        ReplicaCounts.ofTopicDefaults(broker.declaredConfig())
+            .ifPresent(counts -> checkReplicaCounts(counts, broker, cluster, reporter));
       }
     }
   }
@@ -30,9 +30,9 @@ public final class NoWriteSlack implements LintRule {
    * Checks a topic that a script creates. Settings that the command omits are taken from the broker
    * defaults.
    */
-  private static void check(TopicCall call, ManifestModel bundle, Reporter reporter) {
+  private static void checkCreatedTopic(TopicCreateCommand call, ManifestModel bundle, Reporter reporter) {
     Optional<ReplicaCounts> inherited = findInheritedDefaults(call, bundle);
-    long replicas = call.factor()
+    long replicas = call.replicationFactor()
         .orElse(
             call.minIsr().flatMap(own -> inherited.map(ReplicaCounts::replicas)).orElse(0L));
     long minIsr = call.minIsr().orElse(inherited.map(ReplicaCounts::minInSync).orElse(0L));
@@ -64,14 +64,14 @@ public final class NoWriteSlack implements LintRule {
    * unknown or their defaults differ.
    */
   private static Optional<ReplicaCounts> findInheritedDefaults(
-      TopicCall call, ManifestModel bundle) {
+      TopicCreateCommand call, ManifestModel bundle) {
     if (bundle.clusters().size() != 1
         || call.targetsOtherCluster(bundle.clusters().get(0), bundle)) {
       return Optional.empty();
     }
     Optional<ReplicaCounts> all = Optional.empty();
     for (KafkaNode broker : bundle.clusters().get(0).brokers()) {
-      Optional<ReplicaCounts> counts = ReplicaCounts.ofTopicDefaults(broker.declared());
+      Optional<ReplicaCounts> counts = ReplicaCounts.ofTopicDefaults(broker.declaredConfig());
       boolean isSame = counts.isPresent()
           && (all.isEmpty()
               || all.get().minInSync() == counts.get().minInSync()
@@ -84,13 +84,13 @@ public final class NoWriteSlack implements LintRule {
     return all;
   }
 
-  private static void check(
+  private static void checkReplicaCounts(
       ReplicaCounts counts, KafkaNode broker, KafkaCluster cluster, Reporter reporter) {
     if (counts.replicas() <= 1 || counts.minInSync() != counts.replicas()) {
       return;
     }
     boolean isUnused = cluster.brokers().size() > counts.minInSync()
-        && !reporter.bundle().usesDefaultFactor(broker);
+        && !reporter.bundle().usesDefaultReplicationFactor(broker);
     reporter
         .at(
             counts.place(),

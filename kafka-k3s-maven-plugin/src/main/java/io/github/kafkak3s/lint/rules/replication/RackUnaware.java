@@ -19,10 +19,10 @@ public final class RackUnaware implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     List<KafkaNode> with = cluster.brokers().stream()
-        .filter(broker -> broker.declared().findExplicit(RACK).isPresent())
+        .filter(broker -> broker.declaredConfig().findExplicit(RACK).isPresent())
         .toList();
     Optional<KafkaNode> without = cluster.brokers().stream()
-        .filter(broker -> broker.declared().lacks(RACK))
+        .filter(broker -> broker.declaredConfig().isDefinitelyUnset(RACK))
         .findFirst();
     if (without.isEmpty()) {
       return;
@@ -47,7 +47,7 @@ public final class RackUnaware implements ClusterRule {
         .distinct()
         .count();
     long pinned = cluster.brokers().stream()
-        .map(broker -> broker.workload().podSpec().textAt("nodeSelector", NodeRequirements.ZONE))
+        .map(broker -> broker.workload().podSpec().textAt("nodeSelector", NodeRequirements.ZONE_LABEL))
         .filter(zone -> !zone.isEmpty())
         .distinct()
         .count();
@@ -56,7 +56,7 @@ public final class RackUnaware implements ClusterRule {
 
   private static void report(Reporter reporter, KafkaNode broker, String message) {
     reporter
-        .at(broker.declared().placeOfAbsent(), message)
+        .at(broker.declaredConfig().placeForMissingProperty(), message)
         .consequence(
             "Kafka may place all replicas of a partition in one zone: if the zone fails, the "
                 + "partition goes offline")

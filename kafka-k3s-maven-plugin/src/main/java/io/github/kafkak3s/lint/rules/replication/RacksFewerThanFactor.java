@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.replication;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.List;
 
 /** KK3510: reports fewer racks than replicas, which forces some replicas to share a rack. */
@@ -13,23 +13,23 @@ public final class RacksFewerThanFactor implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     List<String> racks = cluster.brokers().stream()
-        .map(broker -> broker.declared().value(RACK).orElse(""))
+        .map(broker -> broker.declaredConfig().value(RACK).orElse(""))
         .distinct()
         .toList();
     if (!racks.isEmpty() && racks.stream().noneMatch(String::isBlank)) {
-      Options first = cluster.brokers().get(0).declared();
+      KafkaNodeConfig first = cluster.brokers().get(0).declaredConfig();
       ReplicaCounts.ofTopicDefaults(first)
           .filter(counts -> racks.size() < counts.replicas())
           .ifPresent(counts -> report(reporter, first, racks.size(), counts));
     }
   }
 
-  private static void report(Reporter reporter, Options first, int racks, ReplicaCounts counts) {
+  private static void report(Reporter reporter, KafkaNodeConfig first, int racks, ReplicaCounts counts) {
     long together = (counts.replicas() + racks - 1) / racks;
     long left = counts.replicas() - together;
     reporter
         .at(
-            first.withDefaults(RACK).orElseThrow().keyPlace(),
+            first.findOrDefault(RACK).orElseThrow().keyPlace(),
             "topics have %s replicas, but the brokers have only %s %s"
                 .formatted(counts.replicas(), racks, racks == 1 ? "rack" : "racks"))
         .consequence("one zone has %s of %s replicas of some partitions: when it fails, %s"

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Place;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,18 +14,18 @@ import java.util.stream.Stream;
  * @param factor the replication factor
  * @param minIsr the minimum number of in-sync replicas for {@code acks=all}
  */
-public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr) {
-  static final String DEFAULT_FACTOR = "default.replication.factor";
+public record ReplicaCounts(String topics, NodeProperty factor, NodeProperty minIsr) {
+  static final String DEFAULT_REPLICATION_FACTOR = "default.replication.factor";
 
   static final String MIN_ISR = "min.insync.replicas";
 
   /** Returns the defaults for new topics, or empty if either value is unknown. */
-  public static Optional<ReplicaCounts> ofTopicDefaults(Options options) {
-    return of("topics", options, DEFAULT_FACTOR, MIN_ISR);
+  public static Optional<ReplicaCounts> ofTopicDefaults(KafkaNodeConfig options) {
+    return of("topics", options, DEFAULT_REPLICATION_FACTOR, MIN_ISR);
   }
 
   /** Returns the settings of each internal Kafka topic whose values are known. */
-  public static List<ReplicaCounts> ofInternalTopics(Options options) {
+  public static List<ReplicaCounts> ofInternalTopics(KafkaNodeConfig options) {
     return Stream.of(
             of("the offsets topic", options, "offsets.topic.replication.factor", MIN_ISR),
             of(
@@ -49,12 +49,12 @@ public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr)
   }
 
   private static Optional<ReplicaCounts> of(
-      String topics, Options options, String factor, String minIsr) {
-    return options.number(factor).isPresent() && options.number(minIsr).isPresent()
+      String topics, KafkaNodeConfig options, String factor, String minIsr) {
+    return options.longValue(factor).isPresent() && options.longValue(minIsr).isPresent()
         ? Optional.of(new ReplicaCounts(
             topics,
-            options.withDefaults(factor).orElseThrow(),
-            options.withDefaults(minIsr).orElseThrow()))
+            options.findOrDefault(factor).orElseThrow(),
+            options.findOrDefault(minIsr).orElseThrow()))
         : Optional.empty();
   }
 
@@ -80,7 +80,7 @@ public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr)
   }
 
   /** Formats a property and its value for a message, such as {@code min.insync.replicas is 2}. */
-  public static String describeSetting(NodeOption setting) {
+  public static String describeSetting(NodeProperty setting) {
     return setting.name()
         + (setting.isExplicit() ? " is " : " (by default) is ")
         + setting.value().orElse("?").trim();

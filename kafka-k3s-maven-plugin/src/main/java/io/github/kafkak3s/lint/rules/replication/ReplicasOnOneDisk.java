@@ -20,7 +20,7 @@ public final class ReplicasOnOneDisk implements LintRule {
     for (KafkaCluster cluster : bundle.clusters()) {
       cluster.brokers().stream()
           .findFirst()
-          .flatMap(broker -> ReplicaCounts.ofTopicDefaults(broker.declared()))
+          .flatMap(broker -> ReplicaCounts.ofTopicDefaults(broker.declaredConfig()))
           .filter(counts -> counts.replicas() > 1)
           .filter(counts -> Math.min(counts.minInSync(), counts.replicas()) > nodes)
           .ifPresent(counts -> reporter

@@ -5,8 +5,8 @@ import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,8 +15,8 @@ import java.util.List;
  * offline whenever its broker is down.
  */
 public final class SingleReplica implements ClusterRule {
-  private static final List<String> FACTORS = List.of(
-      ReplicaCounts.DEFAULT_FACTOR,
+  private static final List<String> REPLICATION_FACTOR_PROPERTIES = List.of(
+      ReplicaCounts.DEFAULT_REPLICATION_FACTOR,
       "offsets.topic.replication.factor",
       "transaction.state.log.replication.factor");
 
@@ -27,17 +27,17 @@ public final class SingleReplica implements ClusterRule {
       return;
     }
     for (KafkaNode broker : cluster.brokers()) {
-      Options options = broker.declared();
+      KafkaNodeConfig options = broker.declaredConfig();
       List<String> single = new ArrayList<>();
-      for (String factor : FACTORS) {
-        if (options.number(factor).orElse(0L) == 1) {
+      for (String factor : REPLICATION_FACTOR_PROPERTIES) {
+        if (options.longValue(factor).orElse(0L) == 1) {
           single.add(factor);
         }
       }
       for (String factor : single) {
-        NodeOption option = options.withDefaults(factor).orElseThrow();
-        boolean isUnused = factor.equals(ReplicaCounts.DEFAULT_FACTOR)
-            && !reporter.bundle().usesDefaultFactor(broker);
+        NodeProperty option = options.findOrDefault(factor).orElseThrow();
+        boolean isUnused = factor.equals(ReplicaCounts.DEFAULT_REPLICATION_FACTOR)
+            && !reporter.bundle().usesDefaultReplicationFactor(broker);
         reporter
             .at(
                 option.keyPlace(),
@@ -57,9 +57,9 @@ public final class SingleReplica implements ClusterRule {
    * Returns help text that names every affected property, because the console shows only one
    * finding per workload.
    */
-  private static String helpText(List<String> factors, Options options, int brokers) {
-    boolean needsMinimum = factors.contains(ReplicaCounts.DEFAULT_FACTOR)
-        && options.number(ReplicaCounts.MIN_ISR).orElse(0L) == 1;
+  private static String helpText(List<String> factors, KafkaNodeConfig options, int brokers) {
+    boolean needsMinimum = factors.contains(ReplicaCounts.DEFAULT_REPLICATION_FACTOR)
+        && options.longValue(ReplicaCounts.MIN_ISR).orElse(0L) == 1;
     int replicas = needsMinimum ? 3 : Math.min(brokers, 3);
     return (replicas > brokers ? "run a third broker, and set " : "set ")
         + String.join("=" + replicas + " and ", factors) + "=" + replicas

@@ -20,12 +20,12 @@ public final class CopiedSymlinks implements TemplateRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    for (ProgramCall call : ProgramCall.of(node)) {
+    for (ProgramCall call : ProgramCall.findAllIn(node)) {
       Optional<CopyCall> copy = CopyCall.of(call);
-      if (copy.isPresent() && copy.get().keepsLinks()) {
+      if (copy.isPresent() && copy.get().preservesSymlinks()) {
         for (Word source : copy.get().sources()) {
           call.mountOf(source)
-              .filter(mount -> isLink(node, mount, source))
+              .filter(mount -> isSymlinkInVolume(node, mount, source))
               .ifPresent(mount -> report(reporter, node, call, mount));
         }
       }
@@ -37,16 +37,16 @@ public final class CopiedSymlinks implements TemplateRule {
    * Returns false for the volume's root, because copying the whole volume also copies the link
    * targets.
    */
-  private static boolean isLink(KafkaNode node, Mount mount, Word source) {
+  private static boolean isSymlinkInVolume(KafkaNode node, Mount mount, Word source) {
     String path = source.text().valueIfKnown().orElse("");
     String below = path.substring(Math.min(path.length(), mount.path().length()));
-    return SYMLINKED_VOLUME_TYPES.contains(node.workload().volumeSource(mount.volume()))
+    return SYMLINKED_VOLUME_TYPES.contains(node.workload().volumeSourceType(mount.volume()))
         && mount.subPath().isEmpty()
         && !List.of("", "/", "/.").contains(below);
   }
 
   private static void report(Reporter reporter, KafkaNode node, ProgramCall call, Mount mount) {
-    String source = node.workload().volumeSource(mount.volume());
+    String source = node.workload().volumeSourceType(mount.volume());
     reporter
         .at(
             call.command().place(),

@@ -47,7 +47,7 @@ record CopyCall(ProgramCall call, List<String> flags, List<Word> sources, Word t
   }
 
   /** Returns whether symbolic links are copied as links. */
-  boolean keepsLinks() {
+  boolean preservesSymlinks() {
     return isCpCommand()
         && hasFlag("rRaPd", "--recursive", "--archive", "--no-dereference")
         && !hasFlag("LH", "--dereference");

@@ -15,10 +15,10 @@ import io.github.kafkak3s.manifests.shell.Command;
 public final class GlobOnEmptyVolume implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    for (ProgramCall call : ProgramCall.of(node)) {
-      if (call.command().failure() == Command.Failure.STOPS) {
+    for (ProgramCall call : ProgramCall.findAllIn(node)) {
+      if (call.command().failureHandling() == Command.FailureHandling.STOPS) {
         call.command().words().stream()
-            .filter(Command.Word::isPattern)
+            .filter(Command.Word::isGlob)
             .forEach(word -> call.mountOf(word)
                 .filter(mount -> mayBeEmpty(node.workload(), mount))
                 .ifPresent(mount -> report(reporter, call, word, mount)));
@@ -31,7 +31,7 @@ public final class GlobOnEmptyVolume implements TemplateRule {
    * unknown, and to an optional ConfigMap.
    */
   private static boolean mayBeEmpty(Workload workload, Mount mount) {
-    return SecretVolumes.isSecret(workload, mount.volume())
+    return SecretVolumes.isSecretVolume(workload, mount.volume())
         || workload
             .volume(mount.volume())
             .filter(volume -> volume.textAt("configMap", "optional").equals("true"))

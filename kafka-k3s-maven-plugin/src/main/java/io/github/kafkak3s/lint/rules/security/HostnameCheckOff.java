@@ -4,19 +4,19 @@ import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 
 /** KK8017: reports TLS connections with host name verification disabled. */
 public final class HostnameCheckOff implements NodeRule {
-  private static final String OPTION = "ssl.endpoint.identification.algorithm";
+  private static final String HOSTNAME_VERIFICATION_PROPERTY = "ssl.endpoint.identification.algorithm";
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     boolean usesTls = node.listeners().stream().anyMatch(NodeListener::isEncrypted);
     if (usesTls) {
-      node.declared().all().stream()
-          .filter(NodeOption::isExplicit)
-          .filter(fact -> fact.name().endsWith(OPTION))
+      node.declaredConfig().allProperties().stream()
+          .filter(NodeProperty::isExplicit)
+          .filter(fact -> fact.name().endsWith(HOSTNAME_VERIFICATION_PROPERTY))
           .filter(fact -> fact.value().filter(String::isBlank).isPresent())
           .forEach(fact -> reporter
               .at(

@@ -8,7 +8,7 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.ConfigKey;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.List;
@@ -20,15 +20,15 @@ import java.util.Optional;
  * than Secrets.
  */
 public final class KeyInConfigMap implements LintRule {
-  private static final List<String> STORES =
+  private static final List<String> KEY_STORE_EXTENSIONS =
       List.of(".jks", ".p12", ".pfx", ".keystore", ".truststore");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (K8sObject map : bundle.set().ofKind("ConfigMap")) {
       for (ConfigKey entry : ConfigKey.of(map).values()) {
-        boolean isStore = isStore(entry);
-        if (isStore || SecretText.isPrivateKey(entry.text().orElse(""))) {
+        boolean isStore = isKeyOrTrustStore(entry);
+        if (isStore || ReadableSecretEntry.isPrivateKey(entry.text().orElse(""))) {
           boolean isForTrust = isStore && isTrustStoreName(entry.key());
           String store = isForTrust ? "trust store" : "key store";
           String message = "%s in %s is a %s"
@@ -36,12 +36,12 @@ public final class KeyInConfigMap implements LintRule {
                   Texts.shortenForDisplay(entry.key()),
                   map.displayName(),
                   isStore ? store : "private key");
-          report(reporter.at(entry.keyPlace(), message), isForTrust);
+          addSeverityAndAdvice(reporter.at(entry.keyPlace(), message), isForTrust);
         }
       }
     }
-    for (KafkaNode node : bundle.firstNodes()) {
-      for (NodeOption fact : node.declared().all()) {
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
+      for (NodeProperty fact : node.declaredConfig().allProperties()) {
         boolean isKeys = fact.name().endsWith("ssl.keystore.location");
         if (fact.isExplicit() && (isKeys || fact.name().endsWith("ssl.truststore.location"))) {
           findSourceConfigMap(node, fact)
@@ -50,7 +50,7 @@ public final class KeyInConfigMap implements LintRule {
               // checked their content.
               .filter(
                   name -> bundle.set().find("ConfigMap", node.namespace(), name).isEmpty())
-              .ifPresent(name -> report(
+              .ifPresent(name -> addSeverityAndAdvice(
                   reporter
                       .at(
                           fact.definitionPlace(),
@@ -62,7 +62,7 @@ public final class KeyInConfigMap implements LintRule {
     }
   }
 
-  private static void report(Reporter.FindingBuilder report, boolean isTrustStore) {
+  private static void addSeverityAndAdvice(Reporter.FindingBuilder report, boolean isTrustStore) {
     report
         .severity(isTrustStore ? WARNING : ERROR)
         .consequence(
@@ -75,7 +75,7 @@ public final class KeyInConfigMap implements LintRule {
   }
 
   /** Returns the name of the ConfigMap from which the file in a property's value is mounted. */
-  private static Optional<String> findSourceConfigMap(KafkaNode node, NodeOption setting) {
+  private static Optional<String> findSourceConfigMap(KafkaNode node, NodeProperty setting) {
     return setting
         .value()
         .map(String::trim)
@@ -89,11 +89,11 @@ public final class KeyInConfigMap implements LintRule {
    * Returns whether a binary entry has a key store file extension or starts with the JKS magic
    * number (FE ED FE ED).
    */
-  private static boolean isStore(ConfigKey entry) {
+  private static boolean isKeyOrTrustStore(ConfigKey entry) {
     String key = entry.key().toLowerCase(Locale.ROOT);
     String written = entry.scalar().text().strip();
     boolean isBinary = entry.object().node().at("binaryData", entry.key()) != null;
-    return isBinary && (written.startsWith("/u3+7") || STORES.stream().anyMatch(key::endsWith));
+    return isBinary && (written.startsWith("/u3+7") || KEY_STORE_EXTENSIONS.stream().anyMatch(key::endsWith));
   }
 
   private static boolean isTrustStoreName(String key) {

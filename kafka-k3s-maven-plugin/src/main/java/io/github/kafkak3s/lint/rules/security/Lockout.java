@@ -5,10 +5,10 @@ import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.nodes.Authorizer;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,58 +16,58 @@ import java.util.Optional;
  * KK8012: reports an authorizer or a list of PLAIN users that locks out the cluster's own nodes.
  */
 public final class Lockout implements LintRule {
-  private static final String STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+  private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     // A script that adds ACLs may grant access to brokers. It cannot help controllers, because they
     // must be running before the script can run.
-    boolean hasAcls = bundle.hasScriptWith("kafka-acls", "--add");
+    boolean hasAcls = bundle.hasCommandContaining("kafka-acls", "--add");
     for (KafkaCluster cluster : bundle.clusters()) {
       for (KafkaNode node : cluster.nodes()) {
-        check(cluster, node, hasAcls, reporter);
+        checkAuthorizer(cluster, node, hasAcls, reporter);
       }
-      new PlaintextInterBroker(cluster, reporter).check();
+      new SaslPlainCredentialsCheck(cluster, reporter).check();
     }
   }
 
-  private static void check(
+  private static void checkAuthorizer(
       KafkaCluster cluster, KafkaNode node, boolean hasAcls, Reporter reporter) {
-    Optional<NodeOption> authorizer = node.declared().findExplicit(Authorizer.CLASS_NAME_PROPERTY);
+    Optional<NodeProperty> authorizer = node.declaredConfig().findExplicit(AuthorizerSettings.CLASS_NAME_PROPERTY);
     if (authorizer.isPresent()
-        && authorizer.get().value().orElse("").trim().equals(STANDARD)
+        && authorizer.get().value().orElse("").trim().equals(STANDARD_AUTHORIZER)
         && deniesByDefault(node)) {
       for (PeerListener peer : PeerListener.of(node)) {
         // Check the controller listener even for a single broker. That broker has no followers to
         // authorize, but it must still be authorized to register with the controller.
         if (peer.listener().isController()) {
           String quorum = cluster.controllers().size() > 1 ? "the quorum never forms, and " : "";
-          check(peer, authorizer.get(), quorum + "no broker can register", reporter);
+          checkPeerIsSuperUser(peer, authorizer.get(), quorum + "no broker can register", reporter);
         } else if (!hasAcls && cluster.brokers().size() > 1) {
           String isr = "followers cannot fetch: the ISR of every partition shrinks to the leader";
-          check(peer, authorizer.get(), isr, reporter);
+          checkPeerIsSuperUser(peer, authorizer.get(), isr, reporter);
         }
       }
     }
   }
 
   private static boolean deniesByDefault(KafkaNode node) {
-    return !node.isZooKeeper()
-        && node.declared().lacks("principal.builder.class")
-        && (node.declared().lacks(Authorizer.ALLOW_EVERYONE_PROPERTY)
-            || node.declared().flag(Authorizer.ALLOW_EVERYONE_PROPERTY).equals(Optional.of(false)));
+    return !node.usesZooKeeper()
+        && node.declaredConfig().isDefinitelyUnset("principal.builder.class")
+        && (node.declaredConfig().isDefinitelyUnset(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY)
+            || node.declaredConfig().booleanValue(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY).equals(Optional.of(false)));
   }
 
-  private static void check(
-      PeerListener peer, NodeOption authorizer, String consequence, Reporter reporter) {
-    Optional<List<String>> known = new Authorizer(peer.node().declared()).superUsers();
+  private static void checkPeerIsSuperUser(
+      PeerListener peer, NodeProperty authorizer, String consequence, Reporter reporter) {
+    Optional<List<String>> known = new AuthorizerSettings(peer.node().declaredConfig()).superUsers();
     if (peer.listener().protocol().isEmpty() || known.isEmpty()) {
       return;
     }
     List<String> users = known.get();
     Optional<String> principal = peer.principal(reporter.bundle());
     boolean isMissingName =
-        peer.isDistinguishedName() && users.stream().noneMatch(user -> user.indexOf('=') >= 0);
+        peer.usesDistinguishedNamePrincipal() && users.stream().noneMatch(user -> user.indexOf('=') >= 0);
     boolean isDenied =
         principal.map(user -> !users.contains(user)).orElse(users.isEmpty() || isMissingName);
     if (isDenied) {
@@ -80,8 +80,8 @@ public final class Lockout implements LintRule {
       reporter
           .at(
               peer.node()
-                  .declared()
-                  .findExplicit(Authorizer.SUPER_USERS)
+                  .declaredConfig()
+                  .findExplicit(AuthorizerSettings.SUPER_USERS_PROPERTY)
                   .orElse(authorizer)
                   .definitionPlace(),
               ("super.users of %2$s does not contain %1$s, the principal of brokers or "
@@ -94,7 +94,7 @@ public final class Lockout implements LintRule {
           .impact(peer.listener().isController() ? Impact.CANNOT_RUN : Impact.CANNOT_REPLICATE)
           .consequence(consequence)
           .help(
-              principal.equals(Optional.of(Authorizer.USER_PREFIX))
+              principal.equals(Optional.of(AuthorizerSettings.USER_PREFIX))
                   ? "set commonName in the certificate, which has no subject, and add"
                       + " User:CN=<commonName> to super.users"
                   : "add the principals of brokers and controllers to super.users, separated by "

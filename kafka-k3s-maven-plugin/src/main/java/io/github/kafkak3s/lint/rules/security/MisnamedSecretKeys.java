@@ -10,16 +10,16 @@ import java.util.Locale;
 
 /** KK8003: reports a Secret key that is named like a PEM file but has other content. */
 public final class MisnamedSecretKeys implements LintRule {
-  private static final List<String> CERTIFICATES = List.of(".crt", ".pem", ".cert", ".cer");
-  private static final String KEY = ".key";
+  private static final List<String> CERTIFICATE_EXTENSIONS = List.of(".crt", ".pem", ".cert", ".cer");
+  private static final String KEY_EXTENSION = ".key";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (K8sObject secret : bundle.set().ofKind("Secret")) {
-      List<SecretText> entries = SecretText.of(secret);
-      List<String> keys = entries.stream().map(SecretText::key).toList();
-      for (SecretText entry : entries) {
-        if (isNamedLikePem(entry.key(), keys) && !isCertificate(entry)) {
+      List<ReadableSecretEntry> entries = ReadableSecretEntry.entriesOf(secret);
+      List<String> keys = entries.stream().map(ReadableSecretEntry::key).toList();
+      for (ReadableSecretEntry entry : entries) {
+        if (isNamedLikePem(entry.key(), keys) && !looksLikePemOrDer(entry)) {
           reporter
               .at(
                   entry.place(),
@@ -39,20 +39,20 @@ public final class MisnamedSecretKeys implements LintRule {
    */
   private static boolean isNamedLikePem(String key, List<String> keys) {
     String name = key.toLowerCase(Locale.ROOT);
-    if (CERTIFICATES.stream().anyMatch(name::endsWith)) {
+    if (CERTIFICATE_EXTENSIONS.stream().anyMatch(name::endsWith)) {
       return true;
     }
-    if (!name.endsWith(KEY)) {
+    if (!name.endsWith(KEY_EXTENSION)) {
       return false;
     }
-    String base = key.substring(0, key.length() - KEY.length());
+    String base = key.substring(0, key.length() - KEY_EXTENSION.length());
     return name.startsWith("tls")
         || name.startsWith("ssl")
-        || CERTIFICATES.stream().anyMatch(ending -> keys.contains(base + ending));
+        || CERTIFICATE_EXTENSIONS.stream().anyMatch(ending -> keys.contains(base + ending));
   }
 
   /** Returns whether a value looks like PEM, or like base64-encoded DER (an ASN.1 sequence). */
-  private static boolean isCertificate(SecretText entry) {
+  private static boolean looksLikePemOrDer(ReadableSecretEntry entry) {
     return entry.text().contains("-----BEGIN") || entry.rawValue().startsWith("MI");
   }
 }

@@ -11,16 +11,16 @@ import java.util.Optional;
 
 /** KK8010: reports pods that mount a service account token that they do not need. */
 public final class MountedApiToken implements LintRule {
-  private static final String FIELD = "automountServiceAccountToken";
-  private static final String DEFAULT = "default";
+  private static final String AUTOMOUNT_FIELD = "automountServiceAccountToken";
+  private static final String DEFAULT_SERVICE_ACCOUNT = "default";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     ManifestSet set = bundle.set();
     for (Workload workload : bundle.kafkaWorkloads()) {
       String written = workload.podSpec().textAt("serviceAccountName");
-      String account = written.isEmpty() ? DEFAULT : written;
-      if (isMounted(set, workload, account) && !hasRoleBinding(set, workload, account)) {
+      String account = written.isEmpty() ? DEFAULT_SERVICE_ACCOUNT : written;
+      if (isTokenMounted(set, workload, account) && !hasRoleBinding(set, workload, account)) {
         reporter
             .at(
                 workload.podSpecPlace(),
@@ -38,24 +38,24 @@ public final class MountedApiToken implements LintRule {
    * {@code automountServiceAccountToken} overrides the service account's. Service accounts outside
    * the bundle, except {@code default}, are assumed not to mount the token.
    */
-  private static boolean isMounted(ManifestSet set, Workload workload, String account) {
-    String ofPod = workload.podSpec().textAt(FIELD);
+  private static boolean isTokenMounted(ManifestSet set, Workload workload, String account) {
+    String ofPod = workload.podSpec().textAt(AUTOMOUNT_FIELD);
     if (!ofPod.isEmpty()) {
       return ofPod.equals("true");
     }
     Optional<K8sObject> object = set.find("ServiceAccount", workload.object().namespace(), account);
     return object
-        .map(each -> !each.node().textAt(FIELD).equals("false"))
-        .orElse(account.equals(DEFAULT));
+        .map(each -> !each.node().textAt(AUTOMOUNT_FIELD).equals("false"))
+        .orElse(account.equals(DEFAULT_SERVICE_ACCOUNT));
   }
 
   private static boolean hasRoleBinding(ManifestSet set, Workload workload, String account) {
     return set.objects().stream()
-        .filter(object -> object.is("RoleBinding") || object.is("ClusterRoleBinding"))
+        .filter(object -> object.hasKind("RoleBinding") || object.hasKind("ClusterRoleBinding"))
         .flatMap(binding -> binding.node().itemsAt("subjects").stream())
         .anyMatch(subject -> subject.textAt("kind").equals("ServiceAccount")
             && subject.textAt("name").equals(account)
-            && K8sObject.maybeSameNamespace(
+            && K8sObject.mayBeSameNamespace(
                 subject.textAt("namespace"), workload.object().namespace()));
   }
 }

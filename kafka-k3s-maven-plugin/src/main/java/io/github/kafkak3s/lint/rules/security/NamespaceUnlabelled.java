@@ -7,7 +7,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 
 /** KK8011: reports a Namespace without Pod Security labels, which admits privileged pods. */
 public final class NamespaceUnlabelled implements LintRule {
-  private static final String PREFIX = "pod-security.kubernetes.io/";
+  private static final String POD_SECURITY_LABEL_PREFIX = "pod-security.kubernetes.io/";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -15,12 +15,12 @@ public final class NamespaceUnlabelled implements LintRule {
       boolean holdsKafka = bundle.kafkaWorkloads().stream()
           .anyMatch(workload -> workload.object().namespace().equals(namespace.name()));
       boolean isLabelled =
-          namespace.labels().keySet().stream().anyMatch(label -> label.startsWith(PREFIX));
+          namespace.labels().keySet().stream().anyMatch(label -> label.startsWith(POD_SECURITY_LABEL_PREFIX));
       if (holdsKafka && !isLabelled) {
         reporter
-            .at(namespace.place(), namespace.displayName() + " has no label " + PREFIX + "enforce")
+            .at(namespace.place(), namespace.displayName() + " has no label " + POD_SECURITY_LABEL_PREFIX + "enforce")
             .consequence("the API server admits privileged pods in the brokers' namespace")
-            .help("add the label " + PREFIX + "enforce: restricted, once its pods comply (KK8009)");
+            .help("add the label " + POD_SECURITY_LABEL_PREFIX + "enforce: restricted, once its pods comply (KK8009)");
       }
     }
   }

@@ -23,8 +23,8 @@ import java.util.Set;
  * pods.
  */
 public final class NoSecurityContext implements LintRule {
-  private static final long USER = 1000;
-  private static final String ENFORCE = "pod-security.kubernetes.io/enforce";
+  private static final long RECOMMENDED_USER_ID = 1000;
+  private static final String ENFORCE_LABEL = "pod-security.kubernetes.io/enforce";
   private static final String RESTRICTED = "restricted";
 
   @Override
@@ -33,8 +33,8 @@ public final class NoSecurityContext implements LintRule {
       Optional<K8sObject> namespace = findEnforcingNamespace(bundle, workload);
       List<KafkaNode> nodes = bundle.nodesOf(workload);
       if (namespace.isPresent()) {
-        String level = namespace.get().labels().get(ENFORCE);
-        Set<Violation> violations = PodSecurity.violations(
+        String level = namespace.get().labels().get(ENFORCE_LABEL);
+        Set<Violation> violations = PodSecurity.findViolations(
             workload, level.equals(RESTRICTED), enforcedMinorVersion(bundle, namespace.get()));
         if (!violations.isEmpty()) {
           report(
@@ -50,7 +50,7 @@ public final class NoSecurityContext implements LintRule {
         }
       }
       if (!nodes.isEmpty()) {
-        Set<Violation> violations = PodSecurity.violations(workload, true, PodSecurity.LATEST);
+        Set<Violation> violations = PodSecurity.findViolations(workload, true, PodSecurity.LATEST_VERSION);
         if (!violations.isEmpty()) {
           report(reporter, workload, nodes, violations, "Pod Security restricted")
               .impact(Impact.IN_PRODUCTION)
@@ -67,7 +67,7 @@ public final class NoSecurityContext implements LintRule {
   private static Optional<K8sObject> findEnforcingNamespace(
       ManifestModel bundle, Workload workload) {
     for (K8sObject namespace : bundle.set().ofKind("Namespace")) {
-      String level = namespace.labels().getOrDefault(ENFORCE, "");
+      String level = namespace.labels().getOrDefault(ENFORCE_LABEL, "");
       if (namespace.name().equals(workload.object().namespace())
           && (level.equals(RESTRICTED) || level.equals("baseline"))) {
         return Optional.of(namespace);
@@ -77,11 +77,11 @@ public final class NoSecurityContext implements LintRule {
   }
 
   private static int enforcedMinorVersion(ManifestModel bundle, K8sObject namespace) {
-    String pinned = namespace.labels().getOrDefault(ENFORCE + "-version", "");
+    String pinned = namespace.labels().getOrDefault(ENFORCE_LABEL + "-version", "");
     Optional<Integer> minor = pinned.startsWith("v")
-        ? ApiVersions.minor(pinned.substring(1))
-        : bundle.context().kubernetes().flatMap(ApiVersions::minor);
-    return minor.orElse(PodSecurity.LATEST);
+        ? ApiVersions.parseMinorVersion(pinned.substring(1))
+        : bundle.context().kubernetesVersion().flatMap(ApiVersions::parseMinorVersion);
+    return minor.orElse(PodSecurity.LATEST_VERSION);
   }
 
   private static Reporter.FindingBuilder report(
@@ -120,7 +120,7 @@ public final class NoSecurityContext implements LintRule {
                     ? "remove hostPort, or run the pods in a separate namespace"
                     : "set securityContext of each container: {allowPrivilegeEscalation: false, "
                         + "capabilities: {drop: [ALL]}, runAsNonRoot: true, runAsUser: "
-                        + (user == 0 ? USER : user)
+                        + (user == 0 ? RECOMMENDED_USER_ID : user)
                         + ", seccompProfile: {type: RuntimeDefault}}");
   }
 }

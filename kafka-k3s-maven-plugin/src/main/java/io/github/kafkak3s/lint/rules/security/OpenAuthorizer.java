@@ -2,30 +2,30 @@ package io.github.kafkak3s.lint.rules.security;
 
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
-import io.github.kafkak3s.manifests.nodes.Authorizer;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
 /** KK8013: reports authorizer settings that give access to unauthenticated clients. */
 public final class OpenAuthorizer implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    node.declared()
-        .findExplicit(Authorizer.ALLOW_EVERYONE_PROPERTY)
-        .filter(fact -> node.declared().flag(Authorizer.ALLOW_EVERYONE_PROPERTY).orElse(false))
+    node.declaredConfig()
+        .findExplicit(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY)
+        .filter(fact -> node.declaredConfig().booleanValue(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY).orElse(false))
         .ifPresent(fact -> reporter
             .at(
                 fact.definitionPlace(),
-                Authorizer.ALLOW_EVERYONE_PROPERTY
+                AuthorizerSettings.ALLOW_EVERYONE_PROPERTY
                     + "=true allows every client on resources without an ACL")
             .consequence(
                 "every client can use a new topic until its first ACL, which then denies all "
                     + "other clients")
             .help("remove the option (the default is false), and add ACLs for each principal"));
-    node.declared()
-        .findExplicit(Authorizer.SUPER_USERS)
-        .filter(fact -> new Authorizer(node.declared())
+    node.declaredConfig()
+        .findExplicit(AuthorizerSettings.SUPER_USERS_PROPERTY)
+        .filter(fact -> new AuthorizerSettings(node.declaredConfig())
             .superUsers()
-            .filter(users -> users.contains(Authorizer.ANONYMOUS))
+            .filter(users -> users.contains(AuthorizerSettings.ANONYMOUS_PRINCIPAL))
             .isPresent())
         .ifPresent(fact -> reporter
             .at(

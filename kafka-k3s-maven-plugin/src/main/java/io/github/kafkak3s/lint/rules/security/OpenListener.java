@@ -7,8 +7,8 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ExternalAccess;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.Route;
-import io.github.kafkak3s.manifests.dns.HostForm;
-import io.github.kafkak3s.manifests.nodes.Authorizer;
+import io.github.kafkak3s.manifests.dns.HostSyntax;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import java.util.List;
@@ -24,16 +24,16 @@ public final class OpenListener implements LintRule {
     List<Route> routes = Route.findAll(bundle);
     for (KafkaNode node : bundle.nodes()) {
       Optional<NodeListener> secured = findSecuredListener(node);
-      if (node.isBroker() && secured.isPresent() && !mayNeedAcls(node)) {
+      if (node.isBroker() && secured.isPresent() && !mayRestrictAnonymousClients(node)) {
         for (NodeListener listener : node.listeners()) {
           if (!listener.isController()
               && listener.isPlaintext()
-              && !HostForm.isLoopback(listener.bind().host())) {
+              && !HostSyntax.isLoopback(listener.bindAddress().host())) {
             Optional<ExternalAccess> access =
                 ExternalAccess.findUnblockedPathsTo(bundle, routes, node).stream()
                     .filter(way -> way.listener().equals(listener))
                     .findFirst();
-            check(access, node, listener, secured.get(), reporter);
+            checkPlaintextListener(access, node, listener, secured.get(), reporter);
           }
         }
       }
@@ -48,12 +48,12 @@ public final class OpenListener implements LintRule {
   }
 
   /** Returns whether ACLs may apply to unauthenticated clients. */
-  private static boolean mayNeedAcls(KafkaNode node) {
-    Authorizer authorizer = new Authorizer(node.declared());
-    return !authorizer.isAbsent() && !authorizer.isOpen();
+  private static boolean mayRestrictAnonymousClients(KafkaNode node) {
+    AuthorizerSettings authorizer = new AuthorizerSettings(node.declaredConfig());
+    return !authorizer.isAbsent() && !authorizer.allowsAnonymousAccess();
   }
 
-  private static void check(
+  private static void checkPlaintextListener(
       Optional<ExternalAccess> access,
       KafkaNode node,
       NodeListener plaintextListener,
@@ -67,7 +67,7 @@ public final class OpenListener implements LintRule {
     }
     Reporter.FindingBuilder report = reporter
         .at(
-            node.declared().withDefaults("listeners").orElseThrow().definitionPlace(),
+            node.declaredConfig().findOrDefault("listeners").orElseThrow().definitionPlace(),
             "the listener %s of %s is PLAINTEXT, but the listener %s is %s"
                 .formatted(
                     plaintextListener.name(),
@@ -76,7 +76,7 @@ public final class OpenListener implements LintRule {
                     securedListener.protocol().orElseThrow()))
         .about(plaintextListener.name())
         .consequence("clients of port %s need no authentication, and bypass the listener %s"
-            .formatted(plaintextListener.bind().port(), securedListener.name()))
+            .formatted(plaintextListener.bindAddress().port(), securedListener.name()))
         .help("remove the listener, bind it to localhost, or use SASL_SSL or SSL for it");
     access.ifPresent(way -> report.severity(ERROR).related(way.place(), "the external access"));
   }

@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
  */
 final class PasswordFinder {
   private static final String PASSWORD_KEYWORD = "password";
-  private static final String USER = "user_";
-  private static final String JAAS = "loginmodule";
+  private static final String JAAS_USER_PREFIX = "user_";
+  private static final String LOGIN_MODULE_KEYWORD = "loginmodule";
 
-  private static final Pattern OPTION =
+  private static final Pattern KEY_ASSIGNMENT =
       Pattern.compile("(?<![\\p{L}\\p{N}_.@-])([\\p{L}\\p{N}_.@-]++) *=");
 
   /**
@@ -42,7 +42,7 @@ final class PasswordFinder {
   /** Returns the passwords in a text, in order of appearance. */
   static List<FoundPassword> findPasswords(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
-    boolean isJaas = lower.contains(JAAS);
+    boolean isJaas = lower.contains(LOGIN_MODULE_KEYWORD);
     List<FoundPassword> found = new ArrayList<>();
     if (!isJaas && !lower.contains(PASSWORD_KEYWORD)) {
       return found;
@@ -50,12 +50,12 @@ final class PasswordFinder {
     int number = 0;
     for (String line : withoutComments(text).split("\n", -1)) {
       number++;
-      Matcher option = OPTION.matcher(line);
+      Matcher option = KEY_ASSIGNMENT.matcher(line);
       while (option.find()) {
         String name = option.group(1).toLowerCase(Locale.ROOT);
         String value = readValueAt(line, option.end());
         if (!value.isEmpty()
-            && (name.endsWith(PASSWORD_KEYWORD) || isJaas && name.startsWith(USER))) {
+            && (name.endsWith(PASSWORD_KEYWORD) || isJaas && name.startsWith(JAAS_USER_PREFIX))) {
           found.add(new FoundPassword(value, number, line));
         }
       }

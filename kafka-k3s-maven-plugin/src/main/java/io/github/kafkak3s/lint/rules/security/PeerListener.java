@@ -1,15 +1,15 @@
 package io.github.kafkak3s.lint.rules.security;
 
-import io.github.kafkak3s.core.kafka.JaasText.Module;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig.LoginModuleEntry;
 import io.github.kafkak3s.core.kafka.PrincipalRules;
 import io.github.kafkak3s.lint.rules.network.NodeCertificates;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.nodes.Authorizer;
-import io.github.kafkak3s.manifests.nodes.ClientCertificate;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
+import io.github.kafkak3s.manifests.nodes.SslClientAuth;
 import io.github.kafkak3s.manifests.nodes.JaasSource;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ record PeerListener(KafkaNode node, NodeListener listener) {
    */
   static List<PeerListener> of(KafkaNode node) {
     return node.listeners().stream()
-        .filter(listener -> node.declared().complete() && node.isInterNodeListener(listener))
+        .filter(listener -> node.declaredConfig().isComplete() && node.isInterNodeListener(listener))
         .map(listener -> new PeerListener(node, listener))
         .toList();
   }
@@ -36,8 +36,8 @@ record PeerListener(KafkaNode node, NodeListener listener) {
    * Returns the property that sets the SASL mechanism with which other Kafka nodes connect, if it
    * is set and its value is known.
    */
-  Optional<NodeOption> mechanism() {
-    return node.declared()
+  Optional<NodeProperty> saslMechanismProperty() {
+    return node.declaredConfig()
         .findExplicit(
             listener.isController()
                 ? "sasl.mechanism.controller.protocol"
@@ -52,15 +52,15 @@ record PeerListener(KafkaNode node, NodeListener listener) {
    */
   Optional<String> principal(ManifestModel bundle) {
     if (listener.protocol().isPresent() && !listener.isSasl() && !requestsClientCertificates()) {
-      return Optional.of(Authorizer.ANONYMOUS);
+      return Optional.of(AuthorizerSettings.ANONYMOUS_PRINCIPAL);
     }
     return listener.isSasl()
-        ? mechanism()
-            .flatMap(NodeOption::value)
+        ? saslMechanismProperty()
+            .flatMap(NodeProperty::value)
             .flatMap(mechanism -> JaasSource.of(node, listener, mechanism.trim()))
             .flatMap(login -> login.modules(listener).stream().findFirst())
-            .flatMap(Module::username)
-            .map(name -> Authorizer.USER_PREFIX + name)
+            .flatMap(LoginModuleEntry::username)
+            .map(name -> AuthorizerSettings.USER_PREFIX + name)
         : certificatePrincipal(bundle);
   }
 
@@ -69,13 +69,13 @@ record PeerListener(KafkaNode node, NodeListener listener) {
    * certificate, such as {@code User:CN=kafka,O=example}. Such a principal always contains an
    * equals sign.
    */
-  boolean isDistinguishedName() {
+  boolean usesDistinguishedNamePrincipal() {
     String rules = "ssl.principal.mapping.rules";
     return listener.isEncrypted()
         && !listener.isSasl()
         && requestsClientCertificates()
-        && node.declared().lacks(rules)
-        && node.declared().lacks(listener.prefixedPropertyName(rules));
+        && node.declaredConfig().isDefinitelyUnset(rules)
+        && node.declaredConfig().isDefinitelyUnset(listener.prefixedPropertyName(rules));
   }
 
   /**
@@ -83,9 +83,9 @@ record PeerListener(KafkaNode node, NodeListener listener) {
    * to the same name.
    */
   private Optional<String> certificatePrincipal(ManifestModel bundle) {
-    Optional<PrincipalRules> rules = node.declared()
-        .ofListener(listener.name(), "ssl.principal.mapping.rules")
-        .flatMap(NodeOption::value)
+    Optional<PrincipalRules> rules = node.declaredConfig()
+        .findForListener(listener.name(), "ssl.principal.mapping.rules")
+        .flatMap(NodeProperty::value)
         .map(PrincipalRules::new);
     Set<Optional<String>> names = new HashSet<>();
     for (K8sObject certificate : NodeCertificates.findKeyStoreCertificates(bundle, node)) {
@@ -94,11 +94,11 @@ record PeerListener(KafkaNode node, NodeListener listener) {
           .filter(name -> name.chars().noneMatch(c -> "\0${<@".indexOf(c) >= 0)));
     }
     return names.size() == 1
-        ? names.iterator().next().map(name -> Authorizer.USER_PREFIX + name)
+        ? names.iterator().next().map(name -> AuthorizerSettings.USER_PREFIX + name)
         : Optional.empty();
   }
 
   private boolean requestsClientCertificates() {
-    return listener.clientCertificate() != ClientCertificate.NONE;
+    return listener.sslClientAuth() != SslClientAuth.NONE;
   }
 }

@@ -23,7 +23,7 @@ public final class PlaceholderCredential implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (K8sObject secret : bundle.set().ofKind("Secret")) {
-      for (SecretText entry : SecretText.of(secret)) {
+      for (ReadableSecretEntry entry : ReadableSecretEntry.entriesOf(secret)) {
         if (mayBeCredential(entry.key()) && holdsPlaceholder(entry)) {
           FindingBuilder report = reporter
               .at(
@@ -48,7 +48,7 @@ public final class PlaceholderCredential implements LintRule {
     return NON_CREDENTIAL_SUFFIXES.stream().noneMatch(name::endsWith);
   }
 
-  private static boolean holdsPlaceholder(SecretText entry) {
+  private static boolean holdsPlaceholder(ReadableSecretEntry entry) {
     return Placeholder.isPlaceholder(entry.text())
         || Placeholder.isPlaceholder(entry.rawValue())
         || PasswordFinder.findPasswords(entry.text()).stream()

@@ -10,7 +10,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ExternalAccess;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.Route;
-import io.github.kafkak3s.manifests.nodes.Authorizer;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
@@ -24,16 +24,16 @@ import java.util.Optional;
 public final class PlaintextEverywhere implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    if (cluster.nodes().stream().allMatch(PlaintextEverywhere::isOpen)) {
+    if (cluster.nodes().stream().allMatch(PlaintextEverywhere::isUnsecured)) {
       report(reporter.bundle(), cluster, reporter);
     }
   }
 
-  private static boolean isOpen(KafkaNode node) {
-    return node.declared().complete()
+  private static boolean isUnsecured(KafkaNode node) {
+    return node.declaredConfig().isComplete()
         && !node.listeners().isEmpty()
         && node.listeners().stream().allMatch(NodeListener::isPlaintext)
-        && new Authorizer(node.declared()).isAbsent();
+        && new AuthorizerSettings(node.declaredConfig()).isAbsent();
   }
 
   private static void report(ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
@@ -47,7 +47,7 @@ public final class PlaintextEverywhere implements ClusterRule {
         node = access.isPresent() ? each : node;
       }
     }
-    Place place = node.declared().withDefaults("listeners").orElseThrow().definitionPlace();
+    Place place = node.declaredConfig().findOrDefault("listeners").orElseThrow().definitionPlace();
     if (access.isEmpty() && bundle.context().isGenerated()) {
       // In a generated bundle without external access, disabling authentication is a legitimate
       // choice, so the severity is only INFO.

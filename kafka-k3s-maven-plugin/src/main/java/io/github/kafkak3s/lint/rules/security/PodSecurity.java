@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  */
 final class PodSecurity {
   /** Sentinel for the latest version of the Pod Security Standards. */
-  static final int LATEST = 999;
+  static final int LATEST_VERSION = 999;
 
   private static final int PROBE_HOST_FORBIDDEN_SINCE = 34;
   private static final int USER_NAMESPACES_SINCE = 35;
@@ -34,7 +34,7 @@ final class PodSecurity {
       """.split(" "));
 
   /** The sysctls that every version of the standards allows. */
-  private static final Set<String> SYSCTLS = Set.of("""
+  private static final Set<String> ALLOWED_SYSCTLS = Set.of("""
       kernel.shm_rmid_forced net.ipv4.ip_local_port_range net.ipv4.ip_local_reserved_ports \
       net.ipv4.ip_unprivileged_port_start net.ipv4.ping_group_range net.ipv4.tcp_fin_timeout \
       net.ipv4.tcp_keepalive_intvl net.ipv4.tcp_keepalive_probes net.ipv4.tcp_keepalive_time \
@@ -42,10 +42,10 @@ final class PodSecurity {
       net.ipv4.tcp_syncookies net.ipv4.tcp_wmem \
       """.split(" "));
 
-  private static final Set<String> SELINUX_TYPES =
+  private static final Set<String> ALLOWED_SELINUX_TYPES =
       Set.of("", "container_t", "container_init_t", "container_kvm_t", "container_engine_t");
-  private static final Set<String> PROFILES = Set.of("RuntimeDefault", "Localhost");
-  private static final String APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/";
+  private static final Set<String> ALLOWED_PROFILE_TYPES = Set.of("RuntimeDefault", "Localhost");
+  private static final String APP_ARMOR_ANNOTATION_PREFIX = "container.apparmor.security.beta.kubernetes.io/";
 
   private final Workload workload;
   private final boolean isRestricted;
@@ -78,9 +78,9 @@ final class PodSecurity {
    * Returns the distinct violations of a pod template, with container violations first.
    *
    * @param isRestricted true for the {@code restricted} level, false for {@code baseline}
-   * @param version the Kubernetes minor version of the standards, or {@link #LATEST}
+   * @param version the Kubernetes minor version of the standards, or {@link #LATEST_VERSION}
    */
-  static Set<Violation> violations(Workload workload, boolean isRestricted, int version) {
+  static Set<Violation> findViolations(Workload workload, boolean isRestricted, int version) {
     PodSecurity security = new PodSecurity(workload, isRestricted, version);
     if (!workload.podSpec().textAt("os", "name").equals("windows")) {
       workload.containers().forEach(each -> security.checkContainer(each, "containers"));
@@ -110,12 +110,12 @@ final class PodSecurity {
       }
     }
     for (YamlNode sysctl : context.itemsAt("sysctls")) {
-      if (!SYSCTLS.contains(sysctl.textAt("name"))) {
+      if (!ALLOWED_SYSCTLS.contains(sysctl.textAt("name"))) {
         addPodViolation(sysctl, "the sysctl " + sysctl.textAt("name"));
       }
     }
     for (YamlNode volume : workload.volumes()) {
-      String source = workload.volumeSource(volume.textAt("name"));
+      String source = workload.volumeSourceType(volume.textAt("name"));
       if (isRestricted ? !ALLOWED_VOLUME_TYPES.contains(source) : source.equals("hostPath")) {
         addPodViolation(
             volume, "the volume %s is of type %s".formatted(volume.textAt("name"), source));
@@ -126,7 +126,7 @@ final class PodSecurity {
     annotations.forEach((name, value) -> {
       boolean isAllowed =
           value.isEmpty() || value.equals("runtime/default") || value.startsWith("localhost/");
-      if (name.startsWith(APP_ARMOR) && !isAllowed) {
+      if (name.startsWith(APP_ARMOR_ANNOTATION_PREFIX) && !isAllowed) {
         addPodViolation(workload.template(), "the AppArmor profile " + value);
       }
     });
@@ -138,7 +138,7 @@ final class PodSecurity {
 
   private void checkContainer(Container container, String listField) {
     YamlNode context = securityContextOf(container.node());
-    Place place = workload.podPlaceOf(listField);
+    Place place = workload.placeOfPodSpecField(listField);
     Consumer<String> own = what -> violations.add(new Violation(container.name(), what, place));
     if (isRestricted && !context.textAt("allowPrivilegeEscalation").equals("false")) {
       own.accept("allowPrivilegeEscalation is not false");
@@ -199,11 +199,11 @@ final class PodSecurity {
   private static void checkSharedContextFields(YamlNode context, Consumer<String> violationSink) {
     for (String profile : List.of("seccompProfile", "appArmorProfile")) {
       String type = context.textAt(profile, "type");
-      if (!type.isEmpty() && !PROFILES.contains(type)) {
+      if (!type.isEmpty() && !ALLOWED_PROFILE_TYPES.contains(type)) {
         violationSink.accept(profile + " is " + type);
       }
     }
-    if (!SELINUX_TYPES.contains(context.textAt("seLinuxOptions", "type"))
+    if (!ALLOWED_SELINUX_TYPES.contains(context.textAt("seLinuxOptions", "type"))
         || !context.textAt("seLinuxOptions", "user").isEmpty()
         || !context.textAt("seLinuxOptions", "role").isEmpty()) {
       violationSink.accept("seLinuxOptions");

@@ -14,7 +14,7 @@ import java.util.Optional;
 /** A program invocation in a container, either in a script or as the container's command. */
 record ProgramCall(Container container, Command command) {
   /** Returns the programs that a node's init containers and Kafka container run, in order. */
-  static List<ProgramCall> of(KafkaNode node) {
+  static List<ProgramCall> findAllIn(KafkaNode node) {
     List<ProgramCall> calls = new ArrayList<>();
     for (ContainerRun run : node.runs()) {
       if (run.scripts().isEmpty() && !run.container().commandWords("command").isEmpty()) {

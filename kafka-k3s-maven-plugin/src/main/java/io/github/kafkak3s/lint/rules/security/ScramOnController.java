@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.List;
 import java.util.Locale;
@@ -28,16 +28,16 @@ public final class ScramOnController implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    boolean isAdded = bundle.hasScriptWith("kafka-configs", "SCRAM-");
-    boolean isByController = bundle.hasScriptWith("kafka-configs", "bootstrap-controller");
+    boolean isAdded = bundle.hasCommandContaining("kafka-configs", "SCRAM-");
+    boolean isByController = bundle.hasCommandContaining("kafka-configs", "bootstrap-controller");
     for (KafkaCluster cluster : bundle.clusters()) {
       for (KafkaNode node : cluster.nodes()) {
         for (PeerListener peer : PeerListener.of(node)) {
-          Optional<NodeOption> scram = findScramMechanism(peer);
+          Optional<NodeProperty> scram = findScramMechanism(peer);
           if (scram.isPresent() && peer.listener().isController()) {
             checkControllerListener(cluster, peer, scram.get(), reporter);
           } else if (scram.isPresent()
-              && !(isAdded && (isByController || acceptsOtherMechanism(node)))) {
+              && !(isAdded && (isByController || acceptsNonScramClients(node)))) {
             checkInterBrokerListener(cluster, peer, scram.get(), reporter);
           }
         }
@@ -49,9 +49,9 @@ public final class ScramOnController implements LintRule {
    * Returns whether a client listener accepts connections without SCRAM. A script needs such a
    * listener to create the first SCRAM user.
    */
-  private static boolean acceptsOtherMechanism(KafkaNode node) {
+  private static boolean acceptsNonScramClients(KafkaNode node) {
     for (NodeListener listener : node.listeners()) {
-      Optional<List<String>> enabled = node.mechanisms(listener);
+      Optional<List<String>> enabled = node.saslMechanisms(listener);
       boolean isScramAlone = listener.isSasl()
           && enabled.isPresent()
           && enabled.get().stream().allMatch(name -> name.startsWith("SCRAM-"));
@@ -62,9 +62,9 @@ public final class ScramOnController implements LintRule {
     return false;
   }
 
-  private static Optional<NodeOption> findScramMechanism(PeerListener peer) {
-    return peer.listener().isSasl() && !peer.node().isZooKeeper()
-        ? peer.mechanism()
+  private static Optional<NodeProperty> findScramMechanism(PeerListener peer) {
+    return peer.listener().isSasl() && !peer.node().usesZooKeeper()
+        ? peer.saslMechanismProperty()
             .filter(fact -> fact.value().get().trim().toUpperCase(Locale.ROOT).startsWith("SCRAM-"))
         : Optional.empty();
   }
@@ -74,7 +74,7 @@ public final class ScramOnController implements LintRule {
    * authenticate to each other.
    */
   private static void checkControllerListener(
-      KafkaCluster cluster, PeerListener peer, NodeOption scram, Reporter reporter) {
+      KafkaCluster cluster, PeerListener peer, NodeProperty scram, Reporter reporter) {
     if (cluster.controllers().size() > 1) {
       reporter
           .at(
@@ -89,9 +89,9 @@ public final class ScramOnController implements LintRule {
   }
 
   private static void checkInterBrokerListener(
-      KafkaCluster cluster, PeerListener peer, NodeOption scram, Reporter reporter) {
+      KafkaCluster cluster, PeerListener peer, NodeProperty scram, Reporter reporter) {
     Optional<KafkaNode> controller = cluster.controllers().stream()
-        .filter(node -> lacksCredentials(node.image(), node.format()))
+        .filter(node -> formatsWithoutScramCredentials(node.image(), node.formatCommand()))
         .findFirst();
     if (cluster.brokers().size() > 1 && controller.isPresent()) {
       reporter
@@ -105,7 +105,7 @@ public final class ScramOnController implements LintRule {
           .help("format every controller with --add-scram for the user of the listener "
               + peer.listener().name()
               + ", or use SSL or PLAIN between brokers")
-          .related(controller.get().format().place(), "the format command");
+          .related(controller.get().formatCommand().place(), "the format command");
     }
   }
 
@@ -113,10 +113,10 @@ public final class ScramOnController implements LintRule {
    * Returns whether the format step stores no SCRAM credentials. The entrypoints of apache/kafka
    * and cp-kafka never add credentials, whereas Bitnami's entrypoint does.
    */
-  private static boolean lacksCredentials(KafkaImage image, FormatCommand format) {
+  private static boolean formatsWithoutScramCredentials(KafkaImage image, FormatCommand format) {
     return switch (format.formatter()) {
       case IMAGE -> image.mapsAllKafkaVariables();
-      case SCRIPT -> lacksAddScramFlag(format.words());
+      case SCRIPT -> lacksAddScramFlag(format.argumentTexts());
       case NOTHING, UNKNOWN -> false;
     };
   }

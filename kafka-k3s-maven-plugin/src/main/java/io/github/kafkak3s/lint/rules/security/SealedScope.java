@@ -5,7 +5,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.SecretSource;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
@@ -15,28 +15,28 @@ import java.util.List;
  * or namespace than the pods expect.
  */
 public final class SealedScope implements LintRule {
-  private static final String PREFIX = "sealedsecrets.bitnami.com/";
+  private static final String ANNOTATION_PREFIX = "sealedsecrets.bitnami.com/";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     ManifestSet set = bundle.set();
-    for (K8sObject object : set.ofKind(SecretSource.SEALED)) {
+    for (K8sObject object : set.ofKind(SecretSource.SEALED_SECRET_KIND)) {
       checkScope(object, reporter);
     }
-    List<SecretSource> sources = SecretSource.of(set.objects());
-    boolean isWhole = reporter.hasAll("Secret");
+    List<SecretSource> sources = SecretSource.findAllIn(set.objects());
+    boolean isWhole = reporter.hasAllObjectsOfKind("Secret");
     for (Workload workload : bundle.workloads()) {
-      for (Reference reference : Reference.of(workload)) {
+      for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
         String namespace = workload.object().namespace();
         boolean isElsewhere = !isWhole
             || !reference.kind().equals("Secret")
             || reference.isOptional()
-            || bundle.context().secrets().contains(reference.name())
+            || bundle.context().externalSecretNames().contains(reference.name())
             || sources.stream().anyMatch(source -> source.produces(namespace, reference.name()));
         if (!isElsewhere) {
           sources.stream()
-              .filter(source -> !source.object().is("Secret"))
-              .forEach(source -> checkNearMatch(workload, reference, source, reporter));
+              .filter(source -> !source.object().hasKind("Secret"))
+              .forEach(source -> checkMisnamedSecret(workload, reference, source, reporter));
         }
       }
     }
@@ -47,11 +47,11 @@ public final class SealedScope implements LintRule {
    * decrypted only under the name and namespace that it was sealed for (Sealed Secrets, "Scopes").
    */
   private static void checkScope(K8sObject object, Reporter reporter) {
-    boolean isForAll = isScope(object, "cluster-wide");
+    boolean isForAll = hasScopeAnnotation(object, "cluster-wide");
     for (String field : List.of("name", "namespace")) {
       String outer = object.node().textAt("metadata", field);
       String text = object.node().textAt("spec", "template", "metadata", field);
-      boolean isFree = isForAll || field.equals("name") && isScope(object, "namespace-wide");
+      boolean isFree = isForAll || field.equals("name") && hasScopeAnnotation(object, "namespace-wide");
       if (!text.isEmpty() && !outer.isEmpty() && !text.equals(outer) && !isFree) {
         reporter
             .at(
@@ -66,11 +66,11 @@ public final class SealedScope implements LintRule {
     }
   }
 
-  private static boolean isScope(K8sObject object, String scope) {
-    return object.annotations().getOrDefault(PREFIX + scope, "").equals("true")
+  private static boolean hasScopeAnnotation(K8sObject object, String scope) {
+    return object.annotations().getOrDefault(ANNOTATION_PREFIX + scope, "").equals("true")
         || object
             .node()
-            .textAt("spec", "template", "metadata", "annotations", PREFIX + scope)
+            .textAt("spec", "template", "metadata", "annotations", ANNOTATION_PREFIX + scope)
             .equals("true");
   }
 
@@ -78,13 +78,13 @@ public final class SealedScope implements LintRule {
    * Reports a resource that appears to provide a workload's missing Secret, but creates that Secret
    * in the wrong namespace or under the wrong name.
    */
-  private static void checkNearMatch(
-      Workload workload, Reference reference, SecretSource source, Reporter reporter) {
+  private static void checkMisnamedSecret(
+      Workload workload, ObjectReference reference, SecretSource source, Reporter reporter) {
     String namespace = workload.object().namespace();
     boolean isElsewhere = source.name().equals(reference.name());
     boolean isRenamed = !isElsewhere
         && source.object().name().equals(reference.name())
-        && K8sObject.maybeSameNamespace(source.object().namespace(), namespace);
+        && K8sObject.mayBeSameNamespace(source.object().namespace(), namespace);
     if (isElsewhere || isRenamed) {
       String created =
           isElsewhere ? "in the namespace " + source.object().namespace() : "as " + source.name();

@@ -15,11 +15,11 @@ public final class SecretInGit implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (K8sObject secret : bundle.set().ofKind("Secret")) {
-      List<SecretText> entries = SecretText.of(secret);
+      List<ReadableSecretEntry> entries = ReadableSecretEntry.entriesOf(secret);
       if (entries.isEmpty()) {
         continue;
       }
-      Optional<SecretText> key = entries.stream().filter(SecretText::isKey).findFirst();
+      Optional<ReadableSecretEntry> key = entries.stream().filter(ReadableSecretEntry::isPrivateKeyOrKeyStore).findFirst();
       Reporter.FindingBuilder report = reporter
           .at(
               secret.place(),

@@ -35,7 +35,7 @@ public final class SecretInPlainSight implements LintRule {
    * Matches text that mentions Kafka or SASL. Used to recognize Kafka credentials, even in the
    * settings of other programs.
    */
-  private static final Pattern KAFKA = Pattern.compile("(?i)kafka|sasl\\.");
+  private static final Pattern KAFKA_OR_SASL_MENTION = Pattern.compile("(?i)kafka|sasl\\.");
 
   private static final Set<String> NON_PASSWORD_VALUES = Set.of("true", "false", "null", "none");
 
@@ -104,12 +104,12 @@ public final class SecretInPlainSight implements LintRule {
     for (String ending : PASSWORD_NAME_SUFFIXES) {
       if (lower.endsWith(ending)) {
         if (isPassword(text)) {
-          report(
+          reportPlainTextPassword(
                   reporter,
                   place,
                   Texts.shortenForDisplay(name),
                   locationDescription,
-                  KAFKA.matcher(name).find())
+                  KAFKA_OR_SASL_MENTION.matcher(name).find())
               .severity(refersToTrustStore(lower) ? WARNING : ERROR);
         }
         return;
@@ -119,10 +119,10 @@ public final class SecretInPlainSight implements LintRule {
     if (passwords.isEmpty()) {
       return;
     }
-    boolean isKafka = KAFKA.matcher(name).find() || KAFKA.matcher(text).find();
+    boolean isKafka = KAFKA_OR_SASL_MENTION.matcher(name).find() || KAFKA_OR_SASL_MENTION.matcher(text).find();
     for (PasswordFinder.FoundPassword found : passwords) {
       if (isPassword(found.value())) {
-        report(
+        reportPlainTextPassword(
                 reporter,
                 lineLocations.apply(found.line()),
                 name.isEmpty() ? "a password" : "a password in " + Texts.shortenForDisplay(name),
@@ -156,7 +156,7 @@ public final class SecretInPlainSight implements LintRule {
         && !value.toLowerCase(Locale.ROOT).contains(BITNAMI_PASSWORD_PLACEHOLDER);
   }
 
-  private static Reporter.FindingBuilder report(
+  private static Reporter.FindingBuilder reportPlainTextPassword(
       Reporter reporter,
       Place place,
       String description,

@@ -8,11 +8,11 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NamedFiles;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.ReferencedFiles;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.RequiredFile;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.SecretSource;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.LinkedHashSet;
@@ -24,39 +24,39 @@ import java.util.Set;
 public final class SecretKeyMissing implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    List<SecretSource> sources = SecretSource.of(bundle.set().objects());
-    if (!bundle.set().hasAll("Secret")) {
+    List<SecretSource> sources = SecretSource.findAllIn(bundle.set().objects());
+    if (!bundle.set().hasAllObjectsOfKind("Secret")) {
       return;
     }
     for (Workload workload : bundle.workloads()) {
-      for (Reference reference : Reference.of(workload)) {
+      for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
         if (reference.kind().equals("Secret")
             && reference.key().isPresent()
             && !reference.isOptional()) {
           KeyReference needed = new KeyReference(
               reference.name(), reference.key().get(), reference.referrer(), reference.place());
-          check(workload, needed, sources, reporter)
+          reportIfKeyMissing(workload, needed, sources, reporter)
               .ifPresent(report -> report.consequence(
-                  reference.use() == Reference.Use.FILES
+                  reference.purpose() == ObjectReference.ReferencePurpose.FILES
                       ? "the pods do not start (FailedMount)"
                       : "the container does not start (CreateContainerConfigError)"));
         }
       }
     }
     for (KafkaNode node : bundle.nodes()) {
-      for (NodeOption fact : node.declared().all()) {
+      for (NodeProperty fact : node.declaredConfig().allProperties()) {
         for (String path :
-            fact.isExplicit() ? NamedFiles.of(node.declared(), fact) : List.<String>of()) {
-          keyAtPath(node, path, fact.name(), fact.definitionPlace())
-              .flatMap(needed -> check(node.workload(), needed, sources, reporter))
+            fact.isExplicit() ? ReferencedFiles.pathsReferencedBy(node.declaredConfig(), fact) : List.<String>of()) {
+          findKeyMountedAt(node, path, fact.name(), fact.definitionPlace())
+              .flatMap(needed -> reportIfKeyMissing(node.workload(), needed, sources, reporter))
               .ifPresent(report -> report
                   .about(fact.name())
                   .consequence("Kafka exits at startup: the file does not exist"));
         }
       }
-      for (RequiredFile file : RequiredFile.of(node)) {
-        keyAtPath(node, file.path(), file.variable().name(), file.variable().valuePlace())
-            .flatMap(needed -> check(node.workload(), needed, sources, reporter))
+      for (RequiredFile file : RequiredFile.findAllFor(node)) {
+        findKeyMountedAt(node, file.path(), file.variable().name(), file.variable().valuePlace())
+            .flatMap(needed -> reportIfKeyMissing(node.workload(), needed, sources, reporter))
             .ifPresent(report -> report
                 .about(file.variable().name())
                 .consequence("the container exits at startup: the file does not exist"));
@@ -73,7 +73,7 @@ public final class SecretKeyMissing implements LintRule {
    */
   private record KeyReference(String secret, String key, String referrer, Place place) {}
 
-  private static Optional<Reporter.FindingBuilder> check(
+  private static Optional<Reporter.FindingBuilder> reportIfKeyMissing(
       Workload workload, KeyReference keyReference, List<SecretSource> sources, Reporter reporter) {
     List<SecretSource> found = sources.stream()
         .filter(source -> source.produces(workload.object().namespace(), keyReference.secret()))
@@ -84,7 +84,7 @@ public final class SecretKeyMissing implements LintRule {
     if (found.isEmpty() || !areKeysKnown || keys.contains(keyReference.key())) {
       return Optional.empty();
     }
-    Optional<String> near = NearestName.of(keyReference.key(), keys);
+    Optional<String> near = NearestName.findAmong(keyReference.key(), keys);
     return Optional.of(reporter
         .at(
             keyReference.place(),
@@ -103,7 +103,7 @@ public final class SecretKeyMissing implements LintRule {
    * Returns the Secret key that a file path refers to. Only non-optional Secret volumes without
    * {@code items} are considered.
    */
-  private static Optional<KeyReference> keyAtPath(
+  private static Optional<KeyReference> findKeyMountedAt(
       KafkaNode node, String path, String referrer, Place place) {
     Optional<Mount> mount = node.container().mountOf(path);
     Optional<YamlMap> volume = mount.flatMap(each -> node.workload().volume(each.volume()));

@@ -14,22 +14,22 @@ import io.github.kafkak3s.manifests.objects.Workload;
 public final class SecretOnDisk implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    for (ProgramCall call : ProgramCall.of(node)) {
+    for (ProgramCall call : ProgramCall.findAllIn(node)) {
       CopyCall.of(call)
           .filter(copy -> copiesSecret(node.workload(), copy))
           .flatMap(CopyCall::targetMount)
-          .filter(target -> isOnDisk(node.workload(), target))
-          .ifPresent(target -> report(reporter, node.workload(), call, target));
+          .filter(target -> isDiskBackedEmptyDir(node.workload(), target))
+          .ifPresent(target -> reportSecretCopiedToDisk(reporter, node.workload(), call, target));
     }
   }
 
   private static boolean copiesSecret(Workload workload, CopyCall copy) {
     return copy.sources().stream()
         .flatMap(source -> copy.call().mountOf(source).stream())
-        .anyMatch(mount -> SecretVolumes.isSecret(workload, mount.volume()));
+        .anyMatch(mount -> SecretVolumes.isSecretVolume(workload, mount.volume()));
   }
 
-  private static boolean isOnDisk(Workload workload, Mount mount) {
+  private static boolean isDiskBackedEmptyDir(Workload workload, Mount mount) {
     return workload
         .volume(mount.volume())
         .filter(volume -> volume.byName().containsKey("emptyDir"))
@@ -37,12 +37,12 @@ public final class SecretOnDisk implements TemplateRule {
         .isPresent();
   }
 
-  private static void report(Reporter reporter, Workload workload, ProgramCall call, Mount target) {
+  private static void reportSecretCopiedToDisk(Reporter reporter, Workload workload, ProgramCall call, Mount target) {
     boolean isInit = workload.initContainers().contains(call.container());
     String field = isInit ? "initContainers" : "containers";
     reporter
         .at(
-            workload.podPlaceOf(field),
+            workload.placeOfPodSpecField(field),
             "container %s copies a Secret to the emptyDir %s, which is on the node's disk"
                 .formatted(
                     Texts.shortenForDisplay(call.container().name()),

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.security;
 
-import io.github.kafkak3s.manifests.objects.Reference;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -10,14 +10,14 @@ import java.util.stream.Collectors;
 public final class SecretVolumes {
   private SecretVolumes() {}
 
-  static boolean isSecret(Workload workload, String volume) {
+  static boolean isSecretVolume(Workload workload, String volume) {
     return !secretNamesIn(workload, volume).isEmpty();
   }
 
   public static Set<String> secretNamesIn(Workload workload, String volume) {
-    return Reference.ofVolumes(workload.volume(volume).stream().toList()).stream()
+    return ObjectReference.findInVolumes(workload.volume(volume).stream().toList()).stream()
         .filter(reference -> reference.kind().equals("Secret"))
-        .map(Reference::name)
+        .map(ObjectReference::name)
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 }

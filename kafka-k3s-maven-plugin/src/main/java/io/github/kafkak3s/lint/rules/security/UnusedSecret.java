@@ -11,7 +11,7 @@ import java.util.Set;
 /** KK8002: reports a Secret that nothing reads, even if it is mounted or copied. */
 public final class UnusedSecret implements LintRule {
   /** The Secret types to check. Kubernetes itself consumes the other types. */
-  private static final Set<String> TYPES =
+  private static final Set<String> CHECKED_SECRET_TYPES =
       Set.of("", "Opaque", "kubernetes.io/tls", "kubernetes.io/basic-auth");
 
   @Override
@@ -21,8 +21,8 @@ public final class UnusedSecret implements LintRule {
           .anyMatch(label -> label.startsWith("argocd.argoproj.io/"));
       if (bundle.nodes().isEmpty()
           || isForTools
-          || !TYPES.contains(secret.node().textAt("type"))
-          || new SecretUse(bundle, secret).isUsed()) {
+          || !CHECKED_SECRET_TYPES.contains(secret.node().textAt("type"))
+          || new SecretUsageDetector(bundle, secret).isUsed()) {
         continue;
       }
       Place place = ConfigKey.of(secret).values().stream()

@@ -3,9 +3,9 @@ package io.github.kafkak3s.lint.rules.security;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
-import io.github.kafkak3s.manifests.nodes.Authorizer;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,16 +16,16 @@ public final class WrongAuthorizer implements NodeRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    Optional<NodeOption> fact = node.declared().findExplicit(Authorizer.CLASS_NAME_PROPERTY);
-    if (!node.isZooKeeper()
+    Optional<NodeProperty> fact = node.declaredConfig().findExplicit(AuthorizerSettings.CLASS_NAME_PROPERTY);
+    if (!node.usesZooKeeper()
         && fact.isPresent()
         && ZOOKEEPER_AUTHORIZERS.contains(fact.get().value().orElse("").trim())) {
-      report(reporter, node, fact.get());
+      reportZooKeeperAuthorizer(reporter, node, fact.get());
     }
   }
 
-  private static void report(Reporter reporter, KafkaNode node, NodeOption property) {
-    boolean isGone = node.release().has(Threshold.KRAFT_ONLY);
+  private static void reportZooKeeperAuthorizer(Reporter reporter, KafkaNode node, NodeProperty property) {
+    boolean isGone = node.release().isAtLeast(Threshold.KRAFT_ONLY);
     reporter
         .at(
             property.definitionPlace(),

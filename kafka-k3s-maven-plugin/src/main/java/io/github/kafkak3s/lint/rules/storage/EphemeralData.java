@@ -7,12 +7,12 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.image.ForeignImageVariable;
-import io.github.kafkak3s.manifests.nodes.DeletedLogDirectory;
+import io.github.kafkak3s.manifests.nodes.LogDirectoryDeletion;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.LogDirectory.Kind;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.start.BrokerDetector;
 import java.util.Optional;
 
@@ -22,22 +22,22 @@ public final class EphemeralData implements ClusterRule {
   private static final String DATA_DIRECTORY = "/var/lib/kafka/data";
 
   /** The directory in which Bitnami's image keeps its data and looks for an existing cluster id. */
-  private static final String BITNAMI_DATA = "/bitnami/kafka";
+  private static final String BITNAMI_DATA_DIRECTORY = "/bitnami/kafka";
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     checkCustomImages(reporter, cluster);
     for (KafkaNode broker : cluster.brokers()) {
-      DeletedLogDirectory.of(broker)
+      LogDirectoryDeletion.findIn(broker)
           .ifPresent(emptied -> reportDeletedDirectory(broker, emptied, reporter)
               .consequence("every restart of the pod deletes all replicas of this broker")
               .about(emptied.directory().path()));
       for (LogDirectory directory : broker.logDirectories()) {
         // Skip the metadata log directory unless the cluster has a single node: a broker can
         // restore its metadata log from the controllers, and KK6010 reports that directory.
-        boolean holdsData = cluster.isSingleNode() || !LogDirOutsideVolume.isMetadata(directory);
+        boolean holdsData = cluster.isSingleNode() || !LogDirOutsideVolume.isMetadataLogDirectory(directory);
         if (holdsData && !directory.isOnPersistentVolume()) {
-          report(reporter, cluster, broker, directory);
+          reportEphemeralBrokerData(reporter, cluster, broker, directory);
         }
       }
     }
@@ -48,10 +48,10 @@ public final class EphemeralData implements ClusterRule {
    */
   private static void checkCustomImages(Reporter reporter, KafkaCluster cluster) {
     for (KafkaNode node : cluster.nodesWithUnknownRoles()) {
-      if (!node.image().isKnown()
+      if (!node.image().hasKnownEntrypoint()
           && BrokerDetector.persistentMounts(node.workload(), node.container()).isEmpty()) {
         for (LogDirectory directory : node.logDirectories()) {
-          report(reporter, cluster, node, directory);
+          reportEphemeralBrokerData(reporter, cluster, node, directory);
         }
       }
     }
@@ -61,7 +61,7 @@ public final class EphemeralData implements ClusterRule {
    * Reports a command that deletes a log directory on every start. The caller adds the consequence.
    */
   public static Reporter.FindingBuilder reportDeletedDirectory(
-      KafkaNode node, DeletedLogDirectory deletion, Reporter reporter) {
+      KafkaNode node, LogDirectoryDeletion deletion, Reporter reporter) {
     return reporter
         .at(
             deletion.place(),
@@ -75,7 +75,7 @@ public final class EphemeralData implements ClusterRule {
                 .formatted(deletion.command()));
   }
 
-  private static void report(
+  private static void reportEphemeralBrokerData(
       Reporter reporter, KafkaCluster cluster, KafkaNode broker, LogDirectory directory) {
     boolean isGoneWithPod =
         directory.kind() == Kind.EMPTY_DIR || !directory.path().startsWith("/");
@@ -83,9 +83,9 @@ public final class EphemeralData implements ClusterRule {
     // The data path of an unknown image is only a guess. The data may be meant for a PVC that is
     // mounted read-only by mistake, so report only a warning in that case.
     boolean mayBeOnClaim = !directory.path().startsWith("/")
-        && PersistentMount.of(broker).filter(claim -> claim.mount().readOnly()).isPresent();
+        && PersistentMount.findDataMount(broker).filter(claim -> claim.mount().readOnly()).isPresent();
     reportNotPersistent(broker, directory, log, reporter)
-        .severity(mayBeOnClaim || mayBeTemporary(cluster, broker) ? WARNING : ERROR)
+        .severity(mayBeOnClaim || mayBeThrowawayCluster(cluster, broker) ? WARNING : ERROR)
         .consequence(
             isGoneWithPod
                 ? "an eviction, a drain or a changed pod template deletes all records of this "
@@ -105,13 +105,13 @@ public final class EphemeralData implements ClusterRule {
     String volume = directory.kind() == Kind.EMPTY_DIR
         ? "an emptyDir"
         : directory.path().startsWith("/") ? "no volume" : "no persistent volume";
-    Optional<PersistentMount> claim = PersistentMount.of(node);
+    Optional<PersistentMount> claim = PersistentMount.findDataMount(node);
     if (claim.isEmpty()) {
       return reporter
           .at(
               directory.volumePlace(),
               "%s, %s, is on %s".formatted(description, directory.path(), volume))
-          .help((node.workload().object().is("Deployment") ? "use a StatefulSet, and " : "")
+          .help((node.workload().object().hasKind("Deployment") ? "use a StatefulSet, and " : "")
               + helpText(node, directory));
     }
     String name = claim.get().displayName();
@@ -122,38 +122,38 @@ public final class EphemeralData implements ClusterRule {
             "%s is mounted at %s, but Kafka writes to %s, which is on %s"
                 .formatted(name, path, directory.path(), volume))
         .help((claim.get().mount().readOnly() ? "remove readOnly from the mount, and " : "")
-            + (directory.path().startsWith(BITNAMI_DATA + "/")
-                ? "mount %s at %s".formatted(name, BITNAMI_DATA)
+            + (directory.path().startsWith(BITNAMI_DATA_DIRECTORY + "/")
+                ? "mount %s at %s".formatted(name, BITNAMI_DATA_DIRECTORY)
                 : "set %s to a subdirectory of %s".formatted(propertyNameOf(directory), path)))
         .related(claim.get().mount().place(), "the mount");
   }
 
   private static String helpText(KafkaNode node, LogDirectory directory) {
     if (directory.kind() == Kind.EMPTY_DIR) {
-      return "replace the emptyDir by " + recommendedClaim(node);
+      return "replace the emptyDir by " + recommendedPvcKind(node);
     }
     if (node.image() == KafkaImage.BITNAMI) {
-      return "mount %s at %s".formatted(recommendedClaim(node), BITNAMI_DATA)
-          + (directory.path().startsWith(BITNAMI_DATA + "/")
+      return "mount %s at %s".formatted(recommendedPvcKind(node), BITNAMI_DATA_DIRECTORY)
+          + (directory.path().startsWith(BITNAMI_DATA_DIRECTORY + "/")
               ? ""
-              : ", and set %s to %s/data".formatted(propertyNameOf(directory), BITNAMI_DATA));
+              : ", and set %s to %s/data".formatted(propertyNameOf(directory), BITNAMI_DATA_DIRECTORY));
     }
     // Do not suggest setting log.dirs here, because the Apache image discards all of its defaults
     // as soon as any property is set through an environment variable.
     if (node.image().isApache()
-        && node.declared().all().stream().noneMatch(NodeOption::isExplicit)) {
+        && node.declaredConfig().allProperties().stream().noneMatch(NodeProperty::isExplicit)) {
       return "mount %s at %s, with subPath: logs"
-          .formatted(recommendedClaim(node), directory.path());
+          .formatted(recommendedPvcKind(node), directory.path());
     }
     return directory.path().startsWith("/")
         ? "mount %s at %s, and set %s to %s/logs"
             .formatted(
-                recommendedClaim(node), DATA_DIRECTORY, propertyNameOf(directory), DATA_DIRECTORY)
-        : "mount %s where the image has log.dirs".formatted(recommendedClaim(node));
+                recommendedPvcKind(node), DATA_DIRECTORY, propertyNameOf(directory), DATA_DIRECTORY)
+        : "mount %s where the image has log.dirs".formatted(recommendedPvcKind(node));
   }
 
   private static String propertyNameOf(LogDirectory directory) {
-    return LogDirOutsideVolume.isMetadata(directory) ? directory.option().name() : "log.dirs";
+    return LogDirOutsideVolume.isMetadataLogDirectory(directory) ? directory.property().name() : "log.dirs";
   }
 
   /**
@@ -161,8 +161,8 @@ public final class EphemeralData implements ClusterRule {
    * a bare Pod, because a Deployment would start the new broker on a disk that the old broker is
    * still using (KK2120).
    */
-  private static String recommendedClaim(KafkaNode broker) {
-    return broker.workload().object().is("Pod")
+  private static String recommendedPvcKind(KafkaNode broker) {
+    return broker.workload().object().hasKind("Pod")
         ? "a persistentVolumeClaim"
         : "a claim of volumeClaimTemplates";
   }
@@ -171,9 +171,9 @@ public final class EphemeralData implements ClusterRule {
    * Returns whether the cluster may be a throwaway test setup: a single broker with no persistent
    * volume.
    */
-  private static boolean mayBeTemporary(KafkaCluster cluster, KafkaNode broker) {
+  private static boolean mayBeThrowawayCluster(KafkaCluster cluster, KafkaNode broker) {
     return cluster.isSingleNode()
-        && PersistentMount.of(broker).isEmpty()
+        && PersistentMount.findDataMount(broker).isEmpty()
         && broker.workload().claimTemplates().isEmpty();
   }
 }

@@ -25,27 +25,27 @@ public final class HostPath implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     int nodes = bundle.context().schedulableNodes().orElse(List.of()).size();
     List<KafkaNode> movable = bundle.nodes().stream()
-        .filter(node -> node.index() < 2 && !PodPlacement.isPinned(node.workload()))
+        .filter(node -> node.index() < 2 && !PodPlacement.isPinnedToNodes(node.workload()))
         .limit(MAX_PODS)
         .toList();
     for (KafkaNode node : movable) {
       if (node.index() > 0) {
         continue;
       }
-      for (SharedDirectory directory : SharedDirectory.of(node)) {
+      for (SharedDirectory directory : SharedDirectory.findShareableDirectories(node)) {
         boolean isShared = directory.isHostPath()
             && movable.stream()
                 .filter(other -> !other.equals(node))
-                .filter(other -> SharedDirectory.of(other).contains(directory))
+                .filter(other -> SharedDirectory.findShareableDirectories(other).contains(directory))
                 .anyMatch(other -> !PodPlacement.requiresSeparateNodes(node, other));
         if (isShared || directory.isHostPath() && nodes != 1) {
-          report(reporter, node, directory, isShared, nodes);
+          reportHostPathLogDirectory(reporter, node, directory, isShared, nodes);
         }
       }
     }
   }
 
-  private static void report(
+  private static void reportHostPathLogDirectory(
       Reporter reporter, KafkaNode node, SharedDirectory directory, boolean isShared, int nodes) {
     Place place = directory.findVolumeLocation(node).orElse(node.workload().podSpecPlace());
     Reporter.FindingBuilder report = reporter

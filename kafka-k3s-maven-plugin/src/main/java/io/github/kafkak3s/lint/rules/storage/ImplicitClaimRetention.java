@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.objects.Workload;
  * KK6005: reports a PVC retention policy that is missing or deletes the PVCs with the StatefulSet.
  */
 public final class ImplicitClaimRetention implements WorkloadRule {
-  private static final String FIELD = "persistentVolumeClaimRetentionPolicy";
+  private static final String RETENTION_POLICY_FIELD = "persistentVolumeClaimRetentionPolicy";
 
   @Override
   public void check(Workload workload, Reporter reporter) {
@@ -17,20 +17,20 @@ public final class ImplicitClaimRetention implements WorkloadRule {
     if (workload.claimTemplates().isEmpty()) {
       return;
     }
-    if (object.node().at("spec", FIELD) == null) {
+    if (object.node().at("spec", RETENTION_POLICY_FIELD) == null) {
       reporter
           .at(
               object.keyPlaceOf("spec", "volumeClaimTemplates"),
-              object.displayName() + " has no " + FIELD)
+              object.displayName() + " has no " + RETENTION_POLICY_FIELD)
           .consequence("the default is Retain, which keeps the data")
-          .help("set " + FIELD + ": {whenDeleted: Retain, whenScaled: Retain}");
+          .help("set " + RETENTION_POLICY_FIELD + ": {whenDeleted: Retain, whenScaled: Retain}");
       return;
     }
     for (String when : new String[] {"whenDeleted", "whenScaled"}) {
-      if (object.node().textAt("spec", FIELD, when).equals("Delete")) {
+      if (object.node().textAt("spec", RETENTION_POLICY_FIELD, when).equals("Delete")) {
         reporter
             .at(
-                object.keyPlaceOf("spec", FIELD, when),
+                object.keyPlaceOf("spec", RETENTION_POLICY_FIELD, when),
                 object.displayName() + " deletes its PersistentVolumeClaims: " + when
                     + " is Delete")
             .markLatent()

@@ -24,7 +24,7 @@ public final class ImplicitStorageClass implements WorkloadRule {
     K8sObject object = workload.object();
     for (YamlNode claim : workload.claimTemplates()) {
       if (claim.at("spec", "storageClassName") == null) {
-        report(
+        reportMissingStorageClass(
             reporter,
             object.keyPlaceOf("spec", "volumeClaimTemplates"),
             claim.textAt("metadata", "name"),
@@ -40,10 +40,10 @@ public final class ImplicitStorageClass implements WorkloadRule {
         .filter(claim -> claim.at("spec", "volumeName") == null)
         .findFirst()
         .ifPresent(claim ->
-            report(reporter, claim.keyPlaceOf("spec"), claim.textAt("metadata", "name"), object));
+            reportMissingStorageClass(reporter, claim.keyPlaceOf("spec"), claim.textAt("metadata", "name"), object));
   }
 
-  private static void report(Reporter reporter, Place place, String claim, K8sObject object) {
+  private static void reportMissingStorageClass(Reporter reporter, Place place, String claim, K8sObject object) {
     reporter
         .at(
             place,

@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.LogDirectory.Kind;
-import io.github.kafkak3s.manifests.nodes.NodeOption;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +26,8 @@ public final class LocalPathDelete implements LintRule {
     int nodes = bundle.context().schedulableNodes().map(List::size).orElse(0);
     for (KafkaCluster cluster : bundle.clusters()) {
       for (KafkaNode broker : cluster.brokers()) {
-        Optional<NodeOption> factor = broker.declared().withDefaults(DEFAULT_REPLICATION_FACTOR);
-        boolean isSingle = broker.declared().number(DEFAULT_REPLICATION_FACTOR).orElse(0L) == 1;
+        Optional<NodeProperty> factor = broker.declaredConfig().findOrDefault(DEFAULT_REPLICATION_FACTOR);
+        boolean isSingle = broker.declaredConfig().longValue(DEFAULT_REPLICATION_FACTOR).orElse(0L) == 1;
         boolean isOneNode = nodes == 1 && cluster.brokers().size() > 1;
         if (!isSingle && !isOneNode) {
           continue;
@@ -38,10 +38,10 @@ public final class LocalPathDelete implements LintRule {
           StorageClass storageClass = bundle.storageClass(directory.storageClass());
           boolean isKnown =
               directory.volume().filter(each -> each.at("spec") != null).isPresent();
-          if (directory.isOnClaim()
+          if (directory.isOnPvc()
               && isKnown
               && storageClass.isNodeLocal()
-              && storageClass.deletesVolumes()) {
+              && storageClass.hasDeleteReclaimPolicy()) {
             Reporter.FindingBuilder report = reporter
                 .at(
                     storageClassLocation(broker, directory),

@@ -32,7 +32,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
    * Tokens that indicate that a command does not delete {@code lost+found}: programs that never
    * delete files, and {@code find} operators that exclude a name.
    */
-  private static final Set<String> NON_DELETING_WORDS =
+  private static final Set<String> NON_DELETING_TOKENS =
       Set.of("chmod", "chown", "ls", "!", "-not", "-prune");
 
   /** Matches the documented names of block storage classes and provisioners. */
@@ -54,21 +54,21 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
       // Assume that a new volume is empty only if its storage class is set explicitly, because the
       // default class differs between Kubernetes clusters.
       boolean isEmpty =
-          directory.storageClass().isPresent() && storageClass.isWorldWritableDirectory()
+          directory.storageClass().isPresent() && storageClass.createsWorldWritableDirectories()
               || fsType(storageClass).equals("xfs")
-              || NetworkFilesystem.find(set, node, directory).isPresent();
-      if (directory.isOnClaim()
+              || NetworkFilesystem.findNetworkVolume(set, node, directory).isPresent();
+      if (directory.isOnPvc()
           && directory.isVolumeRoot()
           && !isEmpty
           && !removesLostAndFound(node)) {
         // Do not assume a block device if the PVC binds to a non-CSI PersistentVolume in the
         // manifests. Such a volume is usually a manually created directory without lost+found.
         boolean isDisk = isBlockStorage(storageClass)
-            && directory.boundVolumes(set.objects(), node.podName()).stream()
+            && directory.findBindableVolumes(set.objects(), node.podName()).stream()
                 .allMatch(each -> each.object().node().at("spec", "csi") != null);
         reporter
             .at(
-                directory.option().keyPlace(),
+                directory.property().keyPlace(),
                 "the log directory %s is the root of a volume".formatted(directory.path()))
             .severity(isDisk ? Severity.ERROR : WARNING)
             .impact(directory.usesDefaultStorageClass() ? Impact.IN_PRODUCTION : Impact.CANNOT_RUN)
@@ -127,7 +127,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   private static boolean isLostAndFoundRemoval(Command command) {
     return mentionsLostAndFound(command.text())
         && command.words().stream()
-            .noneMatch(word -> NON_DELETING_WORDS.contains(word.text().raw()));
+            .noneMatch(word -> NON_DELETING_TOKENS.contains(word.text().raw()));
   }
 
   private static boolean mentionsLostAndFound(String text) {

@@ -18,7 +18,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
           directory
               .shadowingImageVolume()
               .ifPresent(volume -> reportHiddenByImageVolume(reporter, directory, volume));
-        } else if (!isVoter && isMetadata(directory)) {
+        } else if (!isVoter && isMetadataLogDirectory(directory)) {
           reportEphemeralMetadataDirectory(reporter, node, directory);
         }
       }
@@ -26,8 +26,8 @@ public final class LogDirOutsideVolume implements ClusterRule {
   }
 
   /** Returns whether a directory is used only as {@code metadata.log.dir}. */
-  static boolean isMetadata(LogDirectory directory) {
-    return directory.option().name().equals("metadata.log.dir");
+  static boolean isMetadataLogDirectory(LogDirectory directory) {
+    return directory.property().name().equals("metadata.log.dir");
   }
 
   private static void reportHiddenByImageVolume(
@@ -44,7 +44,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
             ("the claim is mounted at %s, but the image has a VOLUME %s, which hides the log "
                     + "directory %s")
                 .formatted(mount.path(), volume, directory.path()))
-        .related(directory.option().keyPlace(), "the log directory")
+        .related(directory.property().keyPlace(), "the log directory")
         .consequence(
             "the container runtime mounts an empty directory at the VOLUME and deletes it with "
                 + "the container: every restart loses all records")
@@ -64,7 +64,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
         .at(
             directory.mount().isPresent()
                 ? directory.volumePlace()
-                : directory.option().keyPlace(),
+                : directory.property().keyPlace(),
             "metadata.log.dir of %s, %s, is not on a persistent volume, unlike log.dirs"
                 .formatted(node.workload().object().displayName(), directory.path()))
         .consequence(

@@ -22,13 +22,13 @@ public final class NetworkFilesystem implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     for (LogDirectory directory : node.logDirectories()) {
-      find(reporter.bundle().set(), node, directory)
+      findNetworkVolume(reporter.bundle().set(), node, directory)
           .ifPresent(found -> reporter
               .at(
                   found.place(),
                   "the log directory %s is on a network filesystem: %s"
                       .formatted(directory.path(), found.description()))
-              .related(directory.option().keyPlace(), "the log directory")
+              .related(directory.property().keyPlace(), "the log directory")
               .consequence(
                   "a stale file handle takes the log directory offline, and the broker exits "
                       + "when it has no other")
@@ -43,8 +43,8 @@ public final class NetworkFilesystem implements TemplateRule {
    */
   record NetworkVolume(Place place, String description) {}
 
-  static Optional<NetworkVolume> find(ManifestSet set, KafkaNode node, LogDirectory directory) {
-    List<PersistentVolume> bound = directory.boundVolumes(set.objects(), node.podName());
+  static Optional<NetworkVolume> findNetworkVolume(ManifestSet set, KafkaNode node, LogDirectory directory) {
+    List<PersistentVolume> bound = directory.findBindableVolumes(set.objects(), node.podName());
     if (!bound.isEmpty()) {
       return bound.stream()
           .flatMap(each -> findInVolumeSource(each.object().node().at("spec")).stream())

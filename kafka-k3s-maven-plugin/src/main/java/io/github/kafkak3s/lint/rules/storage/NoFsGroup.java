@@ -15,11 +15,11 @@ import java.util.Optional;
 public final class NoFsGroup implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    String user = node.user().orElse("0");
+    String user = node.runAsUid().orElse("0");
     if (user.equals("0")) {
       return; // There is nothing to report if Kafka runs as root or its user is unknown.
     }
-    Optional<OwnerChange> change = OwnerChange.of(node);
+    Optional<OwnerChange> change = OwnerChange.findLastIn(node);
     Optional<LogDirectory> onNode = node.logDirectories().stream()
         .filter(directory -> directory.kind() == LogDirectory.Kind.HOST_PATH)
         .findFirst();
@@ -36,7 +36,7 @@ public final class NoFsGroup implements TemplateRule {
     if (isOnVolume
         && node.workload().podSpec().textAt("securityContext", "fsGroup").isEmpty()) {
       if (change.isPresent()) {
-        checkOwner(node, user, change.get(), reporter);
+        checkChownMatchesKafkaUser(node, user, change.get(), reporter);
         return;
       }
       reporter
@@ -75,10 +75,10 @@ public final class NoFsGroup implements TemplateRule {
    */
   private static boolean isWorldWritable(ManifestModel bundle, LogDirectory directory) {
     return directory.storageClass().isPresent()
-        && bundle.storageClass(directory.storageClass()).isWorldWritableDirectory();
+        && bundle.storageClass(directory.storageClass()).createsWorldWritableDirectories();
   }
 
-  private static void checkOwner(
+  private static void checkChownMatchesKafkaUser(
       KafkaNode node, String user, OwnerChange change, Reporter reporter) {
     String owner = change.user().orElse(user);
     if (!owner.equals(user)) {

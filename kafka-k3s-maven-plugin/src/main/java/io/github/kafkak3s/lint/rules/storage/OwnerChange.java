@@ -22,16 +22,16 @@ import java.util.Set;
  * @param place the source location of the command
  */
 record OwnerChange(String container, Optional<String> user, Place place) {
-  private static final Set<String> PROGRAMS = Set.of("chown", "chmod", "setfacl");
+  private static final Set<String> PERMISSION_CHANGING_PROGRAMS = Set.of("chown", "chmod", "setfacl");
 
   /** Returns the last ownership or permission change that a node's init containers make. */
-  static Optional<OwnerChange> of(KafkaNode node) {
+  static Optional<OwnerChange> findLastIn(KafkaNode node) {
     Optional<OwnerChange> last = Optional.empty();
     for (ContainerRun run : node.runs()) {
       for (ScriptRun script : run.isInit() ? run.runs() : List.<ScriptRun>of()) {
         for (Command command : script.commands()) {
           String program = command.program().valueIfKnown().orElse("");
-          if (PROGRAMS.contains(program) && targetsLogVolume(node, run.container(), command)) {
+          if (PERMISSION_CHANGING_PROGRAMS.contains(program) && targetsLogVolume(node, run.container(), command)) {
             Optional<String> user = program.equals("chown") && command.alwaysRuns()
                 ? parseOwnerUid(command)
                 : Optional.empty();
@@ -46,7 +46,7 @@ record OwnerChange(String container, Optional<String> user, Place place) {
   private static boolean targetsLogVolume(KafkaNode node, Container container, Command command) {
     return command.arguments().stream()
         .flatMap(word -> container.mountOf(word.raw()).stream())
-        .anyMatch(mount -> holdsLogs(node, mount));
+        .anyMatch(mount -> containsLogDirectory(node, mount));
   }
 
   /** Returns the uid from a command such as {@code chown -R 1000:1000 /data}. */
@@ -59,7 +59,7 @@ record OwnerChange(String container, Optional<String> user, Place place) {
         .filter(user -> !user.isEmpty() && Digits.containsOnlyDigits(user));
   }
 
-  private static boolean holdsLogs(KafkaNode node, Mount mount) {
+  private static boolean containsLogDirectory(KafkaNode node, Mount mount) {
     return node.logDirectories().stream()
         .flatMap(directory -> directory.mount().stream())
         .anyMatch(own -> own.volume().equals(mount.volume()));

@@ -26,10 +26,10 @@ record PersistentMount(Mount mount, String displayName) {
    * Returns the first data mount, which is either a PVC or another persistent volume whose mount
    * path suggests data.
    */
-  static Optional<PersistentMount> of(KafkaNode node) {
+  static Optional<PersistentMount> findDataMount(KafkaNode node) {
     Workload workload = node.workload();
     for (Mount mount : node.container().mounts()) {
-      String source = workload.volumeSource(mount.volume());
+      String source = workload.volumeSourceType(mount.volume());
       if (workload.findClaimTemplate(mount.volume()).isPresent()
           || source.equals("persistentVolumeClaim")) {
         return Optional.of(new PersistentMount(mount, "the claim " + mount.volume()));

@@ -19,19 +19,19 @@ public final class SharedClaim implements LintRule {
     Map<SharedDirectory, KafkaNode> first = new HashMap<>();
     Set<List<Record>> reported = new HashSet<>();
     for (KafkaNode node : bundle.nodes()) {
-      for (SharedDirectory directory : SharedDirectory.of(node)) {
+      for (SharedDirectory directory : SharedDirectory.findShareableDirectories(node)) {
         KafkaNode other = first.putIfAbsent(directory, node);
         boolean isShared = other != null
             && !other.equals(node)
             && !(directory.isHostPath() && PodPlacement.requiresSeparateNodes(other, node));
         if (isShared && reported.add(List.of(node.workload(), directory))) {
-          report(reporter, node, other, directory);
+          reportSharedLogDirectory(reporter, node, other, directory);
         }
       }
     }
   }
 
-  private static void report(
+  private static void reportSharedLogDirectory(
       Reporter reporter, KafkaNode node, KafkaNode otherNode, SharedDirectory directory) {
     Place place = directory.findVolumeLocation(node).orElse(node.workload().podSpecPlace());
     Reporter.FindingBuilder report = reporter

@@ -14,20 +14,20 @@ import java.util.Optional;
  * A log directory on a PVC or hostPath that several pods can mount. Instances are equal if they
  * refer to the same directory.
  *
- * @param source {@code persistentVolumeClaim} or {@code hostPath}
+ * @param volumeType {@code persistentVolumeClaim} or {@code hostPath}
  * @param namespace the namespace of the PVC, or an empty string for a hostPath
  * @param name the name of the PVC, or the path on the Kubernetes node
  * @param pathInVolume the path of the log directory within the volume
  */
-record SharedDirectory(String source, String namespace, String name, String pathInVolume) {
-  private static final String CLAIM = "persistentVolumeClaim";
-  private static final String HOST_PATH = "hostPath";
+record SharedDirectory(String volumeType, String namespace, String name, String pathInVolume) {
+  private static final String PVC_VOLUME_TYPE = "persistentVolumeClaim";
+  private static final String HOST_PATH_VOLUME_TYPE = "hostPath";
 
   /**
    * Returns the log directories that a Kafka node could share with other pods: those on a
    * standalone PVC or a hostPath. Directories on a volume claim template are never shared.
    */
-  static List<SharedDirectory> of(KafkaNode node) {
+  static List<SharedDirectory> findShareableDirectories(KafkaNode node) {
     List<SharedDirectory> shared = new ArrayList<>();
     for (LogDirectory directory : node.logDirectories()) {
       // A mount with subPathExpr is not shared, because the kubelet expands the expression
@@ -44,23 +44,23 @@ record SharedDirectory(String source, String namespace, String name, String path
       KafkaNode node, LogDirectory directory, Mount mount, List<SharedDirectory> shared) {
     String below = mount.subPath() + directory.path().substring(mount.path().length());
     Optional<YamlMap> volume = node.workload().volume(mount.volume());
-    String claim = volume.map(each -> each.textAt(CLAIM, "claimName")).orElse("");
-    String path = volume.map(each -> each.textAt(HOST_PATH, "path")).orElse("");
+    String claim = volume.map(each -> each.textAt(PVC_VOLUME_TYPE, "claimName")).orElse("");
+    String path = volume.map(each -> each.textAt(HOST_PATH_VOLUME_TYPE, "path")).orElse("");
     if (!claim.isEmpty()) {
-      shared.add(new SharedDirectory(CLAIM, node.namespace(), claim, below));
+      shared.add(new SharedDirectory(PVC_VOLUME_TYPE, node.namespace(), claim, below));
     } else if (!path.isEmpty()) {
-      shared.add(new SharedDirectory(HOST_PATH, "", path, below));
+      shared.add(new SharedDirectory(HOST_PATH_VOLUME_TYPE, "", path, below));
     }
   }
 
   boolean isHostPath() {
-    return source.equals(HOST_PATH);
+    return volumeType.equals(HOST_PATH_VOLUME_TYPE);
   }
 
   /** Returns the source location of this directory's volume in a node's pod template. */
   Optional<Place> findVolumeLocation(KafkaNode node) {
     for (YamlMap volume : node.workload().volumes()) {
-      if (volume.at(source, isHostPath() ? "path" : "claimName") instanceof YamlScalar value
+      if (volume.at(volumeType, isHostPath() ? "path" : "claimName") instanceof YamlScalar value
           && value.text().equals(name)) {
         return Optional.of(value.place());
       }

@@ -11,14 +11,14 @@ import java.util.Optional;
 
 /** KK6017: reports a GC log that can outgrow the size limit of its volume. */
 public final class SmallScratchVolume implements TemplateRule {
-  private static final String LIMIT = "sizeLimit";
+  private static final String SIZE_LIMIT_FIELD = "sizeLimit";
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    GcLog.of(node).ifPresent(log -> check(node, log, reporter));
+    GcLog.of(node).ifPresent(log -> checkGcLogFitsVolume(node, log, reporter));
   }
 
-  private static void check(KafkaNode node, GcLog log, Reporter reporter) {
+  private static void checkGcLogFitsVolume(KafkaNode node, GcLog log, Reporter reporter) {
     Optional<Mount> mount = node.container().mountOf(log.directory());
     Optional<YamlMap> volume = mount.flatMap(each -> node.workload().volume(each.volume()));
     boolean isScratch =
@@ -26,10 +26,10 @@ public final class SmallScratchVolume implements TemplateRule {
     if (mount.isPresent() && !isScratch) {
       return;
     }
-    YamlNode size = isScratch ? volume.get().at("emptyDir", LIMIT) : null;
+    YamlNode size = isScratch ? volume.get().at("emptyDir", SIZE_LIMIT_FIELD) : null;
     boolean isOnDisk = !isScratch || volume.get().textAt("emptyDir", "medium").isEmpty();
     if (isOnDisk && size != null) {
-      reportIfLimitTooSmall(node, log, size, LIMIT, reporter);
+      reportIfLimitTooSmall(node, log, size, SIZE_LIMIT_FIELD, reporter);
     }
     YamlNode limit = node.container().node().at("resources", "limits", "ephemeral-storage");
     if (isOnDisk && limit != null) {
@@ -40,21 +40,21 @@ public final class SmallScratchVolume implements TemplateRule {
   private static void reportIfLimitTooSmall(
       KafkaNode node, GcLog log, YamlNode limit, String description, Reporter reporter) {
     Optional<Quantity> quantity = Quantity.parse(limit.textAt());
-    if (quantity.filter(each -> each.mebibytes() < log.mebibytes()).isPresent()) {
+    if (quantity.filter(each -> each.mebibytes() < log.maxSizeMebibytes()).isPresent()) {
       // Divide the limit among the current file and four rotated files.
       long size = Math.min(16, quantity.get().mebibytes() / 5);
       reporter
           .at(
               limit.place(),
               "%s is %s, but the GC log in %s grows to %s MiB"
-                  .formatted(description, limit.textAt(), log.directory(), log.mebibytes()))
+                  .formatted(description, limit.textAt(), log.directory(), log.maxSizeMebibytes()))
           .consequence("the kubelet evicts the pod after some weeks"
               + (node.workload().replicas() > 1 ? ", and the other pods soon after it" : ""))
           .help((size == 0
                   ? ""
                   : "set KAFKA_GC_LOG_OPTS: -Xlog:gc*:file=%s/gc.log:time,tags:filecount=4,filesize=%sM, or "
                       .formatted(log.directory(), size))
-              + "raise the limit to " + (log.mebibytes() + 128) + "Mi");
+              + "raise the limit to " + (log.maxSizeMebibytes() + 128) + "Mi");
     }
   }
 }

@@ -5,10 +5,10 @@ import io.github.kafkak3s.core.kafka.RetentionLimits;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.TopicCall;
+import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
-import io.github.kafkak3s.manifests.nodes.Options;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +25,11 @@ public final class UnboundedRetention implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     // Consider the topics that scripts create only if the bundle has one cluster. With several
     // clusters, it is unknown which cluster a script connects to.
-    List<TopicCall> created = bundle.clusters().size() == 1 ? bundle.topicCalls() : List.of();
-    for (KafkaNode node : bundle.firstNodes()) {
-      Options options = node.declared();
+    List<TopicCreateCommand> created = bundle.clusters().size() == 1 ? bundle.topicCalls() : List.of();
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
+      KafkaNodeConfig options = node.declaredConfig();
       boolean isUnbounded =
-          options.number(RETENTION_BYTES).filter(bytes -> bytes < 0).isPresent();
+          options.longValue(RETENTION_BYTES).filter(bytes -> bytes < 0).isPresent();
       boolean isCompacted =
           options.value("log.cleanup.policy").filter("compact"::equals).isPresent();
       if (node.isBroker() && isUnbounded && !isCompacted) {
@@ -58,10 +58,10 @@ public final class UnboundedRetention implements LintRule {
    * needs space on the same disk.
    */
   private static void checkPartitionsFitDisk(
-      ManifestModel bundle, List<TopicCall> topicCalls, KafkaNode node, Reporter reporter) {
-    Options options = node.declared();
+      ManifestModel bundle, List<TopicCreateCommand> topicCalls, KafkaNode node, Reporter reporter) {
+    KafkaNodeConfig options = node.declaredConfig();
     int brokers = Math.max(1, bundle.clusterOf(node).orElseThrow().brokers().size());
-    long bytes = options.number(RETENTION_BYTES).orElse(-1L);
+    long bytes = options.longValue(RETENTION_BYTES).orElse(-1L);
     long segment = options.toBrokerConfigWithDefaults().longValue("log.segment.bytes");
     long partitions = options.toBrokerConfigWithDefaults().longValue("num.partitions");
     long factor = options.toBrokerConfigWithDefaults().longValue("default.replication.factor");
@@ -69,7 +69,7 @@ public final class UnboundedRetention implements LintRule {
     boolean hasOwn = false;
     long replicas = 0;
     double needed = 0;
-    for (TopicCall call : topicCalls) {
+    for (TopicCreateCommand call : topicCalls) {
       Optional<Long> own = call.numericConfigValue("retention.bytes");
       // Skip tiered topics, which are only partly on disk, and compacted topics, whose size depends
       // on their keys.
@@ -81,7 +81,7 @@ public final class UnboundedRetention implements LintRule {
       }
       if (own.orElse(bytes) >= 0) {
         long count = call.partitions().orElse(partitions)
-            * Math.min(brokers, call.factor().orElse(factor));
+            * Math.min(brokers, call.replicationFactor().orElse(factor));
         replicas += count;
         needed += (double) count
             * (own.orElse(bytes)
@@ -136,8 +136,8 @@ public final class UnboundedRetention implements LintRule {
   }
 
   /** Returns the maximum size of the metadata log: its retention size plus the active segment. */
-  private static BigDecimal maxMetadataLogBytes(Options options) {
-    return BigDecimal.valueOf(options.number("metadata.max.retention.bytes").orElse(0L))
+  private static BigDecimal maxMetadataLogBytes(KafkaNodeConfig options) {
+    return BigDecimal.valueOf(options.longValue("metadata.max.retention.bytes").orElse(0L))
         .multiply(BigDecimal.valueOf(2));
   }
 
@@ -146,7 +146,7 @@ public final class UnboundedRetention implements LintRule {
    * controller writes 12 MB a day.
    */
   private static void checkMetadataFitsDisk(KafkaNode node, Reporter reporter) {
-    BigDecimal needed = maxMetadataLogBytes(node.declared());
+    BigDecimal needed = maxMetadataLogBytes(node.declaredConfig());
     Optional<BigDecimal> disk = totalDiskBytes(node);
     if (disk.isPresent() && disk.get().compareTo(needed) < 0) {
       reporter

@@ -35,19 +35,19 @@ public final class UnusableVolume implements LintRule {
     if (bundle.kafkaWorkloads().isEmpty()) {
       return;
     }
-    bundle.firstNodes().forEach(node -> checkReadOnlyMounts(node, reporter));
+    bundle.firstNodePerWorkload().forEach(node -> checkReadOnlyMounts(node, reporter));
     ManifestSet set = bundle.set();
     set.ofKind("StorageClass").forEach(object -> checkBindingMode(object, reporter));
-    List<Claim> claims = Claim.of(bundle.workloads(), set);
+    List<PvcDefinition> claims = PvcDefinition.findAll(bundle.workloads(), set);
     List<K8sObject> volumes = set.ofKind("PersistentVolume");
-    for (Claim claim : claims) {
+    for (PvcDefinition claim : claims) {
       checkLocalPathRestrictions(claim, set, reporter);
       volumes.stream()
           .filter(volume -> !volume.name().isEmpty())
           .filter(volume -> volume.name().equals(claim.spec().textAt("volumeName")))
-          .forEach(volume -> checkNamedVolume(claim, volume, reporter));
+          .forEach(volume -> checkPvcCanBindNamedVolume(claim, volume, reporter));
     }
-    if (hasAllPods(reporter)) {
+    if (bundleDefinesAllPods(reporter)) {
       checkUnusedClaimsAndVolumes(bundle, claims, volumes, reporter);
     }
   }
@@ -58,22 +58,22 @@ public final class UnusableVolume implements LintRule {
    * @param displayName the kind and name, as shown in messages
    * @param namespace the namespace, or an empty string if it is not set
    * @param name the name of the PVC; for a template, the name prefix of the PVCs that it creates
-   * @param claimCount the number of PVCs, which for a template is one per pod
+   * @param pvcCount the number of PVCs, which for a template is one per pod
    */
-  private record Claim(
+  private record PvcDefinition(
       String displayName,
       String namespace,
       String name,
       YamlMap spec,
-      int claimCount,
+      int pvcCount,
       K8sObject object) {
-    static List<Claim> of(List<Workload> workloads, ManifestSet set) {
-      List<Claim> claims = new ArrayList<>();
+    static List<PvcDefinition> findAll(List<Workload> workloads, ManifestSet set) {
+      List<PvcDefinition> claims = new ArrayList<>();
       for (Workload workload : workloads) {
         for (YamlNode template : workload.claimTemplates()) {
           String name = template.textAt("metadata", "name");
           if (template.at("spec") instanceof YamlMap spec) {
-            claims.add(new Claim(
+            claims.add(new PvcDefinition(
                 "the claim template " + name,
                 workload.object().namespace(),
                 name + "-" + workload.object().name() + "-",
@@ -86,29 +86,29 @@ public final class UnusableVolume implements LintRule {
       for (K8sObject object : set.ofKind("PersistentVolumeClaim")) {
         if (object.node().at("spec") instanceof YamlMap spec) {
           claims.add(
-              new Claim(object.displayName(), object.namespace(), object.name(), spec, 1, object));
+              new PvcDefinition(object.displayName(), object.namespace(), object.name(), spec, 1, object));
         }
       }
       return claims;
     }
 
     boolean isTemplate() {
-      return !object.is("PersistentVolumeClaim");
+      return !object.hasKind("PersistentVolumeClaim");
     }
 
     boolean isUsedBy(Workload workload) {
       return object.equals(workload.object())
           || workload.volumes().stream()
               .map(volume -> volume.textAt("persistentVolumeClaim", "claimName"))
-              .anyMatch(claimName -> isNamed(workload.object().namespace(), claimName));
+              .anyMatch(claimName -> definesPvcNamed(workload.object().namespace(), claimName));
     }
 
     /**
      * Returns whether this is the PVC with the given name, or the template that creates that PVC.
      */
-    boolean isNamed(String otherNamespace, String otherName) {
+    boolean definesPvcNamed(String otherNamespace, String otherName) {
       boolean isMatch = isTemplate() ? otherName.startsWith(name) : otherName.equals(name);
-      return isMatch && K8sObject.maybeSameNamespace(namespace, otherNamespace);
+      return isMatch && K8sObject.mayBeSameNamespace(namespace, otherNamespace);
     }
   }
 
@@ -153,7 +153,7 @@ public final class UnusableVolume implements LintRule {
    * Reports PVC settings that the K3s local-path provisioner rejects
    * (rancher/local-path-provisioner, provisioner.go).
    */
-  private static void checkLocalPathRestrictions(Claim claim, ManifestSet set, Reporter reporter) {
+  private static void checkLocalPathRestrictions(PvcDefinition claim, ManifestSet set, Reporter reporter) {
     String name = claim.spec().textAt(STORAGE_CLASS_FIELD);
     boolean isLocalPath = !name.isEmpty()
         && StorageClass.of(set.objects(), Optional.of(name))
@@ -213,7 +213,7 @@ public final class UnusableVolume implements LintRule {
    * Checks that a PVC can bind to the PersistentVolume named in its {@code volumeName} field. Such
    * a PVC cannot bind to any other volume.
    */
-  private static void checkNamedVolume(Claim claim, K8sObject volume, Reporter reporter) {
+  private static void checkPvcCanBindNamedVolume(PvcDefinition claim, K8sObject volume, Reporter reporter) {
     if (!(volume.node().at("spec") instanceof YamlMap of)) {
       return;
     }
@@ -225,14 +225,14 @@ public final class UnusableVolume implements LintRule {
         .filter(each -> each instanceof YamlScalar && !offered.contains(each.textAt()))
         .findFirst()
         .orElse(null);
-    boolean isShared = claim.isTemplate() && claim.claimCount() > 1;
+    boolean isShared = claim.isTemplate() && claim.pvcCount() > 1;
     String but = ", but " + volume.displayName() + " has ";
     YamlNode at;
     String fault;
     if (isShared) {
       at = asked.at("volumeName");
       fault =
-          "has volumeName %s, but creates %s claims".formatted(volume.name(), claim.claimCount());
+          "has volumeName %s, but creates %s claims".formatted(volume.name(), claim.pvcCount());
     } else if (asked.at(STORAGE_CLASS_FIELD) != null
         && !asked.textAt(STORAGE_CLASS_FIELD).equals(storageClass)) {
       at = asked.at(STORAGE_CLASS_FIELD);
@@ -257,19 +257,19 @@ public final class UnusableVolume implements LintRule {
   }
 
   private static void checkUnusedClaimsAndVolumes(
-      ManifestModel bundle, List<Claim> claims, List<K8sObject> volumes, Reporter reporter) {
+      ManifestModel bundle, List<PvcDefinition> claims, List<K8sObject> volumes, Reporter reporter) {
     Set<String> mounted = new HashSet<>();
     for (Workload workload : bundle.workloads()) {
       for (YamlNode volume : workload.volumes()) {
         mounted.add(volume.textAt("persistentVolumeClaim", "claimName"));
       }
     }
-    for (Claim claim : claims) {
+    for (PvcDefinition claim : claims) {
       boolean isUsed = claim.isTemplate()
           || mounted.contains(claim.name())
           || claims.stream()
               .anyMatch(
-                  other -> other.isTemplate() && other.isNamed(claim.namespace(), claim.name())
+                  other -> other.isTemplate() && other.definesPvcNamed(claim.namespace(), claim.name())
                       || other.spec().textAt("dataSource", "name").equals(claim.name()));
       if (!isUsed && !claim.name().isEmpty()) {
         reporter
@@ -291,10 +291,10 @@ public final class UnusableVolume implements LintRule {
     }
   }
 
-  private static boolean mayBind(Claim claim, K8sObject volume) {
+  private static boolean mayBind(PvcDefinition claim, K8sObject volume) {
     String named = claim.spec().textAt("volumeName");
     if (volume.node().at("spec", "claimRef") instanceof YamlMap reference) {
-      return claim.isNamed(reference.textAt("namespace"), reference.textAt("name"));
+      return claim.definesPvcNamed(reference.textAt("namespace"), reference.textAt("name"));
     }
 
     boolean isOfClass = claim.spec().at(STORAGE_CLASS_FIELD) == null
@@ -307,7 +307,7 @@ public final class UnusableVolume implements LintRule {
         || named.isEmpty() && isOfClass && isLargeEnough(volume, claim);
   }
 
-  private static boolean isLargeEnough(K8sObject volume, Claim claim) {
+  private static boolean isLargeEnough(K8sObject volume, PvcDefinition claim) {
     Optional<Quantity> asked =
         Quantity.parse(claim.spec().textAt("resources", "requests", "storage"));
     Optional<Quantity> capacity =
@@ -319,8 +319,8 @@ public final class UnusableVolume implements LintRule {
    * Returns whether the bundle defines all pods, so that no operator or other bundle can be using
    * its PVCs and volumes.
    */
-  private static boolean hasAllPods(Reporter reporter) {
-    return reporter.hasAll("Pod")
+  private static boolean bundleDefinesAllPods(Reporter reporter) {
+    return reporter.hasAllObjectsOfKind("Pod")
         && reporter.bundle().set().objects().stream()
             .map(K8sObject::group)
             .allMatch(group -> ApiGroups.isBuiltIn(group) || ApiGroups.makesNoPods(group));

@@ -25,33 +25,33 @@ public final class JobNotRerunnable implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     List<KafkaNode> nodes = bundle.nodes();
-    boolean isKraft = !nodes.isEmpty() && nodes.stream().noneMatch(KafkaNode::isZooKeeper);
+    boolean isKraft = !nodes.isEmpty() && nodes.stream().noneMatch(KafkaNode::usesZooKeeper);
     for (Workload workload : bundle.workloads()) {
       K8sObject job = workload.object();
-      boolean isJob = job.is("Job");
-      if (isJob || job.is("CronJob")) {
-        List<JobScript> scripts = JobScript.of(workload);
+      boolean isJob = job.hasKind("Job");
+      if (isJob || job.hasKind("CronJob")) {
+        List<JobScript> scripts = JobScript.findAllIn(workload);
         if (isKraft) {
-          scripts.forEach(script -> checkRejectedCalls(script, reporter));
+          scripts.forEach(script -> checkAlwaysFailingCommands(script, reporter));
         }
         scripts.forEach(script -> script
-            .ignoredFailure()
+            .findIgnoredFailure()
             .ifPresent(hidden -> reportIgnoredFailure(hidden, script, reporter)));
         if (isJob) {
           checkRetries(workload, scripts, reporter);
         }
         if (isJob && bundle.isGitOps() && !isRecreatedOnSync(job)) {
           checkTtl(job, reporter);
-          checkFixedName(job, scripts, reporter);
+          checkJobNameHasHash(job, scripts, reporter);
         }
       }
     }
   }
 
-  private static void checkRejectedCalls(JobScript script, Reporter reporter) {
+  private static void checkAlwaysFailingCommands(JobScript script, Reporter reporter) {
     for (Command command : script.run().commands()) {
-      Optional<RefusedCall.Problem> error =
-          RefusedCall.of(command, reporter.bundle().nodes());
+      Optional<TopicCommandValidator.Problem> error =
+          TopicCommandValidator.findProblem(command, reporter.bundle().nodes());
       if (error.isPresent()) {
         reporter
             .at(command.place(), error.get().message())
@@ -91,7 +91,7 @@ public final class JobNotRerunnable implements LintRule {
     K8sObject job = workload.object();
     boolean isOnce = job.node().textAt("spec", "backoffLimit").equals("0")
         && workload.podSpec().textAt("restartPolicy").equals("Never");
-    boolean asks = scripts.stream().anyMatch(JobScript::callsKafka);
+    boolean asks = scripts.stream().anyMatch(JobScript::callsKafkaAdminTool);
     if (isOnce && asks && scripts.stream().noneMatch(JobScript::mayWaitInLoop)) {
       reporter
           .at(
@@ -130,8 +130,8 @@ public final class JobNotRerunnable implements LintRule {
     }
   }
 
-  private static void checkFixedName(K8sObject job, List<JobScript> scripts, Reporter reporter) {
-    boolean holdsWork = scripts.stream().anyMatch(JobScript::callsKafka);
+  private static void checkJobNameHasHash(K8sObject job, List<JobScript> scripts, Reporter reporter) {
+    boolean holdsWork = scripts.stream().anyMatch(JobScript::callsKafkaAdminTool);
     if (holdsWork && !NAME_WITH_HASH.matcher(job.name()).matches()) {
       reporter
           .at(

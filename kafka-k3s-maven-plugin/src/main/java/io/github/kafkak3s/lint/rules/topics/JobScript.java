@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
  * @param run the result of simulating the script
  */
 record JobScript(String text, ScriptRun run) {
-  private static final Pattern MODIFYING_TOOL =
+  private static final Pattern CLUSTER_MODIFYING_TOOL =
       Pattern.compile("kafka-(topics|configs|acls|storage|reassign-partitions)(\\.sh)?");
   private static final Pattern BARE_WAIT = Pattern.compile("(?m)^\\s*wait\\s*(;|#|$)");
   private static final Pattern WAIT_WITH_ARGUMENT = Pattern.compile("\\bwait\\s+(-n|[\"$%0-9])");
-  private static final Pattern TOPIC = Pattern.compile("--topic[= ]([A-Za-z0-9._-]{1,249})(?: |$)");
+  private static final Pattern TOPIC_OPTION = Pattern.compile("--topic[= ]([A-Za-z0-9._-]{1,249})(?: |$)");
   private static final Pattern PIPE_TO_GREP = Pattern.compile("\\|\\s*grep\\b[^|;&]*$");
   private static final Pattern READ_ONLY_OPTION =
       Pattern.compile(" --(?:describe|list|help|version)\\b");
@@ -38,7 +38,7 @@ record JobScript(String text, ScriptRun run) {
   record IgnoredFailure(String program, Place place, String reason) {}
 
   /** Returns the {@code sh -c} scripts of a workload's containers. */
-  static List<JobScript> of(Workload workload) {
+  static List<JobScript> findAllIn(Workload workload) {
     return workload.containers().stream()
         .flatMap(container -> ContainerScript.of(container).stream())
         .map(script -> new JobScript(script.text(), script.run()))
@@ -46,7 +46,7 @@ record JobScript(String text, ScriptRun run) {
   }
 
   /** Returns whether the script calls a Kafka tool that can modify the cluster. */
-  boolean callsKafka() {
+  boolean callsKafkaAdminTool() {
     return run.commands().stream().anyMatch(JobScript::mayModifyCluster);
   }
 
@@ -60,14 +60,14 @@ record JobScript(String text, ScriptRun run) {
    */
   boolean failsWithoutKafka() {
     return run.commands().stream()
-        .filter(command -> command.failure() == Command.Failure.STOPS)
+        .filter(command -> command.failureHandling() == Command.FailureHandling.STOPS)
         .filter(command -> command.launchMode() != Command.LaunchMode.BACKGROUND)
         .anyMatch(
             command -> command.program().valueIfKnown().flatMap(KafkaTool::of).isPresent());
   }
 
   /** Returns the first call to a Kafka tool whose failure the script ignores. */
-  Optional<IgnoredFailure> ignoredFailure() {
+  Optional<IgnoredFailure> findIgnoredFailure() {
     boolean isBare =
         BARE_WAIT.matcher(text).find() && !WAIT_WITH_ARGUMENT.matcher(text).find();
     for (Command command : run.commands()) {
@@ -78,7 +78,7 @@ record JobScript(String text, ScriptRun run) {
             return Optional.of(new IgnoredFailure(
                 program, command.place(), "wait without a process id always succeeds"));
           }
-        } else if (command.failure() == Command.Failure.IGNORED && !isCheckedLater(command)) {
+        } else if (command.failureHandling() == Command.FailureHandling.IGNORED && !isTopicVerifiedLater(command)) {
           return Optional.of(new IgnoredFailure(program, command.place(), "there is no set -e"));
         }
       }
@@ -90,13 +90,13 @@ record JobScript(String text, ScriptRun run) {
    * Returns whether the script later fails if the topic does not exist, by running
    * {@code kafka-topics --describe} or by searching the topic list for its name.
    */
-  private boolean isCheckedLater(Command modifyingCommand) {
+  private boolean isTopicVerifiedLater(Command modifyingCommand) {
     Optional<String> topic = parseTopicName(modifyingCommand);
     if (topic.isEmpty()) {
       return false;
     }
     for (Command command : run.commands()) {
-      if (command.failure() == Command.Failure.STOPS
+      if (command.failureHandling() == Command.FailureHandling.STOPS
           && command.name().startsWith("kafka-topics")
           && command.text().contains("--describe")
           && parseTopicName(command).equals(topic)) {
@@ -110,11 +110,11 @@ record JobScript(String text, ScriptRun run) {
   }
 
   private static Optional<String> parseTopicName(Command command) {
-    Matcher matcher = TOPIC.matcher(command.text());
+    Matcher matcher = TOPIC_OPTION.matcher(command.text());
     return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
   private static boolean mayModifyCluster(Command command) {
-    return MODIFYING_TOOL.matcher(command.name()).matches();
+    return CLUSTER_MODIFYING_TOOL.matcher(command.name()).matches();
   }
 }

@@ -27,9 +27,9 @@ class ParentWatchTest {
     Process child = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",
-            Classpath.of(ParentWatch.class)
+            Classpath.locationOf(ParentWatch.class)
                 + File.pathSeparator
-                + Classpath.of(ParentWatchTest.class),
+                + Classpath.locationOf(ParentWatchTest.class),
             ParentWatch.class.getName(),
             Sleeper.class.getName())
         .start();

@@ -12,38 +12,38 @@ import org.apache.kafka.common.security.JaasContext;
 import org.junit.jupiter.api.Test;
 
 class JaasTest {
-  private static final String PLAIN =
+  private static final String PLAIN_MODULE_PREFIX =
       "org.apache.kafka.common.security.plain.PlainLoginModule required ";
 
   @Test
   void parsesUserNamesButNotPasswords() {
-    LoginModules jaas =
-        LoginModules.parse(PLAIN + "username=\"broker\" password=\"${file:/c/users:broker}\""
+    JaasUsers jaas =
+        JaasUsers.parse(PLAIN_MODULE_PREFIX + "username=\"broker\" password=\"${file:/c/users:broker}\""
             + " user_broker=\"${file:/c/users:broker}\" user_order-service=\"top secret\";");
-    assertEquals(new LoginModules(Optional.of("broker"), List.of("broker", "order-service")), jaas);
+    assertEquals(new JaasUsers(Optional.of("broker"), List.of("broker", "order-service")), jaas);
   }
 
   @Test
   void ignoresUserNameFromConfigProvider() {
     assertEquals(
-        new LoginModules(Optional.empty(), List.of()),
-        LoginModules.parse(PLAIN + "username=\"${file:/c/users:name}\" password=\"x\";"));
+        new JaasUsers(Optional.empty(), List.of()),
+        JaasUsers.parse(PLAIN_MODULE_PREFIX + "username=\"${file:/c/users:name}\" password=\"x\";"));
     assertEquals(
-        new LoginModules(Optional.empty(), List.of()), LoginModules.parse("${file:/c/users:jaas}"));
-    assertEquals(new LoginModules(Optional.empty(), List.of()), LoginModules.parse("<unknown>"));
+        new JaasUsers(Optional.empty(), List.of()), JaasUsers.parse("${file:/c/users:jaas}"));
+    assertEquals(new JaasUsers(Optional.empty(), List.of()), JaasUsers.parse("<unknown>"));
   }
 
   @Test
   void acceptsSingleQuotes() {
     assertEquals(
-        new LoginModules(Optional.of("admin"), List.of("bob")),
-        LoginModules.parse(PLAIN + "username='admin' password='x' user_bob='y';"));
+        new JaasUsers(Optional.of("admin"), List.of("bob")),
+        JaasUsers.parse(PLAIN_MODULE_PREFIX + "username='admin' password='x' user_bob='y';"));
   }
 
   /** Checks the generated config with Kafka's own JAAS parser. */
   @Test
   void kafkaParsesGeneratedConfig() {
-    String text = new LoginModules(Optional.of("broker"), List.of("broker", "order-service"))
+    String text = new JaasUsers(Optional.of("broker"), List.of("broker", "order-service"))
         .toJaasConfig("PLAIN", user -> "of-" + user);
     Map<String, Password> options =
         Map.of("plain." + SaslConfigs.SASL_JAAS_CONFIG, new Password(text));

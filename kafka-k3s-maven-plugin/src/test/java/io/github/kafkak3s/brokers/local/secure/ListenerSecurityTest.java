@@ -27,7 +27,7 @@ class ListenerSecurityTest {
     ManifestSet set =
         ManifestSet.of(new Bundle("b", new TreeMap<>(texts)), "deploy", new Findings());
     ManifestModel bundle = ManifestModel.of(set, LintContext.NONE, new OptionCatalogues());
-    return ListenerSecurity.of(bundle.nodes().get(0));
+    return ListenerSecurity.listenersOf(bundle.nodes().get(0));
   }
 
   private static List<String> describeListeners(List<ListenerSecurity> listeners) {
@@ -60,13 +60,13 @@ class ListenerSecurityTest {
         listeners.stream().map(ListenerSecurity::requiresClientCertificate).toList());
     assertEquals(
         List.of(true, true, true),
-        listeners.stream().map(ListenerSecurity::isAuthenticated).toList());
+        listeners.stream().map(ListenerSecurity::authenticatesClients).toList());
     List<ListenerSecurity> open = listeners(
         "listener.name.broker.ssl.client.auth=required",
         "listener.name.broker.ssl.client.auth=none\n    ssl.client.auth=required");
     assertEquals(
         List.of(false, true, true),
-        open.stream().map(ListenerSecurity::isAuthenticated).toList());
+        open.stream().map(ListenerSecurity::authenticatesClients).toList());
   }
 
   @Test

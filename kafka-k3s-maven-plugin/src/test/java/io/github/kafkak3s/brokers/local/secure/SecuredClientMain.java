@@ -38,7 +38,7 @@ public final class SecuredClientMain {
     if (args[0].equals("round-trip")) {
       System.out.println("answer " + roundTrip(options, args[2], Integer.parseInt(args[3])));
     } else {
-      System.out.println("answer " + describe(options, args[2]));
+      System.out.println("answer " + describeTopic(options, args[2]));
     }
     System.out.flush();
     System.exit(0);
@@ -51,14 +51,14 @@ public final class SecuredClientMain {
           .all()
           .get();
     }
-    Properties producing = copy(options, "acks", "all");
+    Properties producing = withProperty(options, "acks", "all");
     try (KafkaProducer<String, String> producer =
         new KafkaProducer<>(producing, new StringSerializer(), new StringSerializer())) {
       for (int i = 0; i < records; i++) {
         producer.send(new ProducerRecord<>(topic, "record " + i)).get();
       }
     }
-    Properties consuming = copy(options, "auto.offset.reset", "earliest");
+    Properties consuming = withProperty(options, "auto.offset.reset", "earliest");
     consuming.put("group.id", "readers");
     Set<String> seen = new HashSet<>();
     long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
@@ -75,14 +75,14 @@ public final class SecuredClientMain {
     return seen.size();
   }
 
-  private static Properties copy(Properties options, String key, String value) {
+  private static Properties withProperty(Properties options, String key, String value) {
     Properties copy = new Properties();
     copy.putAll(options);
     copy.put(key, value);
     return copy;
   }
 
-  private static String describe(Properties options, String topic)
+  private static String describeTopic(Properties options, String topic)
       throws IOException, InterruptedException {
     try (Admin admin = Admin.create(options)) {
       admin.describeTopics(List.of(topic)).allTopicNames().get();

@@ -56,7 +56,7 @@ class SecuredConsequences {
   @ParameterizedTest(name = "mTLS and SCRAM, Kafka {0}")
   @MethodSource("releases")
   void worksWithMtlsBetweenBrokersAndScramForClients(String release) throws Exception {
-    run(
+    assertOnlyValidClientsAreAccepted(
         LocalBundles.loadModel(CaseFiles.groupDirectory("rehearse").resolve("secured")),
         release,
         Addressing.OWN_ADDRESSES,
@@ -66,7 +66,7 @@ class SecuredConsequences {
 
   @Test
   void worksAsSingleNodeOnFreePorts() throws Exception {
-    run(
+    assertOnlyValidClientsAreAccepted(
         LocalBundles.loadModel(CaseFiles.groupDirectory("rehearse").resolve("secured")),
         "4.3.1",
         Addressing.OWN_PORTS,
@@ -77,7 +77,7 @@ class SecuredConsequences {
   @ParameterizedTest(name = "PLAIN and mTLS, Kafka {0}")
   @MethodSource("releases")
   void worksWithPlainBetweenNodesAndMtlsForClients(String release) throws Exception {
-    run(
+    assertOnlyValidClientsAreAccepted(
         LocalBundles.loadModel(bundleWithSwappedAuthentication()),
         release,
         Addressing.OWN_ADDRESSES,
@@ -146,11 +146,11 @@ class SecuredConsequences {
     }
     texts.put("configmap.yaml", config);
     Path turned = Files.createDirectory(directory.resolve("bundle"));
-    CaseFiles.replace(turned, texts);
+    CaseFiles.replaceContents(turned, texts);
     return turned;
   }
 
-  private void run(
+  private void assertOnlyValidClientsAreAccepted(
       ManifestModel bundle,
       String release,
       Addressing addressing,
@@ -162,10 +162,10 @@ class SecuredConsequences {
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.jarsWithTests(release),
+        LocalBundles.kafkaJarsWithTestClasses(release),
         new LocalSettings(run, addressing, Optional.empty(), isSingleNode))) {
       LocalBundles.startAndAwaitReady(cluster);
-      Path client = cluster.clientProperties(cluster.clientListener());
+      Path client = cluster.writeClientProperties(cluster.preferredClientListener());
       assertEquals(
           Integer.toString(RECORDS),
           runClient(cluster, "round-trip", client.toString(), "orders", "" + RECORDS));
@@ -193,8 +193,8 @@ class SecuredConsequences {
     for (String secret : secrets) {
       left.forEach((file, text) -> assertFalse(text.contains(secret), file::toString));
     }
-    assertEquals(List.of(), files(run, "secrets"));
-    assertEquals(List.of(), files(run, "clients"));
+    assertEquals(List.of(), filesInDirectoriesNamed(run, "secrets"));
+    assertEquals(List.of(), filesInDirectoriesNamed(run, "clients"));
   }
 
   private static String runClient(LocalCluster cluster, String... arguments) throws Exception {
@@ -247,7 +247,7 @@ class SecuredConsequences {
     return secrets.stream().distinct().toList();
   }
 
-  private static List<Path> files(Path run, String parent) throws IOException {
+  private static List<Path> filesInDirectoriesNamed(Path run, String parent) throws IOException {
     return readFiles(run).keySet().stream()
         .filter(file -> file.getParent().getFileName().toString().equals(parent))
         .toList();

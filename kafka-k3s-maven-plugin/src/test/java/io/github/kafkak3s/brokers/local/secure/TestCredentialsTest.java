@@ -44,12 +44,12 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class TestCredentialsTest {
-  private static final Set<String> NAMES =
+  private static final Set<String> HOST_NAMES =
       Set.of("events-0.events-peers.streaming.svc.cluster.local", "localhost");
   private static final Set<String> ADDRESSES = Set.of("127.1.2.10", "127.0.0.1");
-  private static final Pattern REFERENCE =
+  private static final Pattern SECRET_REFERENCE =
       Pattern.compile("\\$\\{testcredentials:([^:}]+):([^}]+)}");
-  private static final String KEY_OPTIONS = """
+  private static final String KEY_STORE_PROPERTIES = """
           ssl.keystore.type=PEM
           ssl.keystore.key=${dir:/etc/kafka-tls:tls.key}
           ssl.keystore.certificate.chain=${dir:/etc/kafka-tls:tls.crt}
@@ -64,7 +64,7 @@ class TestCredentialsTest {
    * Returns the secured test bundle with text replacements applied. The arguments alternate between
    * old and new text, and each old text must occur in the bundle.
    */
-  private static ManifestModel bundle(String... changes) throws IOException {
+  private static ManifestModel securedBundleWith(String... changes) throws IOException {
     Map<String, String> texts =
         new TreeMap<>(CaseFiles.readFiles(CaseFiles.groupDirectory("rehearse").resolve("secured")));
     for (int i = 0; i < changes.length; i += 2) {
@@ -88,7 +88,7 @@ class TestCredentialsTest {
    * Returns a bundle with one pod that is configured through environment variables. Additional
    * variables are given as {@code name: value}.
    */
-  private static ManifestModel ofImage(String image, String prefix, String... variables) {
+  private static ManifestModel bundleWithImage(String image, String prefix, String... variables) {
     StringBuilder text = new StringBuilder("""
         apiVersion: apps/v1
         kind: StatefulSet
@@ -131,25 +131,25 @@ class TestCredentialsTest {
     return TestCredentials.of(bundle, bundle.nodes(), directory.resolve("clients"));
   }
 
-  private Map<String, String> write(TestCredentials credentials, ManifestModel bundle)
+  private Map<String, String> writePodCredentials(TestCredentials credentials, ManifestModel bundle)
       throws LocalException {
-    return credentials.write(bundle.nodes().get(0), NAMES, ADDRESSES, directory.resolve("secrets"));
+    return credentials.writePodCredentials(bundle.nodes().get(0), HOST_NAMES, ADDRESSES, directory.resolve("secrets"));
   }
 
   /** Resolves secret file references in the same way as Kafka's config provider. */
   private static Map<String, String> resolveReferences(Map<String, String> options) {
     Map<String, String> resolved = new LinkedHashMap<>();
     options.forEach((option, value) -> {
-      Matcher matcher = REFERENCE.matcher(value);
+      Matcher matcher = SECRET_REFERENCE.matcher(value);
       resolved.put(
           option,
           matcher.replaceAll(found ->
-              Matcher.quoteReplacement(text(Path.of(found.group(1)).resolve(found.group(2))))));
+              Matcher.quoteReplacement(readText(Path.of(found.group(1)).resolve(found.group(2))))));
     });
     return resolved;
   }
 
-  private static String text(Path file) {
+  private static String readText(Path file) {
     try {
       return Files.readString(file);
     } catch (IOException e) {
@@ -161,7 +161,7 @@ class TestCredentialsTest {
   private static DefaultSslEngineFactory loadStores(
       ManifestModel bundle, Map<String, String> options) {
     Map<String, Object> all = new HashMap<>();
-    for (Map<String, String> each : List.of(withDefaults(bundle), resolveReferences(options))) {
+    for (Map<String, String> each : List.of(effectiveConfigOf(bundle), resolveReferences(options))) {
       each.forEach((option, value) -> {
         if (option.startsWith("ssl.")) {
           boolean isSecret = option.contains("password")
@@ -179,13 +179,13 @@ class TestCredentialsTest {
     return factory;
   }
 
-  private static Map<String, String> withDefaults(ManifestModel bundle) {
+  private static Map<String, String> effectiveConfigOf(ManifestModel bundle) {
     Map<String, String> effective = new LinkedHashMap<>();
     bundle
         .nodes()
         .get(0)
-        .effective()
-        .all()
+        .effectiveConfig()
+        .allProperties()
         .forEach(fact -> fact.value().ifPresent(value -> effective.put(fact.name(), value)));
     return effective;
   }
@@ -201,10 +201,10 @@ class TestCredentialsTest {
     certificate(stores.keystore()).verify(trusted.getCertificate(alias).getPublicKey());
   }
 
-  private String subject(String... changes) throws Exception {
-    ManifestModel bundle = bundle(changes);
+  private String certificateSubjectWith(String... changes) throws Exception {
+    ManifestModel bundle = securedBundleWith(changes);
     try (TestCredentials credentials = credentials(bundle)) {
-      return certificate(loadStores(bundle, write(credentials, bundle)).keystore())
+      return certificate(loadStores(bundle, writePodCredentials(credentials, bundle)).keystore())
           .getSubjectX500Principal()
           .getName();
     }
@@ -212,10 +212,10 @@ class TestCredentialsTest {
 
   @Test
   void overridesSecuritySettingsOfSecuredBundle() throws Exception {
-    ManifestModel bundle = bundle();
+    ManifestModel bundle = securedBundleWith();
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> lines = new LinkedHashMap<>();
-      write(credentials, bundle)
+      writePodCredentials(credentials, bundle)
           .forEach((option, value) ->
               lines.put(option, value.replace(directory.resolve("secrets").toString(), "DIR")));
       Map<String, String> expected = new LinkedHashMap<>();
@@ -238,9 +238,9 @@ class TestCredentialsTest {
 
   @Test
   void certificateHasBundleSubjectAndPodSans() throws Exception {
-    ManifestModel bundle = bundle();
+    ManifestModel bundle = securedBundleWith();
     try (TestCredentials credentials = credentials(bundle)) {
-      DefaultSslEngineFactory stores = loadStores(bundle, write(credentials, bundle));
+      DefaultSslEngineFactory stores = loadStores(bundle, writePodCredentials(credentials, bundle));
       assertTrustStoreVerifiesKey(stores);
       X509Certificate certificate = certificate(stores.keystore());
       assertEquals(
@@ -249,7 +249,7 @@ class TestCredentialsTest {
       for (List<?> name : certificate.getSubjectAlternativeNames()) {
         names.add(name.get(1).toString());
       }
-      Set<String> expected = new TreeSet<>(NAMES);
+      Set<String> expected = new TreeSet<>(HOST_NAMES);
       expected.addAll(ADDRESSES);
       assertEquals(expected, names);
     }
@@ -259,32 +259,32 @@ class TestCredentialsTest {
   void takesSubjectFromCertificateResource() throws Exception {
     assertEquals(
         "CN=kafka-broker,OU=Messaging,O=Example,C=DE",
-        subject(
+        certificateSubjectWith(
             "    organizations:\n    - Example\n",
             "    countries: [DE]\n    organizations:\n    - Example\n"
                 + "    organizationalUnits: [Messaging]\n"));
-    assertEquals("CN=a\\, b,O=Example", subject("commonName: kafka-broker", "commonName: a, b"));
+    assertEquals("CN=a\\, b,O=Example", certificateSubjectWith("commonName: kafka-broker", "commonName: a, b"));
     assertEquals(
-        "CN=events,OU=x", subject("commonName: kafka-broker", "literalSubject: CN=events,OU=x"));
+        "CN=events,OU=x", certificateSubjectWith("commonName: kafka-broker", "literalSubject: CN=events,OU=x"));
     assertEquals(
         "",
-        subject("  commonName: kafka-broker\n  subject:\n    organizations:\n    - Example\n", ""));
+        certificateSubjectWith("  commonName: kafka-broker\n  subject:\n    organizations:\n    - Example\n", ""));
   }
 
   @Test
   void derivesSubjectFromSuperUserWithoutCertificateResource() throws Exception {
     String elsewhere = "secretName: events-tls\n  commonName";
-    assertEquals("CN=kafka-broker", subject(elsewhere, "secretName: other-tls\n  commonName"));
+    assertEquals("CN=kafka-broker", certificateSubjectWith(elsewhere, "secretName: other-tls\n  commonName"));
     assertEquals(
         "CN=rehearsal,OU=kafka-broker",
-        subject(
+        certificateSubjectWith(
             elsewhere,
             "secretName: other-tls\n  commonName",
             "RULE:^CN=([^,]+).*$/$1/,DEFAULT",
             "RULE:^CN=[^,]+,OU=(.*)$/$1/"));
     assertEquals(
         "CN=events,O=Example",
-        subject(
+        certificateSubjectWith(
             elsewhere,
             "secretName: other-tls\n  commonName",
             "RULE:^CN=([^,]+).*$/$1/,DEFAULT",
@@ -297,7 +297,7 @@ class TestCredentialsTest {
   void kafkaLoadsStoresInEveryFormat() throws Exception {
     List<String> forms = List.of(
         // Inline PEM with an encrypted key.
-        KEY_OPTIONS.strip() + "\n    ssl.key.password=${dir:/etc/kafka-tls:password}\n",
+        KEY_STORE_PROPERTIES.strip() + "\n    ssl.key.password=${dir:/etc/kafka-tls:password}\n",
         "ssl.keystore.type=PEM\n    ssl.keystore.location=/etc/kafka-tls/tls.pem\n"
             + "    ssl.truststore.type=PEM\n    ssl.truststore.location=/etc/kafka-tls/ca.crt\n",
         "ssl.keystore.type=PEM\n    ssl.keystore.location=/etc/kafka-tls/tls.pem\n"
@@ -312,10 +312,10 @@ class TestCredentialsTest {
             + "    ssl.truststore.type=JKS\n    ssl.truststore.location=/etc/kafka-tls/t.jks\n");
     int number = 0;
     for (String form : forms) {
-      ManifestModel bundle = bundle(KEY_OPTIONS, "    " + form);
+      ManifestModel bundle = securedBundleWith(KEY_STORE_PROPERTIES, "    " + form);
       try (TestCredentials credentials = credentials(bundle)) {
-        Map<String, String> options = credentials.write(
-            bundle.nodes().get(0), NAMES, ADDRESSES, directory.resolve("secrets-" + number++));
+        Map<String, String> options = credentials.writePodCredentials(
+            bundle.nodes().get(0), HOST_NAMES, ADDRESSES, directory.resolve("secrets-" + number++));
         assertTrustStoreVerifiesKey(loadStores(bundle, options));
         assertFalse(options.toString().contains("changeit"), form);
         assertFalse(credentials.localChanges().toString().contains("changeit"), form);
@@ -325,12 +325,12 @@ class TestCredentialsTest {
 
   @Test
   void addsTrustStoreToEveryTlsListener() throws Exception {
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         "    ssl.truststore.type=PEM\n"
             + "    ssl.truststore.certificates=${dir:/etc/kafka-tls:ca.crt}\n",
         "");
     try (TestCredentials credentials = credentials(bundle)) {
-      Map<String, String> options = write(credentials, bundle);
+      Map<String, String> options = writePodCredentials(credentials, bundle);
       for (String listener : List.of("broker", "client", "controller")) {
         String prefix = "listener.name." + listener + ".ssl.truststore.";
         assertEquals("PEM", options.get(prefix + "type"));
@@ -341,7 +341,7 @@ class TestCredentialsTest {
 
   @Test
   void replacesStoresFromConfluentImageVariables() throws Exception {
-    ManifestModel bundle = ofImage(
+    ManifestModel bundle = bundleWithImage(
         "confluentinc/cp-kafka:8.1.0",
         "KAFKA_",
         "KAFKA_SSL_KEYSTORE_FILENAME: kafka.jks",
@@ -352,7 +352,7 @@ class TestCredentialsTest {
         "KAFKA_LISTENER_NAME_CLIENT_PLAIN_SASL_JAAS_CONFIG: SECRET",
         "KAFKA_CONFLUENT_LICENSE: SECRET");
     try (TestCredentials credentials = credentials(bundle)) {
-      Map<String, String> options = write(credentials, bundle);
+      Map<String, String> options = writePodCredentials(credentials, bundle);
       assertTrustStoreVerifiesKey(loadStores(bundle, options));
       assertEquals("", options.get("confluent.license"));
       assertTrue(
@@ -370,9 +370,9 @@ class TestCredentialsTest {
 
   @Test
   void createsStoresForBitnamiImage() throws Exception {
-    ManifestModel bundle = ofImage("bitnami/kafka:4.0.0", "KAFKA_CFG_", "KAFKA_TLS_TYPE: PEM");
+    ManifestModel bundle = bundleWithImage("bitnami/kafka:4.0.0", "KAFKA_CFG_", "KAFKA_TLS_TYPE: PEM");
     try (TestCredentials credentials = credentials(bundle)) {
-      Map<String, String> options = write(credentials, bundle);
+      Map<String, String> options = writePodCredentials(credentials, bundle);
       for (String listener : List.of("client", "controller")) {
         String prefix = "listener.name." + listener + ".";
         Map<String, String> own = new LinkedHashMap<>();
@@ -385,16 +385,16 @@ class TestCredentialsTest {
 
   @Test
   void usesRsaKeysForRsaCipherSuites() throws Exception {
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         "ssl.keystore.type=PEM",
         "ssl.cipher.suites=TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384\n    ssl.keystore.type=PEM");
     assertEquals("RSA", keyAlgorithm(bundle));
-    assertEquals("EC", keyAlgorithm(bundle()));
+    assertEquals("EC", keyAlgorithm(securedBundleWith()));
   }
 
   private String keyAlgorithm(ManifestModel bundle) throws Exception {
     try (TestCredentials credentials = credentials(bundle)) {
-      return loadStores(bundle, write(credentials, bundle))
+      return loadStores(bundle, writePodCredentials(credentials, bundle))
           .truststore()
           .getCertificate("kafka0")
           .getPublicKey()
@@ -404,7 +404,7 @@ class TestCredentialsTest {
 
   @Test
   void neverReportsSecretsAndDeletesThemOnClose() throws Exception {
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         "CONTROLLER:SSL",
         "CONTROLLER:SASL_SSL",
         "sasl.enabled.mechanisms=SCRAM-SHA-512",
@@ -416,11 +416,11 @@ class TestCredentialsTest {
     String said;
     List<String> secrets = new ArrayList<>();
     try (TestCredentials credentials = credentials(bundle)) {
-      Map<String, String> options = write(credentials, bundle);
+      Map<String, String> options = writePodCredentials(credentials, bundle);
       KafkaNode node = bundle.nodes().get(0);
-      List<String> words = credentials.formatArguments(node, node.format().arguments());
-      credentials.clientProperties("CLIENT", "localhost:9092");
-      credentials.refusedClients("CLIENT", "localhost:9092");
+      List<String> words = credentials.withTestScramUsers(node, node.formatCommand().displayArguments());
+      credentials.writeClientProperties("CLIENT", "localhost:9092");
+      credentials.writeRefusedClientConfigs("CLIENT", "localhost:9092");
       assertEquals(
           "org.apache.kafka.common.security.plain.PlainLoginModule required"
               + " username=\"quorum\" password=\"PASSWORD\""
@@ -432,28 +432,28 @@ class TestCredentialsTest {
           + words.toString()
           + credentials.localChanges()
           + credentials.describeUnsupportedMechanisms();
-      for (Path file : files()) {
+      for (Path file : listFiles()) {
         if (file.endsWith("format.args")) {
-          Matcher matcher = Pattern.compile("password=([^]]+)").matcher(text(file));
+          Matcher matcher = Pattern.compile("password=([^]]+)").matcher(readText(file));
           while (matcher.find()) {
             secrets.add(matcher.group(1));
           }
         } else if (file.getFileName().toString().startsWith("password")) {
-          secrets.add(text(file));
-        } else if (text(file).contains("PRIVATE KEY")) {
-          text(file).lines().skip(1).findFirst().ifPresent(secrets::add);
+          secrets.add(readText(file));
+        } else if (readText(file).contains("PRIVATE KEY")) {
+          readText(file).lines().skip(1).findFirst().ifPresent(secrets::add);
         }
       }
     }
     assertTrue(secrets.size() >= 8, secrets::toString);
     secrets.addAll(List.of("hunter2", "hunter3"));
     secrets.forEach(secret -> assertFalse(said.contains(secret), said));
-    assertEquals(List.of(), files());
+    assertEquals(List.of(), listFiles());
     assertFalse(Files.exists(directory.resolve("secrets")));
     assertFalse(Files.exists(directory.resolve("clients")));
   }
 
-  private List<Path> files() throws IOException {
+  private List<Path> listFiles() throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       return files.filter(Files::isRegularFile).sorted().toList();
     }
@@ -462,13 +462,13 @@ class TestCredentialsTest {
   @Test
   @DisabledOnOs(OS.WINDOWS)
   void secretFilesAreOwnerOnly() throws Exception {
-    ManifestModel bundle = bundle();
+    ManifestModel bundle = securedBundleWith();
     try (TestCredentials credentials = credentials(bundle)) {
-      write(credentials, bundle);
-      credentials.clientProperties("CLIENT", "localhost:9092");
-      credentials.formatArguments(bundle.nodes().get(0), List.of());
-      assertTrue(files().size() >= 5, files().toString());
-      for (Path file : files()) {
+      writePodCredentials(credentials, bundle);
+      credentials.writeClientProperties("CLIENT", "localhost:9092");
+      credentials.withTestScramUsers(bundle.nodes().get(0), List.of());
+      assertTrue(listFiles().size() >= 5, listFiles().toString());
+      for (Path file : listFiles()) {
         assertEquals(
             "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
         assertEquals(
@@ -480,10 +480,10 @@ class TestCredentialsTest {
 
   @Test
   void formatAddsBundleUsersAndTestClients() throws Exception {
-    ManifestModel bundle = bundle();
+    ManifestModel bundle = securedBundleWith();
     try (TestCredentials credentials = credentials(bundle)) {
       KafkaNode node = bundle.nodes().get(0);
-      List<String> words = credentials.formatArguments(node, node.format().arguments());
+      List<String> words = credentials.withTestScramUsers(node, node.formatCommand().displayArguments());
       Path file = directory.resolve("clients").resolve("format.args").toAbsolutePath();
       assertEquals(
           List.of(
@@ -497,12 +497,12 @@ class TestCredentialsTest {
       List<String> users = new ArrayList<>();
       Matcher matcher = Pattern.compile(
               "--add-scram\nSCRAM-SHA-512=\\[name=([^,]+),password=.{32}]")
-          .matcher(text(file));
+          .matcher(readText(file));
       while (matcher.find()) {
         users.add(matcher.group(1));
       }
       assertEquals(
-          List.of("admin", "orders", TestCredentials.CLIENT, TestCredentials.UNAUTHORIZED), users);
+          List.of("admin", "orders", TestCredentials.SUPER_USER_CLIENT, TestCredentials.UNAUTHORIZED_CLIENT), users);
       assertEquals(
           List.of(new LocalChange(
               List.of("events-0"),
@@ -518,15 +518,15 @@ class TestCredentialsTest {
   void omitsBrokerScramUserThatBundleNeverCreates() throws Exception {
     String broker = "listener.name.broker.scram-sha-512.sasl.jaas.config=org.apache.kafka.common"
         + ".security.scram.ScramLoginModule required username=\"inter\" password=\"x\";\n    ";
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         "BROKER:SSL",
         "BROKER:SASL_SSL",
         "sasl.enabled.mechanisms=",
         broker
             + "sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512\n    sasl.enabled.mechanisms=");
     try (TestCredentials credentials = credentials(bundle)) {
-      credentials.formatArguments(bundle.nodes().get(0), List.of());
-      String words = text(directory.resolve("clients").resolve("format.args"));
+      credentials.withTestScramUsers(bundle.nodes().get(0), List.of());
+      String words = readText(directory.resolve("clients").resolve("format.args"));
       assertTrue(words.contains("name=orders"));
       assertFalse(words.contains("name=inter"));
     }
@@ -540,10 +540,10 @@ class TestCredentialsTest {
 
   @Test
   void clientConfigMatchesListenerSecurity() throws Exception {
-    ManifestModel bundle = bundle();
+    ManifestModel bundle = securedBundleWith();
     try (TestCredentials credentials = credentials(bundle)) {
-      write(credentials, bundle);
-      Properties good = properties(credentials.clientProperties("client", "a:9092,b:9092"));
+      writePodCredentials(credentials, bundle);
+      Properties good = properties(credentials.writeClientProperties("client", "a:9092,b:9092"));
       assertEquals("a:9092,b:9092", good.get("bootstrap.servers"));
       assertEquals("SASL_SSL", good.get("security.protocol"));
       assertEquals("SCRAM-SHA-512", good.get("sasl.mechanism"));
@@ -565,7 +565,7 @@ class TestCredentialsTest {
 
   private static Map<String, String> expectedRejections(
       TestCredentials credentials, String listener) throws LocalException {
-    return credentials.refusedClients(listener, "a:9092").stream()
+    return credentials.writeRefusedClientConfigs(listener, "a:9092").stream()
         .collect(Collectors.toMap(RefusedClient::description, RefusedClient::exception));
   }
 
@@ -575,16 +575,16 @@ class TestCredentialsTest {
         List.of("    allow.everyone.if.no.acl.found=true\n    super.users=", "    super.users=")) {
       boolean isOpen = change.contains("allow");
       ManifestModel bundle = isOpen
-          ? bundle("    super.users=", change)
-          : bundle(
+          ? securedBundleWith("    super.users=", change)
+          : securedBundleWith(
               "    authorizer.class.name="
                   + "org.apache.kafka.metadata.authorizer.StandardAuthorizer\n",
               "");
       try (TestCredentials credentials = credentials(bundle)) {
         assertFalse(credentials
-            .write(
+            .writePodCredentials(
                 bundle.nodes().get(0),
-                NAMES,
+                HOST_NAMES,
                 ADDRESSES,
                 directory.resolve(isOpen ? "open" : "unauthorized"))
             .containsKey("super.users"));
@@ -597,12 +597,12 @@ class TestCredentialsTest {
 
   @Test
   void omitsListenerWithUnsupportedMechanism() throws Exception {
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         "sasl.enabled.mechanisms=SCRAM-SHA-512",
         "sasl.enabled.mechanisms=GSSAPI\n"
             + "    listener.name.client.gssapi.sasl.jaas.config=${dir:/etc/kafka-tls:jaas}");
     try (TestCredentials credentials = credentials(bundle)) {
-      Map<String, String> options = write(credentials, bundle);
+      Map<String, String> options = writePodCredentials(credentials, bundle);
       assertTrue(credentials.isOmitted("CLIENT"));
       assertFalse(credentials.isOmitted("BROKER"));
       assertEquals(
@@ -610,24 +610,24 @@ class TestCredentialsTest {
               + " left out"),
           credentials.describeUnsupportedMechanisms());
       assertEquals("", options.get("listener.name.client.gssapi.sasl.jaas.config"));
-      assertEquals(List.of(), credentials.formatArguments(bundle.nodes().get(0), List.of()));
-      assertEquals(List.of(), credentials.refusedClients("CLIENT", "a:9092"));
+      assertEquals(List.of(), credentials.withTestScramUsers(bundle.nodes().get(0), List.of()));
+      assertEquals(List.of(), credentials.writeRefusedClientConfigs("CLIENT", "a:9092"));
     }
   }
 
   @Test
   void usesUnsignedTokensForOauth() throws Exception {
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         "sasl.enabled.mechanisms=SCRAM-SHA-512",
         "sasl.enabled.mechanisms=OAUTHBEARER\n"
             + "    listener.name.client.oauthbearer.sasl.jaas.config=${dir:/etc/kafka-tls:jaas}");
     try (TestCredentials credentials = credentials(bundle)) {
-      Map<String, String> options = write(credentials, bundle);
+      Map<String, String> options = writePodCredentials(credentials, bundle);
       assertEquals(List.of(), credentials.describeUnsupportedMechanisms());
       String module =
           "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required";
       assertEquals(module + ";", options.get("listener.name.client.oauthbearer.sasl.jaas.config"));
-      Path client = credentials.clientProperties("CLIENT", "a:9092");
+      Path client = credentials.writeClientProperties("CLIENT", "a:9092");
       assertTrue(Files.readString(client)
           .contains(module + " unsecuredLoginStringClaim_sub=\"kafka-k3s-client\";"));
     }
@@ -635,10 +635,10 @@ class TestCredentialsTest {
 
   @Test
   void keepsOnlySupportedMechanisms() throws Exception {
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         "sasl.enabled.mechanisms=SCRAM-SHA-512", "sasl.enabled.mechanisms=GSSAPI,SCRAM-SHA-512");
     try (TestCredentials credentials = credentials(bundle)) {
-      Map<String, String> options = write(credentials, bundle);
+      Map<String, String> options = writePodCredentials(credentials, bundle);
       assertFalse(credentials.isOmitted("CLIENT"));
       assertEquals(
           List.of("listener CLIENT: there are no test credentials for GSSAPI"),
@@ -648,7 +648,7 @@ class TestCredentialsTest {
   }
 
   private static String errorMessageFor(String... changes) throws IOException {
-    ManifestModel bundle = bundle(changes);
+    ManifestModel bundle = securedBundleWith(changes);
     return assertThrows(
             LocalException.class,
             () -> TestCredentials.of(bundle, bundle.nodes(), Path.of("clients")))
@@ -679,33 +679,33 @@ class TestCredentialsTest {
 
   @Test
   void infersSuperUsersWhenValueIsUnknown() throws Exception {
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         "super.users=User:kafka-broker;User:admin", "super.users=${dir:/etc/kafka-tls:supers}");
     try (TestCredentials credentials = credentials(bundle)) {
       assertEquals(
-          "User:kafka-broker;User:kafka-k3s-client", write(credentials, bundle).get("super.users"));
+          "User:kafka-broker;User:kafka-k3s-client", writePodCredentials(credentials, bundle).get("super.users"));
     }
   }
 
   @Test
   void keepsReferencesToBundleFiles() throws Exception {
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         "num.partitions=3",
         "num.partitions=${dir:/etc/kafka-config:partitions}",
         "  events-0.properties: |",
         "  partitions: \"7\"\n  events-0.properties: |");
     try (TestCredentials credentials = credentials(bundle)) {
-      assertFalse(write(credentials, bundle).containsKey("num.partitions"));
+      assertFalse(writePodCredentials(credentials, bundle).containsKey("num.partitions"));
     }
   }
 
   @Test
   void rejectsReferenceToFileOutsideBundle() throws Exception {
     ManifestModel bundle =
-        bundle("num.partitions=3", "num.partitions=${dir:/etc/kafka-tls:partitions}");
+        securedBundleWith("num.partitions=3", "num.partitions=${dir:/etc/kafka-tls:partitions}");
     try (TestCredentials credentials = credentials(bundle)) {
       String message =
-          assertThrows(LocalException.class, () -> write(credentials, bundle)).getMessage();
+          assertThrows(LocalException.class, () -> writePodCredentials(credentials, bundle)).getMessage();
       assertEquals(
           "deploy/configmap.yaml:17:5: num.partitions of pod events-0 is"
               + " ${dir:/etc/kafka-tls:partitions}, which refers to a file that is not in the"
@@ -717,13 +717,13 @@ class TestCredentialsTest {
 
   @Test
   void removesThirdPartyConfigProvider() throws Exception {
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         "config.providers=dir",
         "config.providers=vault\n    config.providers.vault.class=org.example.VaultProvider",
         "${dir:/etc/kafka-tls:",
         "${vault:/secret/kafka:");
     try (TestCredentials credentials = credentials(bundle)) {
-      Map<String, String> options = write(credentials, bundle);
+      Map<String, String> options = writePodCredentials(credentials, bundle);
       assertEquals("testcredentials", options.get("config.providers"));
       assertTrustStoreVerifiesKey(loadStores(bundle, options));
     }
@@ -732,23 +732,23 @@ class TestCredentialsTest {
   @Test
   void plaintextClusterNeedsNoCredentials() throws Exception {
     String map = "listener.security.protocol.map=BROKER:SSL,CLIENT:SASL_SSL,CONTROLLER:SSL\n";
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         map,
         "listener.security.protocol.map=BROKER:PLAINTEXT,CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT\n",
-        KEY_OPTIONS,
+        KEY_STORE_PROPERTIES,
         "",
         "    config.providers=dir\n",
         "",
         "    authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\n",
         "");
     try (TestCredentials credentials = credentials(bundle)) {
-      assertEquals(Map.of(), write(credentials, bundle));
+      assertEquals(Map.of(), writePodCredentials(credentials, bundle));
       KafkaNode node = bundle.nodes().get(0);
-      assertEquals(List.of("-t", "x"), credentials.formatArguments(node, List.of("-t", "x")));
+      assertEquals(List.of("-t", "x"), credentials.withTestScramUsers(node, List.of("-t", "x")));
       assertEquals(List.of(), credentials.localChanges());
       assertFalse(credentials.isSecured("CLIENT"));
     }
-    assertEquals(List.of(), files());
+    assertEquals(List.of(), listFiles());
   }
 
   /**
@@ -757,11 +757,11 @@ class TestCredentialsTest {
    */
   @Test
   void doesNotMakeAnonymousSuperUserWhenNodesAreAnonymous() throws Exception {
-    ManifestModel bundle = bundle(
+    ManifestModel bundle = securedBundleWith(
         "listener.security.protocol.map=BROKER:SSL,CLIENT:SASL_SSL,CONTROLLER:SSL\n",
         "listener.security.protocol.map=BROKER:PLAINTEXT,CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT\n");
     try (TestCredentials credentials = credentials(bundle)) {
-      assertFalse(write(credentials, bundle).containsKey("super.users"));
+      assertFalse(writePodCredentials(credentials, bundle).containsKey("super.users"));
     }
   }
 }

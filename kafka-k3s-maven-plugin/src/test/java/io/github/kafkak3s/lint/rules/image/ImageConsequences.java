@@ -20,14 +20,14 @@ import java.util.Properties;
  */
 public class ImageConsequences {
   /** The wrapper's exit status and the server properties that it wrote. */
-  private record SetUp(BareNode.ProcessResult result, Properties options) {}
+  private record WrapperResult(BareNode.ProcessResult result, Properties options) {}
 
-  private static SetUp setUp(
+  private static WrapperResult runDockerWrapper(
       BareNodes nodes, List<String> mountedLines, Map<String, String> variables) throws Exception {
     BareNode node = nodes.createNode(0, nodes.combinedNodeConfig(0, 0));
-    Path stock = Files.createDirectories(nodes.root().resolve("stock"));
-    Path mount = Files.createDirectories(nodes.root().resolve("mount"));
-    Path made = Files.createDirectories(nodes.root().resolve("made"));
+    Path stock = Files.createDirectories(nodes.workingDirectory().resolve("stock"));
+    Path mount = Files.createDirectories(nodes.workingDirectory().resolve("mount"));
+    Path made = Files.createDirectories(nodes.workingDirectory().resolve("made"));
     String logging = nodes.isAtLeast("4.0") ? "log4j2.yaml" : "log4j.properties";
     String tools = nodes.isAtLeast("4.0") ? "tools-log4j2.yaml" : "tools-log4j.properties";
     for (String file : List.of("server.properties", logging, tools)) {
@@ -38,7 +38,7 @@ public class ImageConsequences {
     }
     Map<String, String> environment = new LinkedHashMap<>(variables);
     environment.put("CLUSTER_ID", BareNodes.CLUSTER_ID);
-    BareNode.ProcessResult ended = node.run(
+    BareNode.ProcessResult ended = node.runMainClass(
         "-Xmx96m",
         environment,
         List.of(
@@ -54,7 +54,7 @@ public class ImageConsequences {
     try (var reader = Files.newBufferedReader(made.resolve("server.properties"))) {
       options.load(reader);
     }
-    return new SetUp(ended, options);
+    return new WrapperResult(ended, options);
   }
 
   @Reproduces("KK4007")
@@ -62,7 +62,7 @@ public class ImageConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<String> file =
           nodes.combinedNodeConfig(0, 0).with("num.partitions", "12").lines();
-      SetUp setUp = setUp(nodes, file, Map.of("KAFKA_NUM_PARTITIONS", "3"));
+      WrapperResult setUp = runDockerWrapper(nodes, file, Map.of("KAFKA_NUM_PARTITIONS", "3"));
       assertEquals(0, setUp.result().exitCode(), setUp.result()::toString);
       assertEquals("3", setUp.options().getProperty("num.partitions"));
     }
@@ -73,8 +73,8 @@ public class ImageConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       String name = "KAFKA_LISTENER_NAME_CLIENT_SCRAM_SHA_512_SASL_JAAS_CONFIG";
       String right = "KAFKA_LISTENER_NAME_CLIENT_SCRAM___SHA___512_SASL_JAAS_CONFIG";
-      SetUp setUp =
-          setUp(nodes, nodes.combinedNodeConfig(0, 0).lines(), Map.of(name, "a", right, "b"));
+      WrapperResult setUp =
+          runDockerWrapper(nodes, nodes.combinedNodeConfig(0, 0).lines(), Map.of(name, "a", right, "b"));
       assertEquals(
           "a", setUp.options().getProperty("listener.name.client.scram.sha.512.sasl.jaas.config"));
       assertEquals(
@@ -85,7 +85,7 @@ public class ImageConsequences {
   @Reproduces("KK4011")
   void serviceVariablesReplaceDefaultConfig(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      SetUp alone = setUp(nodes, List.of(), Map.of("KAFKA_SERVICE_HOST", "10.43.7.9"));
+      WrapperResult alone = runDockerWrapper(nodes, List.of(), Map.of("KAFKA_SERVICE_HOST", "10.43.7.9"));
       assertEquals(Map.of("service.host", "10.43.7.9"), alone.options());
       assertTrue(alone.result().exitCode() != 0, alone.result()::toString);
     }
@@ -94,7 +94,7 @@ public class ImageConsequences {
   @Reproduces("KK4011")
   void serviceVariablesAreAddedToMountedFile(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      SetUp beside = setUp(
+      WrapperResult beside = runDockerWrapper(
           nodes, nodes.combinedNodeConfig(0, 0).lines(), Map.of("KAFKA_SERVICE_HOST", "10.43.7.9"));
       assertEquals(0, beside.result().exitCode(), beside.result()::toString);
       assertEquals("10.43.7.9", beside.options().getProperty("service.host"));

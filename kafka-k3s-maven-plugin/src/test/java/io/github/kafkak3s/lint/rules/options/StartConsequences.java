@@ -6,17 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.BareOptions;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.Reproduces;
 import java.nio.file.Files;
 import java.util.List;
 
 /** Reproduces format and startup failures of a single node caused by its config, disk or heap. */
 public class StartConsequences {
-  private static final String MAP = "listener.security.protocol.map";
+  private static final String PROTOCOL_MAP = "listener.security.protocol.map";
 
   /** Returns a minimal working config. Each test breaks one part of it. */
-  private static BareOptions validConfig(BareNodes nodes) {
+  private static PropertiesLines validConfig(BareNodes nodes) {
     return nodes
         .combinedNodeConfig(0, 0)
         .with("offsets.topic.replication.factor", "1")
@@ -24,7 +24,7 @@ public class StartConsequences {
         .with("transaction.state.log.min.isr", "1");
   }
 
-  private static void assertStartFails(BareNodes nodes, BareOptions options, String message)
+  private static void assertStartFails(BareNodes nodes, PropertiesLines options, String message)
       throws Exception {
     BareNode.ProcessResult ended = nodes.createNode(0, options).start().awaitExit();
     assertTrue(ended.failedWith(message), () -> "expected: " + message + "\n" + ended);
@@ -83,7 +83,7 @@ public class StartConsequences {
   }
 
   @Reproduces("KK3002")
-  void rolesHaveNoDefault(String release) throws Exception {
+  void startFailsWithoutProcessRoles(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
@@ -97,7 +97,7 @@ public class StartConsequences {
   @Reproduces({"KK3003", "KK4008"})
   void brokerIdIsAnAliasAndBothMustAgree(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions nameless = validConfig(nodes).without("node.id");
+      PropertiesLines nameless = validConfig(nodes).without("node.id");
       assertEquals(
           0,
           nodes
@@ -124,12 +124,12 @@ public class StartConsequences {
   @Reproduces("KK3005")
   void protocolMapDefaultAppliesOnlyWhenUnset(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions derived = validConfig(nodes).without(MAP);
+      PropertiesLines derived = validConfig(nodes).without(PROTOCOL_MAP);
       assertEquals(
           0, nodes.createNode(0, derived).tryFormat(BareNodes.CLUSTER_ID).exitCode());
       assertStartFails(
           nodes,
-          derived.with(MAP, "PLAINTEXT:PLAINTEXT"),
+          derived.with(PROTOCOL_MAP, "PLAINTEXT:PLAINTEXT"),
           "No security protocol defined for listener CONTROLLER");
       assertStartFails(
           nodes,
@@ -147,7 +147,7 @@ public class StartConsequences {
           nodes,
           validConfig(nodes).with("num.partitions", "many"),
           "Invalid value many for configuration num.partitions: Not a number of type INT");
-      BareOptions small = validConfig(nodes).with("log.segment.bytes", "1024");
+      PropertiesLines small = validConfig(nodes).with("log.segment.bytes", "1024");
       if (nodes.isAtLeast("4.0")) {
         assertStartFails(nodes, small, "Invalid value 1024 for configuration log.segment.bytes");
       } else {
@@ -164,7 +164,7 @@ public class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          new BareOptions(List.of("broker.id=0", "zookeeper.connect=zookeeper:2181")),
+          new PropertiesLines(List.of("broker.id=0", "zookeeper.connect=zookeeper:2181")),
           "Missing required configuration \"process.roles\"");
     }
   }
@@ -188,7 +188,7 @@ public class StartConsequences {
   }
 
   @Reproduces("KK3020")
-  void queueMustHoldTheLargestRequest(String release) throws Exception {
+  void requestQueueMustFitLargestRequest(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
@@ -213,7 +213,7 @@ public class StartConsequences {
   @Reproduces("KK3020")
   void inconsistentTieredStorageSettingsFailAtStartup(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions tiered = validConfig(nodes)
+      PropertiesLines tiered = validConfig(nodes)
           .withLineAppended("remote.log.storage.system.enable=true")
           .withLineAppended("remote.log.storage.manager.class.name=com.example.Segments");
       nodes.createNode(0, tiered).format();
@@ -231,12 +231,12 @@ public class StartConsequences {
   }
 
   @Reproduces("KK3020")
-  void listenerNeedsItsLoginModule(String release) throws Exception {
+  void saslListenerRequiresLoginModule(String release) throws Exception {
     String module = "org.apache.kafka.common.security.plain.PlainLoginModule required "
         + "username=\"kafka\" password=\"secret\" user_kafka=\"secret\"";
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions sasl = validConfig(nodes)
-          .with(MAP, "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
+      PropertiesLines sasl = validConfig(nodes)
+          .with(PROTOCOL_MAP, "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
           .with("inter.broker.listener.name", "PLAINTEXT")
           .with("sasl.enabled.mechanisms", "PLAIN")
           .with("sasl.mechanism.inter.broker.protocol", "PLAIN");
@@ -253,11 +253,11 @@ public class StartConsequences {
   }
 
   @Reproduces("KK4009")
-  void controllerNeedsItsListener(String release) throws Exception {
+  void controllerRequiresControllerListener(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          validConfig(nodes).with("listeners", nodes.listener("PLAINTEXT", 0)),
+          validConfig(nodes).with("listeners", nodes.formatListener("PLAINTEXT", 0)),
           "controller.listener.names must contain at least one value appearing in the 'listeners' "
               + "configuration when running the KRaft controller role");
     }
@@ -293,10 +293,10 @@ public class StartConsequences {
   }
 
   @Reproduces("KK6003")
-  void lostAndFoundStopsTheBroker(String release) throws Exception {
+  void lostAndFoundDirectoryStopsBroker(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node = nodes.createNode(0, validConfig(nodes)).format();
-      Files.createDirectory(node.disk().resolve("lost+found"));
+      Files.createDirectory(node.dataDirectory().resolve("lost+found"));
       BareNode.ProcessResult ended = node.start().awaitExit();
       assertTrue(ended.exitCode() != 0);
       assertTrue(
@@ -321,7 +321,7 @@ public class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          validConfig(nodes).with("controller.quorum.voters", BareNodes.voters(1, 2, 3)),
+          validConfig(nodes).with("controller.quorum.voters", BareNodes.formatVoters(1, 2, 3)),
           "If process.roles contains the 'controller' role, the node id 0 must be included in the "
               + "set of voters");
     }
@@ -343,7 +343,7 @@ public class StartConsequences {
         assertEquals(0, node.tryFormat(id).exitCode());
         node.startAndAwaitClientPort();
         assertEquals(id, nodes.startClient(0).clusterId());
-        node.kill().loseDisk();
+        node.kill().wipeDisk();
       }
     }
   }
@@ -361,17 +361,17 @@ public class StartConsequences {
   @Reproduces("KK2113")
   void formatFlagsMustMatchQuorumType(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions dynamic = validConfig(nodes)
+      PropertiesLines dynamic = validConfig(nodes)
           .without("controller.quorum.voters")
           .with("controller.quorum.bootstrap.servers", "kafka-0:9093");
       BareNode.ProcessResult noWord = nodes.createNode(0, dynamic).tryFormat(BareNodes.CLUSTER_ID);
       assertTrue(noWord.failedWith("--no-initial-controllers"), noWord::toString);
-      BareOptions both =
+      PropertiesLines both =
           validConfig(nodes).with("controller.quorum.bootstrap.servers", "kafka-0:9093");
       BareNode node = nodes.createNode(0, both);
       BareNode.ProcessResult word = node.tryFormat(BareNodes.CLUSTER_ID, "--standalone");
       assertTrue(word.failedWith("controller.quorum.voters"), word::toString);
-      assertFalse(Files.exists(node.disk().resolve("meta.properties")));
+      assertFalse(Files.exists(node.dataDirectory().resolve("meta.properties")));
       BareNode.ProcessResult nobody =
           node.tryFormat(BareNodes.CLUSTER_ID, "--no-initial-controllers");
       assertEquals(0, nobody.exitCode(), nobody::toString);
@@ -382,9 +382,9 @@ public class StartConsequences {
   void twoProcessesCannotShareDisk(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode first = nodes.createNode(0, validConfig(nodes)).format().startAndAwaitClientPort();
-      BareOptions twin = validConfig(nodes)
+      PropertiesLines twin = validConfig(nodes)
           .with(
-              "listeners", nodes.listener("PLAINTEXT", 1) + "," + nodes.listener("CONTROLLER", 1));
+              "listeners", nodes.formatListener("PLAINTEXT", 1) + "," + nodes.formatListener("CONTROLLER", 1));
       BareNode.ProcessResult ended = nodes.createNode(1, twin).start().awaitExit();
       // Check only for a failure, because it varies between runs which process fails. The broker
       // locks the directory only after the controller has written to its log.

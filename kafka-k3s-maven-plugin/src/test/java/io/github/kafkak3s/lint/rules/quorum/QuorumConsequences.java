@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.BareOptions;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.Reproduces;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** Reproduces failures caused by inconsistent voters, node IDs and formatted disks. */
 public class QuorumConsequences {
-  private static final String OTHER_CLUSTER = "MkU3OEVBNTcwNTJENDM2Qg";
+  private static final String OTHER_CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qg";
 
   private static void assertExitsWithoutServing(BareNode node) throws Exception {
     BareNode.ProcessResult ended = node.awaitExit();
@@ -46,7 +46,7 @@ public class QuorumConsequences {
     }
   }
 
-  private static BareOptions configWithNodeIdOne(BareNodes nodes, int number, String voters) {
+  private static PropertiesLines configWithNodeIdOne(BareNodes nodes, int number, String voters) {
     return BareNodes.withShortRegistrationTimeout(nodes
         .combinedNodeConfig(number)
         .with("node.id", "1")
@@ -89,7 +89,7 @@ public class QuorumConsequences {
       // Two outcomes are possible. Either a new controller exits because its log conflicts with the
       // old node's log, or the old node truncates its log.
       String fault = "Encountered fatal fault: Unexpected error in raft IO thread";
-      second.awaitEitherInLog(fault, "Replayed initial RegisterBrokerRecord for broker 0");
+      second.awaitEitherLogMessage(fault, "Replayed initial RegisterBrokerRecord for broker 0");
       if (second.log().contains(fault)) {
         second.awaitExit();
       } else {
@@ -128,7 +128,7 @@ public class QuorumConsequences {
   @Reproduces("KK2113")
   void dynamicQuorumWithoutInitialVoterElectsNoLeader(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions dynamic = BareNodes.withShortRegistrationTimeout(nodes.combinedNodeConfig(0, 0))
+      PropertiesLines dynamic = BareNodes.withShortRegistrationTimeout(nodes.combinedNodeConfig(0, 0))
           .without("controller.quorum.voters")
           .with("controller.quorum.bootstrap.servers", "kafka-0:" + BareNodes.CONTROLLER_PORT);
       BareNode node = nodes.createNode(0, dynamic);
@@ -188,7 +188,7 @@ public class QuorumConsequences {
       assertContains("TimeoutException", client.expectFailure("create-as", "others", "1", "1"));
       // Disable idempotence, because an idempotent producer would block while it waits for a
       // producer ID from the controller.
-      client.setConfigs("enable.idempotence=false");
+      client.setClientConfigs("enable.idempotence=false");
       assertEquals(5, client.produce("orders", 5));
       brokers.get(1 - leader).kill();
       assertContains("TimeoutException", client.expectFailure("produce", "orders", "1"));
@@ -223,7 +223,7 @@ public class QuorumConsequences {
       assertEquals(new LabClient.Quorum(0, Set.of(0), Set.of(1, 2)), quorum);
       alone.kill();
       LabClient others = nodes.startClient(1, 2);
-      others.setConfigs("default.api.timeout.ms=60000");
+      others.setClientConfigs("default.api.timeout.ms=60000");
       others.createTopic("orders", 1, 1);
       alone.start().awaitLog("Completed transition to Leader");
       others.createTopic("more", 1, 1);
@@ -255,7 +255,7 @@ public class QuorumConsequences {
   void nodeWithDifferentClusterIdIsRejected(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode stranger = nodes.createNode(0, nodes.controllerConfig(0, 0, 1));
-      assertEquals(0, stranger.tryFormat(OTHER_CLUSTER).exitCode());
+      assertEquals(0, stranger.tryFormat(OTHER_CLUSTER_ID).exitCode());
       BareNode other = nodes
           .createNode(1, BareNodes.withShortRegistrationTimeout(nodes.combinedNodeConfig(1, 0, 1)))
           .format()
@@ -296,7 +296,7 @@ public class QuorumConsequences {
       assertEquals(5, before.produce("orders", 5));
       all.forEach(BareNode::kill);
       for (BareNode emptied : all.subList(1, 3)) {
-        emptied.loseDisk().format().start();
+        emptied.wipeDisk().format().start();
       }
       all.get(1).awaitPort(BareNodes.CLIENT_PORT);
       // Restart the emptied nodes to force elections. Each election raises their leader epoch,

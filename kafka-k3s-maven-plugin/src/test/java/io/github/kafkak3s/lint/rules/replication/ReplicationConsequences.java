@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.BareOptions;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.Reproduces;
 import java.util.ArrayList;
@@ -49,8 +49,8 @@ public class ReplicationConsequences {
         .startAndAwaitClientPort();
   }
 
-  private static BareOptions withExtraLines(BareOptions options, String... lines) {
-    BareOptions all = options;
+  private static PropertiesLines withExtraLines(PropertiesLines options, String... lines) {
+    PropertiesLines all = options;
     for (String line : lines) {
       all = all.withLineAppended(line);
     }
@@ -85,7 +85,7 @@ public class ReplicationConsequences {
       int follower = findFollowerId(client, "orders");
       brokers.get(follower).kill();
       awaitIsr(client, "orders", Set.of(1 - follower));
-      client.setConfigs("retries=0", "enable.idempotence=false");
+      client.setClientConfigs("retries=0", "enable.idempotence=false");
       assertContains("NotEnoughReplicasException", client.expectFailure("produce", "orders", "1"));
     }
   }
@@ -96,7 +96,7 @@ public class ReplicationConsequences {
       startSingleNode(nodes, "default.replication.factor=1", "min.insync.replicas=2");
       LabClient client = nodes.startClient(0);
       assertEquals(1, client.createTopic("orders").replicationFactor());
-      assertEquals("2", client.topicOptions("orders").get("min.insync.replicas").value());
+      assertEquals("2", client.topicConfigs("orders").get("min.insync.replicas").value());
       assertEquals(5, client.produce("orders", 5));
     }
   }
@@ -116,7 +116,7 @@ public class ReplicationConsequences {
   }
 
   @Reproduces("KK3504")
-  void defaultMinIsrAcknowledgesSingleReplica(String release) throws Exception {
+  void defaultMinIsrAcknowledgesWritesWithOneReplica(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> brokers = startTwoBrokers(nodes, "default.replication.factor=2");
       LabClient client = nodes.startClient(0, 1);
@@ -170,7 +170,7 @@ public class ReplicationConsequences {
       assertEquals(2, client.describeTopic("used").replicationFactor());
       assertEquals(
           nodes.isAtLeast("4.1") ? "1" : "2",
-          client.topicOptions("used").get("min.insync.replicas").value());
+          client.topicConfigs("used").get("min.insync.replicas").value());
     }
   }
 
@@ -183,8 +183,8 @@ public class ReplicationConsequences {
           .configure(node.options().with("min.insync.replicas", "1"))
           .startAndAwaitClientPort();
       LabClient client = nodes.startClient(0);
-      LabClient.Option option = client.topicOptions("orders").get("min.insync.replicas");
-      assertEquals(new LabClient.Option("2", "DYNAMIC_DEFAULT_BROKER_CONFIG"), option);
+      LabClient.ConfigValue option = client.topicConfigs("orders").get("min.insync.replicas");
+      assertEquals(new LabClient.ConfigValue("2", "DYNAMIC_DEFAULT_BROKER_CONFIG"), option);
       assertContains(
           "min.insync.replicas",
           client.expectFailure("alter-broker", "0", "min.insync.replicas", "1"));
@@ -254,7 +254,7 @@ public class ReplicationConsequences {
           "num.partitions=3");
       LabClient client = nodes.startClient(0);
       assertEquals(3, client.createTopic("orders").partitions());
-      var topic = client.topicOptions("orders");
+      var topic = client.topicConfigs("orders");
       assertEquals("1", topic.get("min.insync.replicas").value());
       assertEquals("604800000", topic.get("retention.ms").value());
     }
@@ -271,7 +271,7 @@ public class ReplicationConsequences {
           Long.toString(Long.MAX_VALUE),
           nodes
               .startClient(0)
-              .brokerOptions(0)
+              .brokerConfigs(0)
               .get("log.message.timestamp.before.max.ms")
               .value());
     }
@@ -343,7 +343,7 @@ public class ReplicationConsequences {
   }
 
   @Reproduces("KK3510")
-  void brokerOfTheSmallRackHoldsEveryPartition(String release) throws Exception {
+  void onlyBrokerInRackHoldsEveryPartition(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<Set<Integer>> placed = createTopicAndGetPlacement(nodes, "a", "b", "b");
       assertEquals(12, placed.stream().filter(each -> each.contains(0)).count());
@@ -359,7 +359,7 @@ public class ReplicationConsequences {
       throws Exception {
     List<BareNode> all = new ArrayList<>();
     for (int id = 0; id < 3; id++) {
-      BareOptions options = nodes.combinedNodeConfig(id, 0, 1, 2);
+      PropertiesLines options = nodes.combinedNodeConfig(id, 0, 1, 2);
       all.add(nodes
           .createNode(id, racks[id].isEmpty() ? options : options.with("broker.rack", racks[id]))
           .format());

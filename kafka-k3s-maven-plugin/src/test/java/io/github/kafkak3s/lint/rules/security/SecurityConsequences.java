@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.BareOptions;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.Reproduces;
 import java.nio.file.Files;
@@ -18,10 +18,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Reproduces the effects of authorizer, SCRAM and TLS misconfigurations. */
 public class SecurityConsequences {
-  private static final String AUTHORIZER =
+  private static final String STANDARD_AUTHORIZER_CLASS =
       "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
-  private static final char[] SECRET = "secret".toCharArray();
+  private static final char[] KEY_STORE_PASSWORD = "secret".toCharArray();
 
   private static void assertContains(String text, String actual) {
     assertTrue(
@@ -29,8 +29,8 @@ public class SecurityConsequences {
         () -> "expected: " + text + "\n" + actual.substring(Math.max(0, actual.length() - 4_000)));
   }
 
-  private static BareOptions configWithAuthorizer(BareNodes nodes) {
-    return nodes.combinedNodeConfig(0, 0).with("authorizer.class.name", AUTHORIZER);
+  private static PropertiesLines configWithAuthorizer(BareNodes nodes) {
+    return nodes.combinedNodeConfig(0, 0).with("authorizer.class.name", STANDARD_AUTHORIZER_CLASS);
   }
 
   @Reproduces("KK8012")
@@ -49,7 +49,7 @@ public class SecurityConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode broker = null;
       for (int id = 0; id < 2; id++) {
-        BareOptions options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(1, 0))
+        PropertiesLines options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(1, 0))
             .with("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
             .with("inter.broker.listener.name", "PLAINTEXT")
             .with("sasl.enabled.mechanisms", "PLAIN")
@@ -60,7 +60,7 @@ public class SecurityConsequences {
         broker = nodes.createNode(id, options).format().startAndAwaitClientPort();
       }
       LabClient client = nodes.startClient(0, 1);
-      client.setConfigs(
+      client.setClientConfigs(
           "security.protocol=SASL_PLAINTEXT",
           "sasl.mechanism=PLAIN",
           "sasl.jaas.config=" + module + shop + ";");
@@ -78,7 +78,7 @@ public class SecurityConsequences {
           .startAndAwaitClientPort();
       LabClient client = nodes.startClient(0);
       client.createTopic("orders", 1, 1);
-      client.restrict("orders", "User:alice");
+      client.restrictTopicToPrincipal("orders", "User:alice");
       assertEquals(5, client.produce("orders", 5));
     }
   }
@@ -93,7 +93,7 @@ public class SecurityConsequences {
       LabClient client = nodes.startClient(0);
       client.createTopic("orders", 1, 1);
       assertEquals(5, client.produce("orders", 5));
-      client.restrict("orders", "User:alice");
+      client.restrictTopicToPrincipal("orders", "User:alice");
       assertContains("TopicAuthorizationException", client.expectFailure("produce", "orders", "1"));
     }
   }
@@ -116,7 +116,7 @@ public class SecurityConsequences {
     }
   }
 
-  private static BareOptions configWithControllerScram(BareNodes nodes, int id, String jaas) {
+  private static PropertiesLines configWithControllerScram(BareNodes nodes, int id, String jaas) {
     return nodes
         .combinedNodeConfig(id, 0, 1)
         .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT")
@@ -128,7 +128,7 @@ public class SecurityConsequences {
   @Reproduces("KK8017")
   void anyCertificateNamePassesWithoutHostnameVerification(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions checked = configWithControllerTls(nodes, createSelfSignedKeyStore(nodes.root()));
+      PropertiesLines checked = configWithControllerTls(nodes, createSelfSignedKeyStore(nodes.workingDirectory()));
       BareNode refused = nodes
           .createNode(0, BareNodes.withShortRegistrationTimeout(checked))
           .format()
@@ -145,11 +145,11 @@ public class SecurityConsequences {
   @Reproduces("KK5019")
   void nonPkcs8KeyIsRejected(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions options = nodes
+      PropertiesLines options = nodes
           .combinedNodeConfig(0, 0)
           .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL")
           .with("ssl.keystore.type", "PEM")
-          .with("ssl.keystore.location", writeSec1PemFile(nodes.root()).toString());
+          .with("ssl.keystore.location", writeSec1PemFile(nodes.workingDirectory()).toString());
       BareNode.ProcessResult ended =
           nodes.createNode(0, options).format().start().awaitExit();
       assertEquals(1, ended.exitCode());
@@ -162,8 +162,8 @@ public class SecurityConsequences {
    * certificate.
    */
   private static Path writeSec1PemFile(Path directory) throws Exception {
-    KeyStore store = KeyStore.getInstance(createSelfSignedKeyStore(directory).toFile(), SECRET);
-    byte[] whole = store.getKey("elsewhere", SECRET).getEncoded();
+    KeyStore store = KeyStore.getInstance(createSelfSignedKeyStore(directory).toFile(), KEY_STORE_PASSWORD);
+    byte[] whole = store.getKey("elsewhere", KEY_STORE_PASSWORD).getEncoded();
     // PKCS#8 is a sequence of a version, an algorithm and the SEC 1 key.
     int algorithm = derContentOffset(whole, 0) + 3;
     int older = derContentOffset(whole, derContentOffset(whole, algorithm) + whole[algorithm + 1]);
@@ -183,7 +183,7 @@ public class SecurityConsequences {
             label, Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content), label);
   }
 
-  private static BareOptions configWithControllerTls(BareNodes nodes, Path store) {
+  private static PropertiesLines configWithControllerTls(BareNodes nodes, Path store) {
     return nodes
         .combinedNodeConfig(0, 0)
         .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL")

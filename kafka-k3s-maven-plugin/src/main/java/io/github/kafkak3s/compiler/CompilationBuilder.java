@@ -1,0 +1,155 @@
+package io.github.kafkak3s.compiler;
+
+import io.github.kafkak3s.compiler.render.ImageList;
+import io.github.kafkak3s.compiler.spec.ImageSpec;
+import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.core.diagnostics.CompilerRules;
+import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
+import io.github.kafkak3s.core.diagnostics.Finding;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import io.github.kafkak3s.manifests.objects.ImageRef;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Combines the compiled clusters of one kafka.yaml. Deduplicates their findings and records the
+ * resources that would conflict on the same Kubernetes cluster.
+ */
+final class CompilationBuilder {
+  private final List<KafkaFile> clusters;
+  private final EnvironmentAdvice advice;
+  private final List<Bundle> bundles = new ArrayList<>();
+  private final Map<String, KafkaFile> sources = new LinkedHashMap<>();
+  private final SortedSet<String> images = new TreeSet<>();
+  private final Map<String, String> copies = new TreeMap<>();
+  private final List<String> notes = new ArrayList<>();
+  private final Map<Finding, List<String>> environmentsByFinding = new LinkedHashMap<>();
+  private final EnvironmentConflicts overlaps = new EnvironmentConflicts();
+  private final NamespaceConflicts namespaces = new NamespaceConflicts();
+
+  /**
+   * Creates an empty result.
+   *
+   * @param file the display name of kafka.yaml
+   * @param clusters all clusters that the file declares
+   */
+  CompilationBuilder(String file, List<KafkaFile> clusters) {
+    this.clusters = clusters;
+    this.advice = new EnvironmentAdvice(
+        file,
+        clusters.stream()
+            .map(KafkaFile::environment)
+            .filter(name -> !name.isEmpty())
+            .toList());
+  }
+
+  /** Adds the compiled output of the next cluster in kafka.yaml. */
+  void addCluster(RenderedCluster rendering, ExtraManifests.MatchedManifests extras) {
+    KafkaFile file = rendering.file();
+    for (Finding finding : rendering.findings().sorted()) {
+      environmentsByFinding
+          .computeIfAbsent(finding, any -> new ArrayList<>())
+          .add(file.environment());
+    }
+    if (rendering.cluster().isEmpty()) {
+      return;
+    }
+    String prefix = file.environment().isEmpty() ? "" : file.environment() + ": ";
+    for (String note : rendering.notes()) {
+      notes.add(prefix + note);
+    }
+    List<Object> trees = new ArrayList<>();
+    rendering.objects().forEach(object -> trees.add(object.tree()));
+    trees.addAll(extras.trees());
+    images.addAll(ImageList.collectFrom(trees));
+    if (clusters.size() > 1) {
+      overlaps.addBundleObjects(file.directory(), trees);
+    }
+    Map<String, String> texts = new TreeMap<>(rendering.texts());
+    texts.putAll(extras.texts());
+    extras.names().forEach((copy, name) -> copies.put(file.directory() + "/" + copy, name));
+    Bundle bundle = Bundle.of(file.directory(), texts);
+    bundles.add(bundle);
+    sources.put(file.directory(), file);
+    namespaces.addBundle(file, bundle);
+  }
+
+  /**
+   * Combines the added clusters into one compilation.
+   *
+   * @param text the content of kafka.yaml
+   * @param findings receives the findings of each cluster and conflicts between clusters
+   */
+  Compilation toCompilation(String text, Findings findings) {
+    rejectSharedDigests(findings);
+    environmentsByFinding.forEach(
+        (finding, some) -> findings.add(withEnvironmentNames(some, finding)));
+    notes.addAll(namespaces.notes());
+    return new Compilation(
+        text,
+        bundles,
+        sources,
+        advice.environments(),
+        String.join("\n", images) + "\n",
+        copies,
+        notes,
+        overlaps.messages());
+  }
+
+  /**
+   * Reports an error if environments pin different Kafka versions to the same image digest, because
+   * the digest would make them all run the same version.
+   */
+  private void rejectSharedDigests(Findings findings) {
+    Map<String, ImageRef> pinned = new HashMap<>();
+    for (String image : images) {
+      ImageRef reference = ImageRef.parse(image);
+      String digest = reference.digest().orElse("");
+      if (reference.kafkaImageFamily().hasKnownEntrypoint()
+          && reference.hasSameDigestButOtherVersion(pinned.merge(digest, reference, (first, any) -> first))) {
+        clusters.stream()
+            .flatMap(file -> file.spec().find(KafkaSpec.IMAGE).stream())
+            .flatMap(each -> each.value().find(ImageSpec.DIGEST).stream())
+            .filter(each -> each.value().equals(digest))
+            .findFirst()
+            .ifPresent(
+                each -> findings.add(
+                    CompilerRules.VERSION_MISMATCH,
+                    each.place(),
+                    "environments have Kafka %s and %s with the same digest, which decides what runs"
+                        .formatted(
+                            pinned.get(digest).tag().orElse(""), reference.tag().orElse("")),
+                    "write version and image.digest together in each environment, or remove the digest"));
+      }
+    }
+  }
+
+  /**
+   * Prefixes a finding's message with environment names, if the finding is in the part of
+   * kafka.yaml that all environments share but affects only some of them.
+   */
+  private Finding withEnvironmentNames(List<String> affectedEnvironments, Finding finding) {
+    boolean isNamed = advice.pointsToSharedLine(finding)
+        && affectedEnvironments.size() < advice.environments().size();
+    Finding named = isNamed
+        ? new Finding(
+            finding.rule(),
+            finding.severity(),
+            finding.place(),
+            "in environment %s: %s"
+                .formatted(
+                    EnvironmentAdvice.joinNames(affectedEnvironments, affectedEnvironments.size()),
+                    finding.message()),
+            finding.help())
+        : finding;
+    return advice.limitHelpToEnvironments(named, affectedEnvironments, affectedEnvironments.size());
+  }
+}

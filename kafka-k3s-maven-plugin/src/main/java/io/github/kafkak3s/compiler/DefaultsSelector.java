@@ -1,0 +1,143 @@
+package io.github.kafkak3s.compiler;
+
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Defaults;
+import io.github.kafkak3s.compiler.cluster.DefaultRetention;
+import io.github.kafkak3s.compiler.legacy.DowngradeChain;
+import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.core.diagnostics.Finding;
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Chooses the {@link Defaults} (the versions of the generated output) for each cluster. This class
+ * is thread-safe.
+ *
+ * <p>A new cluster gets the newest defaults. A cluster with a committed bundle keeps its defaults,
+ * so that a plugin upgrade alone does not change any file. The Kafka pods, the provisioner and the
+ * admission policy are each upgraded only when a change to kafka.yaml affects them anyway. To
+ * detect such a change, the cluster is first rendered with its existing defaults, and then rendered
+ * again with the newer defaults if needed.
+ */
+final class DefaultsSelector {
+  private final Optional<CommittedBundles> bundles;
+  private final Set<String> directories = new HashSet<>();
+  private final OptionCatalogues catalogues = new OptionCatalogues();
+
+  /**
+   * Creates an instance that looks up each cluster's defaults in the committed bundles.
+   *
+   * @param clusters all clusters that kafka.yaml declares
+   */
+  DefaultsSelector(Optional<CommittedBundles> bundles, List<KafkaFile> clusters) {
+    this.bundles = bundles;
+    for (KafkaFile cluster : clusters) {
+      directories.add(cluster.directory());
+    }
+  }
+
+  /**
+   * Renders a cluster with the defaults of its committed bundle, upgraded where possible, or with
+   * the defaults for a new bundle.
+   */
+  RenderedCluster render(KafkaFile file) {
+    if (bundles.isEmpty()) {
+      return RenderedCluster.render(file, defaultsForNewBundle(file), "", catalogues);
+    }
+    CommittedStatefulSets committed = CommittedStatefulSets.of(file, bundles.get(), directories);
+    Optional<Defaults> kept = committed.defaults();
+    RenderedCluster rendering = RenderedCluster.render(
+        file, kept.orElse(defaultsForNewBundle(file)), committed.acceptedRuleIds(), catalogues);
+    if (rendering.cluster().isEmpty()) {
+      return rendering;
+    }
+    if (kept.isEmpty()) {
+      rendering
+          .notes()
+          .addAll(DefaultRetention.derivedRetentionNotes(rendering.cluster().get()));
+      return rendering;
+    }
+    return upgradeDefaultsIfAffected(rendering, committed);
+  }
+
+  /**
+   * Returns the defaults for a cluster that has no committed bundle. A cluster with
+   * {@code bootstrap: false} already has records, so it must not get any default that could delete
+   * them.
+   */
+  private static Defaults defaultsForNewBundle(KafkaFile file) {
+    return file.spec().value(KafkaSpec.BOOTSTRAP) ? Defaults.NEWEST : Defaults.ofExistingCluster();
+  }
+
+  private RenderedCluster upgradeDefaultsIfAffected(RenderedCluster kept, CommittedStatefulSets committed) {
+    Defaults.Level level = defaults(kept).level();
+    RenderedCluster now = kept;
+    // Upgrade one defaults version at a time, because a user's patch may only apply to the output
+    // of an older version.
+    while (defaults(now).level() != DowngradeChain.newestLevelReachableFrom(level)
+        && committed.allPodsRestartWith(now.texts())) {
+      Optional<RenderedCluster> next =
+          tryRenderWith(defaults(now).withNextLevel(), "newer defaults", now, committed);
+      if (next.isEmpty()) {
+        return now;
+      }
+      now = next.get();
+    }
+    Cluster cluster = now.cluster().orElseThrow();
+    if (cluster.needsProvisioner()
+        && defaults(now).provisioner() != Defaults.ProvisionerVersion.CURRENT
+        && !committed.hasSameProvisioner(now.texts())) {
+      now = tryRenderWith(
+              defaults(now).withCurrentProvisioner(), "the current provisioner", now, committed)
+          .orElse(now);
+    }
+    if (cluster.hasAdmissionPolicy()
+        && defaults(now).hasLegacyAdmissionPolicy()
+        && committed.areChangedBy(now.texts())) {
+      now = tryRenderWith(
+              defaults(now).withLegacyAdmissionPolicy(false), "the current admission policy", now, committed)
+          .orElse(now);
+    }
+    if (defaults(now).level() != level && committed.allPodsRestartWith(now.texts())) {
+      now.notes()
+          .add("every pod restarts with this change, so newer defaults are applied as well: "
+              + level.describeChangesUpTo(defaults(now).level()));
+    }
+    return now;
+  }
+
+  /**
+   * Renders a cluster again with other defaults. If that fails, returns empty and adds the reason
+   * to the notes of the existing rendering.
+   *
+   * @param description the name of the new defaults, for the note
+   */
+  private Optional<RenderedCluster> tryRenderWith(
+      Defaults defaults,
+      String description,
+      RenderedCluster currentRendering,
+      CommittedStatefulSets committed) {
+    RenderedCluster next =
+        RenderedCluster.render(currentRendering.file(), defaults, committed.acceptedRuleIds(), catalogues);
+    for (Finding error : next.findings().sorted()) {
+      if (error.severity() == Severity.ERROR) {
+        currentRendering
+            .notes()
+            .add("%s would come with this change, but kafka.yaml does not fit: line %s: %s"
+                .formatted(description, error.place().line(), error.message()));
+        return Optional.empty();
+      }
+    }
+    return Optional.of(next);
+  }
+
+  private static Defaults defaults(RenderedCluster rendering) {
+    return rendering.cluster().orElseThrow().defaults();
+  }
+}

@@ -1,0 +1,88 @@
+package io.github.kafkak3s.compiler;
+
+import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
+import io.github.kafkak3s.core.yaml.YamlTrees;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Finds environments that cannot share a Kubernetes cluster because they use the same object names
+ * or ports.
+ */
+final class EnvironmentConflicts {
+  private static final int MAX_LISTED_RESOURCES = 3;
+
+  /**
+   * Maps each resource, such as {@code node port 31092}, to the directories of the bundles that use
+   * it.
+   */
+  private final Map<String, List<String>> bundlesByResource = new LinkedHashMap<>();
+
+  void addBundleObjects(String directory, List<Object> trees) {
+    Set<String> own = new TreeSet<>();
+    for (Object tree : trees) {
+      Object kind = YamlTrees.valueAt(tree, "kind");
+      if (!"Namespace".equals(kind)) {
+        own.add(kind + " " + ExtraManifests.qualifiedName(tree));
+        if (YamlTrees.valueAt(tree, "spec") instanceof Map<?, ?> spec) {
+          addPorts(spec, own);
+        }
+      }
+    }
+    own.forEach(claim -> bundlesByResource.computeIfAbsent(claim, any -> new ArrayList<>()).add(directory));
+  }
+
+  /**
+   * Records the node ports and K3s ServiceLB ports of a Service. Each such port can be used only
+   * once per Kubernetes cluster, because every Kubernetes node listens on it.
+   */
+  private static void addPorts(Map<?, ?> spec, Set<String> resources) {
+    if (spec.get("ports") instanceof List<?> ports) {
+      boolean isOfNodes =
+          "LoadBalancer".equals(spec.get("type")) && spec.get("loadBalancerClass") == null;
+      for (Object each : ports) {
+        if (each instanceof Map<?, ?> port) {
+          if (port.get("nodePort") != null) {
+            resources.add("node port " + port.get("nodePort"));
+          }
+          if (isOfNodes) {
+            resources.add("load balancer port " + port.get("port"));
+          }
+        }
+      }
+    }
+  }
+
+  /** Returns a message for each group of conflicting environments, keyed by their directories. */
+  Map<List<String>, String> messages() {
+    Map<List<String>, List<String>> shared = new LinkedHashMap<>();
+    bundlesByResource.forEach((claim, directories) -> {
+      if (directories.size() > 1) {
+        shared.computeIfAbsent(directories, any -> new ArrayList<>()).add(claim);
+      }
+    });
+    Map<List<String>, String> lines = new LinkedHashMap<>();
+    shared.forEach((directories, same) -> lines.put(directories, describeConflict(directories, same)));
+    return lines;
+  }
+
+  private static String describeConflict(List<String> directories, List<String> sharedResources) {
+    String names = EnvironmentAdvice.joinNames(directories, directories.size());
+    boolean isWhole = sharedResources.stream().anyMatch(claim -> claim.startsWith("StatefulSet "));
+    return isWhole
+        ? names + " have the same namespace and name: on one Kubernetes cluster each replaces the"
+            + " other. Set another metadata.namespace in one of them, unless each has a Kubernetes"
+            + " cluster of its own"
+        : "%s both have %s: on one Kubernetes cluster only one of them can. Change it in one of them, unless each has a Kubernetes cluster of its own"
+            .formatted(
+                names,
+                String.join(
+                        ", ",
+                        sharedResources.subList(0, Math.min(sharedResources.size(), MAX_LISTED_RESOURCES)))
+                    + (sharedResources.size() > MAX_LISTED_RESOURCES ? ", …" : ""));
+  }
+}

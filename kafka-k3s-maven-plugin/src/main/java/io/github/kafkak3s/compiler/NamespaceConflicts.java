@@ -1,0 +1,43 @@
+package io.github.kafkak3s.compiler;
+
+import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Finds clusters of one file whose bundles contain the same Namespace with different labels. */
+final class NamespaceConflicts {
+  private final Map<String, NamespaceManifest> owners = new TreeMap<>();
+  private final List<String> notes = new ArrayList<>();
+
+  private record NamespaceManifest(String cluster, String directory, String text) {}
+
+  void addBundle(KafkaFile file, Bundle bundle) {
+    String namespace = file.metadata().effectiveNamespace();
+    String text = bundle.files().get(file.name() + "-namespace.yaml");
+    if (text == null) {
+      return;
+    }
+    NamespaceManifest owner = new NamespaceManifest(file.name(), bundle.directory(), text);
+    NamespaceManifest first = owners.putIfAbsent(namespace, owner);
+    // Skip Kafka clusters with the same name, because they can only be deployed to different
+    // Kubernetes clusters.
+    if (first != null
+        && !first.cluster().equals(owner.cluster())
+        && !first.text().equals(text)) {
+      notes.add(("%s and %s both contain the Namespace %s, with different labels: in the "
+              + "same Kubernetes cluster each sync reverts the other's; set namespace: "
+              + "{create: false} in one of them")
+          .formatted(first.directory(), owner.directory(), namespace));
+    }
+  }
+
+  /**
+   * Returns a message for each cluster whose Namespace manifest differs from the first cluster's.
+   */
+  List<String> notes() {
+    return notes;
+  }
+}

@@ -1,0 +1,41 @@
+package io.github.kafkak3s.compiler.cluster;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The quorum and replication factor of the running cluster, as recorded in its committed bundle.
+ *
+ * @param voters the value of {@code controller.quorum.voters} for each pod; empty if no bundle is
+ *     committed
+ * @param isDynamic whether controllers can join and leave the running quorum (KIP-853)
+ * @param images the images of the cluster's pods
+ * @param defaultReplicationFactor the committed default replication factor;
+ *     {@code Integer.MAX_VALUE} if unknown
+ * @param addsReplicasToExistingTopics whether the provisioner adds replicas to existing topics
+ * @param usesOnlyFormatPolicy whether the {@code bootstrap} and {@code reformat} fields alone decide
+ *     which controllers may format an empty disk, without an automatic check
+ * @param placement the committed brokers and the replication factors of declared topics
+ */
+public record CommittedQuorumState(
+    Map<String, String> voters,
+    boolean isDynamic,
+    Set<String> images,
+    int defaultReplicationFactor,
+    boolean addsReplicasToExistingTopics,
+    boolean usesOnlyFormatPolicy,
+    CommittedPlacement placement) {
+  /** The empty quorum, for a cluster that has no committed bundle. */
+  public static final CommittedQuorumState NONE = new CommittedQuorumState(
+      Map.of(), false, Set.of(), Integer.MAX_VALUE, false, false, CommittedPlacement.NONE);
+
+  public CommittedQuorumState {
+    voters = Map.copyOf(voters);
+    images = Set.copyOf(images);
+  }
+
+  /** Returns whether Kafka nodes were added to the running cluster. */
+  public boolean isScaledUp() {
+    return isDynamic || addsReplicasToExistingTopics;
+  }
+}

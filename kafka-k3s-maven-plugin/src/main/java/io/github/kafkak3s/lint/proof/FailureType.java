@@ -1,0 +1,25 @@
+package io.github.kafkak3s.lint.proof;
+
+import java.util.Locale;
+
+/** A type of failure that the fault-tolerance analysis counts. */
+public enum FailureType {
+  /** Simultaneous pod failures. */
+  POD,
+  /** Simultaneous failures of Kubernetes nodes, with all their pods. */
+  NODE,
+  /** Simultaneous failures of zones, with all their nodes. */
+  ZONE,
+  /**
+   * Pod failures that occur during a rolling update, while every workload restarts as many pods as
+   * its update strategy allows.
+   */
+  ROLL,
+  /** Pod failures during a node drain that evicts as many pods as the disruption budgets allow. */
+  DRAIN;
+
+  /** Returns the name used in reports. */
+  public String reportName() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,173 @@
+package io.github.kafkak3s.lint.proof;
+
+import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
+import io.github.kafkak3s.manifests.TopicCreateCommand;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A group of topics with the same replication factor and {@code min.insync.replicas}.
+ *
+ * @param name the description used in messages
+ * @param replicas the replication factor, at least 1
+ * @param minIsr the effective {@code min.insync.replicas}, between 1 and the replication factor
+ */
+public record TopicGroup(String name, int replicas, int minIsr) {
+  /** The description of topics that use the default settings. */
+  public static final String DEFAULT_TOPICS_NAME = "default topics";
+
+  private static final String REPLICATION_FACTOR_PROPERTY = "default.replication.factor";
+  private static final String MIN_ISR = "min.insync.replicas";
+  private static final String AUTO_CREATE = "auto.create.topics.enable";
+  private static final int MAX_REPLICAS = 10_000;
+
+  /** Caps {@code minIsr} at the replication factor, as Kafka does. */
+  public TopicGroup {
+    minIsr = Math.max(1, Math.min(minIsr, replicas));
+  }
+
+  /**
+   * Returns the default and internal topics, grouped by replication settings, or empty if their
+   * settings are unknown. If the Kafka nodes have different settings, every variant is included.
+   * The share group state topic is omitted, because only share consumers need it.
+   *
+   * <p>Explicitly created topics use the controller's default replication factor, and auto-created
+   * topics use the broker's. With Eligible Leader Replicas, the controllers'
+   * {@code min.insync.replicas} applies. Before Kafka 4.1, the partition leader's value applies.
+   *
+   * @param runningMinIsr the {@code min.insync.replicas} in effect on the running cluster, which
+   *     overrides the manifests
+   */
+  public static Optional<List<TopicGroup>> of(KafkaCluster cluster, Optional<Integer> runningMinIsr) {
+    return of(cluster, runningMinIsr, List.of(), true);
+  }
+
+  /**
+   * Returns the default and internal topics, plus the topics that the bundle creates with their own
+   * settings.
+   *
+   * @param topicCalls the commands that create topics in this cluster
+   * @param hasDefaults whether any topic uses the default replication factor
+   */
+  static Optional<List<TopicGroup>> of(
+      KafkaCluster cluster,
+      Optional<Integer> runningMinIsr,
+      List<TopicCreateCommand> topicCalls,
+      boolean hasDefaults) {
+    Optional<Integer> least = runningMinIsr.isPresent() ? runningMinIsr : declaredMinIsr(cluster);
+    Optional<List<TopicGroup>> topics =
+        least.isPresent() ? of(cluster, least.get(), hasDefaults) : Optional.empty();
+    if (topics.isPresent()) {
+      for (TopicCreateCommand call : topicCalls) {
+        long replicas = call.replicationFactor()
+            .orElse(call.minIsr().isPresent() ? (long) topics.get().get(0).replicas() : 0L);
+        // Skip topics with a replication factor above the broker count. Kafka rejects them, and
+        // rule KK3006 reports them.
+        if (replicas > 0 && replicas <= cluster.brokers().size()) {
+          long own = Math.min(call.minIsr().orElse((long) least.get()), replicas);
+          String name =
+              call.topic().map(topic -> "topic " + topic).orElse("topics created by a script");
+          addIfDistinct(new TopicGroup(name, (int) replicas, (int) own), topics.get());
+        }
+      }
+    }
+    return topics;
+  }
+
+  private static Optional<Integer> declaredMinIsr(KafkaCluster cluster) {
+    List<Long> least = new ArrayList<>();
+    for (KafkaNode node : nodesThatDetermineMinIsr(cluster)) {
+      Optional<Long> number = readReplicaCount(node.declaredConfig(), MIN_ISR);
+      if (number.isEmpty()) {
+        return Optional.empty();
+      }
+      least.add(number.get());
+    }
+    // The list is empty if the controllers are in another bundle. Otherwise use the highest
+    // min.insync.replicas, which is the worst case for writes and does not affect reads or
+    // durability.
+    return least.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Collections.max(least).intValue());
+  }
+
+  private static Optional<List<TopicGroup>> of(KafkaCluster cluster, int minIsr, boolean hasDefaults) {
+    List<TopicGroup> topics = new ArrayList<>();
+    for (KafkaNode node : cluster.nodes()) {
+      Optional<Long> factor = readReplicaCount(node.declaredConfig(), REPLICATION_FACTOR_PROPERTY);
+      if (factor.isEmpty()) {
+        return Optional.empty();
+      }
+      // A broker's default.replication.factor applies only to auto-created topics.
+      if (hasDefaults
+          && (node.isController() || node.declaredConfig().booleanValue(AUTO_CREATE).orElse(true))) {
+        addIfDistinct(new TopicGroup(DEFAULT_TOPICS_NAME, factor.get().intValue(), minIsr), topics);
+      }
+    }
+    for (KafkaNode broker : cluster.brokers()) {
+      KafkaNodeConfig options = broker.declaredConfig();
+      boolean isKnown = addInternalTopic(
+              topics, "__consumer_offsets", options, "offsets.topic", minIsr)
+          && addInternalTopic(topics, "__transaction_state", options, "transaction.state.log", 0);
+      if (!isKnown) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(topics);
+  }
+
+  private static List<KafkaNode> nodesThatDetermineMinIsr(KafkaCluster cluster) {
+    if (!cluster.oldestRelease().isAtLeast(Threshold.ELIGIBLE_LEADERS)) {
+      return cluster.brokers();
+    }
+    for (KafkaNode node : cluster.controllers()) {
+      if (node.formatCommand().mayDisableEligibleLeaders()) {
+        return cluster.nodes();
+      }
+    }
+    return cluster.controllers();
+  }
+
+  /**
+   * Adds an internal topic. Returns false if its settings are unknown.
+   *
+   * @param minIsr the {@code min.insync.replicas}, or 0 to read the topic's own config property
+   */
+  private static boolean addInternalTopic(
+      List<TopicGroup> topics, String name, KafkaNodeConfig options, String prefix, int minIsr) {
+    Optional<Long> factor = readReplicaCount(options, prefix + ".replication.factor");
+    Optional<Long> least =
+        minIsr > 0 ? Optional.of((long) minIsr) : readReplicaCount(options, prefix + ".min.isr");
+    boolean isKnown = factor.isPresent() && least.isPresent();
+    if (isKnown) {
+      addIfDistinct(new TopicGroup(name, factor.get().intValue(), least.get().intValue()), topics);
+    }
+    return isKnown;
+  }
+
+  /** Adds a group of topics unless the list already has a group with the same settings. */
+  private static void addIfDistinct(TopicGroup candidate, List<TopicGroup> topics) {
+    for (TopicGroup known : topics) {
+      if (known.replicas == candidate.replicas && known.minIsr == candidate.minIsr) {
+        return;
+      }
+    }
+    topics.add(candidate);
+  }
+
+  private static Optional<Long> readReplicaCount(KafkaNodeConfig options, String name) {
+    Optional<Long> number = options.longValue(name);
+    return number.isPresent() && number.get() >= 1 && number.get() <= MAX_REPLICAS
+        ? number
+        : Optional.empty();
+  }
+
+  AffectedComponent toAffectedComponent() {
+    return new AffectedComponent(name, replicas, minIsr);
+  }
+}

@@ -1,0 +1,229 @@
+package io.github.kafkak3s.manifests.nodes;
+
+import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.kafka.BrokerConfig;
+import io.github.kafkak3s.core.kafka.CommaList;
+import io.github.kafkak3s.core.kafka.KafkaOption;
+import io.github.kafkak3s.core.kafka.ListenerOption;
+import io.github.kafkak3s.core.kafka.OptionCatalogue;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The declared or effective configuration of one Kafka node. Immutable.
+ *
+ * <p>{@link KafkaNode#declaredConfig} is the intended configuration. It includes a mounted properties
+ * file even if that file is never read. Most rules use it, so that mistakes are found before they
+ * take effect. {@link KafkaNode#effectiveConfig} is the configuration that Kafka actually receives. Use
+ * it to decide whether a node can start.
+ *
+ * <ul>
+ *   <li>Value with defaults applied: {@link #value}, {@link #longValue}, {@link #booleanValue}, {@link #listValue}
+ *   <li>Value with its location and origin: {@link #findOrDefault}
+ *   <li>Value for one listener: {@link #findForListener}
+ *   <li>Explicit settings only: {@link #findExplicit}, {@link #findFirstExplicit}
+ *   <li>Explicit settings and image defaults: {@link #findExplicitOrImageDefault}, {@link #allProperties}
+ *   <li>Whether a property is definitely unset: {@link #isDefinitelyUnset}
+ *   <li>Location for reporting a missing property: {@link #placeOfAbsent}
+ *   <li>Whether all sources could be read: {@link #complete}
+ *   <li>Properties and types of the release: {@link #catalogue}
+ * </ul>
+ *
+ * <p>An empty result may mean "unknown", in which case a rule must not report anything. Use {@link
+ * #isDefinitelyUnset}, not {@code findExplicit(name).isEmpty()}, to prove that a property is unset.
+ */
+public final class KafkaNodeConfig {
+  private final Map<String, NodeProperty> facts;
+  private final OptionCatalogue catalogue;
+  private final boolean complete;
+  private final Place placeOfAbsent;
+
+  /**
+   * Creates a configuration.
+   *
+   * @param properties the explicit settings and image defaults, in order
+   * @param catalogue the config properties of the Kafka release
+   * @param complete whether every config source could be read
+   * @param placeOfAbsent the location for reporting a missing property
+   */
+  KafkaNodeConfig(
+      Map<String, NodeProperty> properties,
+      OptionCatalogue catalogue,
+      boolean complete,
+      Place placeOfAbsent) {
+    this.facts = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
+    this.catalogue = catalogue;
+    this.complete = complete;
+    this.placeOfAbsent = placeOfAbsent;
+  }
+
+  /**
+   * Returns whether every config source could be read. If not, unlisted properties may still be
+   * set.
+   */
+  public boolean isComplete() {
+    return complete;
+  }
+
+  /**
+   * Returns the location for reporting a missing property: the first entry of the properties file,
+   * or else the container's {@code env}.
+   */
+  public Place placeForMissingProperty() {
+    return placeOfAbsent;
+  }
+
+  /** Returns the location where a property is set, or where it would be added. */
+  public Place placeOf(String name) {
+    return findExplicit(name).isPresent() ? facts.get(name).keyPlace() : placeOfAbsent;
+  }
+
+  public OptionCatalogue catalogue() {
+    return catalogue;
+  }
+
+  /** Returns the explicit settings and image defaults in order, without Kafka's defaults. */
+  public Collection<NodeProperty> allProperties() {
+    return facts.values();
+  }
+
+  public Optional<NodeProperty> findExplicit(String name) {
+    NodeProperty fact = facts.get(name);
+    return fact != null && fact.isExplicit() ? Optional.of(fact) : Optional.empty();
+  }
+
+  public Optional<NodeProperty> findFirstExplicit(List<String> names) {
+    for (String name : names) {
+      if (findExplicit(name).isPresent()) {
+        return findExplicit(name);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a property if it is set explicitly or by the image. Kafka's defaults are ignored. */
+  public Optional<NodeProperty> findExplicitOrImageDefault(String name) {
+    return Optional.ofNullable(facts.get(name));
+  }
+
+  /**
+   * Returns whether a property is definitely not set explicitly; false if any source is unknown.
+   */
+  public boolean isDefinitelyUnset(String name) {
+    return complete && findExplicit(name).isEmpty();
+  }
+
+  /**
+   * Returns a property, falling back to the image default and then Kafka's default. Returns empty
+   * if an unreadable source may set it, or if there is no default.
+   */
+  public Optional<NodeProperty> findOrDefault(String name) {
+    NodeProperty fact = facts.get(name);
+    if (fact != null) {
+      return Optional.of(fact);
+    }
+    return complete ? kafkaDefault(name) : Optional.empty();
+  }
+
+  private Optional<NodeProperty> kafkaDefault(String name) {
+    return catalogue
+        .findBrokerProperty(name)
+        .flatMap(KafkaOption::defaultValue)
+        .map(value -> NodeProperty.ofDefault(name, value, placeOfAbsent, PropertyOrigin.KAFKA));
+  }
+
+  /**
+   * Returns the listener-specific value of a property, or else the node-wide value or default.
+   * Returns empty if unknown or unset.
+   */
+  public Optional<NodeProperty> findForListener(String listener, String name) {
+    Optional<NodeProperty> own = findExplicitOrImageDefault(ListenerOption.prefix(listener) + name);
+    return own.isPresent() ? own : findOrDefault(name);
+  }
+
+  /** Returns the upper-case name of the inter-broker listener, or empty if unknown. */
+  public Optional<String> interBrokerListener() {
+    String name = "inter.broker.listener.name";
+    Optional<String> text =
+        value(findExplicitOrImageDefault(name).isPresent() ? name : "security.inter.broker.protocol");
+    return text.isPresent()
+        ? Optional.of(text.get().trim().toUpperCase(Locale.ROOT))
+        : Optional.empty();
+  }
+
+  /** Returns whether a listener is the inter-broker listener; false if unknown. */
+  public boolean isInterBrokerListener(String listener) {
+    return interBrokerListener().equals(Optional.of(listener));
+  }
+
+  /** Returns a property's value with defaults applied, or empty if unknown or unset. */
+  public Optional<String> value(String name) {
+    Optional<NodeProperty> fact = findOrDefault(name);
+    return fact.isPresent() ? fact.get().value() : Optional.empty();
+  }
+
+  /**
+   * Returns a property's integer value with defaults applied, or empty if unknown or not an
+   * integer.
+   */
+  public Optional<Long> longValue(String name) {
+    Optional<String> text = value(name);
+    return text.isPresent() ? parseLong(text.get()) : Optional.empty();
+  }
+
+  /**
+   * Returns a broker config with the known values, assuming Kafka's defaults for all other
+   * properties.
+   */
+  public BrokerConfig toBrokerConfigWithDefaults() {
+    Map<String, String> known = new LinkedHashMap<>();
+    facts.forEach((name, fact) -> fact.value().ifPresent(value -> known.put(name, value)));
+    return new BrokerConfig(known, catalogue);
+  }
+
+  /**
+   * Returns a property's boolean value with defaults applied, or empty if unknown or not a boolean.
+   */
+  public Optional<Boolean> booleanValue(String name) {
+    return switch (value(name).orElse("").trim().toLowerCase(Locale.ROOT)) {
+      case "true" -> Optional.of(true);
+      case "false" -> Optional.of(false);
+      default -> Optional.empty();
+    };
+  }
+
+  /** Returns a property's trimmed list items with defaults applied, or empty if unknown. */
+  public Optional<List<String>> listValue(String name) {
+    Optional<String> text = value(name);
+    return text.isPresent() ? Optional.of(splitCommaList(text.get())) : Optional.empty();
+  }
+
+  /** Splits a comma-separated list and trims each item, as Kafka does. */
+  static List<String> splitCommaList(String text) {
+    List<String> items = new ArrayList<>();
+    for (String item : CommaList.split(text)) {
+      String trimmed = item.trim();
+      if (!trimmed.isEmpty()) {
+        items.add(trimmed);
+      }
+    }
+    return List.copyOf(items);
+  }
+
+  public static Optional<Long> parseLong(String text) {
+    String trimmed = text.trim();
+    try {
+      return trimmed.isEmpty() || trimmed.length() > 20
+          ? Optional.empty()
+          : Optional.of(Long.parseLong(trimmed));
+    } catch (NumberFormatException e) {
+      return Optional.empty();
+    }
+  }
+}

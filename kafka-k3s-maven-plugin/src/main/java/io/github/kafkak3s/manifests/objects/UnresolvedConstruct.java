@@ -1,0 +1,12 @@
+package io.github.kafkak3s.manifests.objects;
+
+import io.github.kafkak3s.core.diagnostics.Place;
+
+/**
+ * A construct that could not be analyzed. Any value that depends on it is unknown. It is reported
+ * as KK1015.
+ *
+ * @param description a description for messages, such as {@code the variables of the Secret
+ *     kafka-env, which is not in the bundle}
+ */
+public record UnresolvedConstruct(Place place, String description) {}

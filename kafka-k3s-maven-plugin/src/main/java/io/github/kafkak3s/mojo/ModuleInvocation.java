@@ -1,0 +1,60 @@
+package io.github.kafkak3s.mojo;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.maven.project.MavenProject;
+
+/**
+ * The invocation of a command-line goal for one module and one kafka.yaml. If a goal does not
+ * require a project, Maven runs it only once, with the parameters of the top-level project. The
+ * plugin therefore invokes the goal itself for each module, and for each kafka.yaml that an
+ * execution in the module's POM configures.
+ *
+ * @param executionId the id of the execution whose configuration applies
+ */
+record ModuleInvocation(MavenProject project, String executionId) {
+  private static final String FILE_PROPERTY = "kafka-k3s.file";
+
+  /** Expands a command-line invocation into one invocation per module and kafka.yaml. */
+  static List<ModuleInvocation> expandPerModule(BuildModule invokingModule) {
+    String id = invokingModule.execution().getExecutionId();
+    String file = invokingModule.session().getUserProperties().getProperty(FILE_PROPERTY);
+    List<MavenProject> modules = invokingModule.session().getProjects();
+    List<MavenProject> some = modules.stream()
+        .filter(each -> file != null
+            ? containsFile(each, file)
+            : id.equals(PomConfiguration.CLI_EXECUTION_ID)
+                || invokingModule.forProject(each).pom().hasExecution(id))
+        .toList();
+    if (some.isEmpty() && (file != null || modules.isEmpty())) {
+      // No module matches, so invoke the goal once for the current project. That invocation reports
+      // the missing file.
+      return List.of(new ModuleInvocation(invokingModule.project(), id));
+    }
+    List<ModuleInvocation> calls = new ArrayList<>();
+    for (MavenProject each : some.isEmpty() ? modules : some) {
+      List<String> ids = file == null && id.equals(PomConfiguration.CLI_EXECUTION_ID)
+          ? invokingModule.forProject(each).pom().executionIdsPerCluster()
+          : List.of(id);
+      ids.forEach(execution -> calls.add(new ModuleInvocation(each, execution)));
+    }
+    return calls;
+  }
+
+  /**
+   * Returns whether a relative path exists in a module's directory. Always returns false for an
+   * absolute path.
+   */
+  private static boolean containsFile(MavenProject module, String file) {
+    return module.getBasedir() != null
+        && !Path.of(file).isAbsolute()
+        && KafkaYaml.exists(module.getBasedir().toPath().resolve(file));
+  }
+
+  /** Returns whether this is the invocation that Maven itself has already configured. */
+  boolean isCurrentInvocation(BuildModule invokingModule) {
+    return project == invokingModule.project()
+        && executionId.equals(invokingModule.execution().getExecutionId());
+  }
+}

@@ -1,0 +1,229 @@
+package io.github.kafkak3s.operations.status;
+
+import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.operations.kubectl.ClusterQueries;
+import io.github.kafkak3s.operations.kubectl.QueryResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Waits for the rollout of the committed manifests, and for the partition moves that follow. */
+public final class RolloutWatcher {
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+  /**
+   * The polling interval while partitions move. It is long because each Kafka query starts a JVM in
+   * a broker pod, and a move can take hours.
+   */
+  private static final Duration MOVE_POLL_INTERVAL = Duration.ofSeconds(15);
+
+  /**
+   * The source of time for the rollout timeout, which tests can replace. The timeout includes the
+   * time spent querying the cluster.
+   */
+  interface Clock {
+    Instant now();
+
+    void sleep(Duration duration) throws InterruptedException;
+  }
+
+  private static final Clock SYSTEM = new Clock() {
+    @Override
+    public Instant now() {
+      return Instant.now();
+    }
+
+    @Override
+    public void sleep(Duration duration) throws InterruptedException {
+      Thread.sleep(duration.toMillis());
+    }
+  };
+
+  private final CommittedManifests committed;
+  private final Supplier<QueryResult> objects;
+  private final Supplier<KafkaState> kafka;
+  private final Consumer<String> progress;
+  private final Clock clock;
+
+  RolloutWatcher(
+      CommittedManifests committed,
+      Supplier<QueryResult> objects,
+      Supplier<KafkaState> kafka,
+      Consumer<String> progress,
+      Clock clock) {
+    this.committed = committed;
+    this.objects = objects;
+    this.kafka = kafka;
+    this.progress = progress;
+    this.clock = clock;
+  }
+
+  /** Creates a rollout watcher that reports each state change to {@code progress}. */
+  public RolloutWatcher(CommittedManifests committed, ClusterQueries queries, Consumer<String> progress) {
+    this(
+        committed,
+        queries::namespaceObjects,
+        new KafkaTools(committed, queries)::queryKafkaState,
+        progress,
+        SYSTEM);
+  }
+
+  /**
+   * Waits for the rollout and returns whether it completed in time. Use {@link Status} to diagnose
+   * a timeout.
+   *
+   * @throws ClusterUnreachableException if the first query fails
+   */
+  public boolean awaitCompletion(Duration timeout) throws ClusterUnreachableException {
+    Instant end = clock.now().plus(timeout);
+    String before = "";
+    while (true) {
+      List<String> missing = listPendingResources(before.isEmpty());
+      Duration pause = missing.isEmpty() ? MOVE_POLL_INTERVAL : POLL_INTERVAL;
+      if (missing.isEmpty()) {
+        missing = describePendingMoves().stream().toList();
+      }
+      String now = missing.isEmpty()
+          ? committed.name() + ": rolled out"
+          : "Waiting for " + NameLists.joinNames(missing);
+      if (!now.equals(before)) {
+        progress.accept(now);
+      }
+      before = now;
+      if (missing.isEmpty() || !clock.now().plus(pause).isBefore(end)) {
+        return missing.isEmpty();
+      }
+      try {
+        clock.sleep(pause);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return false;
+      }
+    }
+  }
+
+  /**
+   * Returns the pods and workloads that are not rolled out yet. Tolerates failures after the first
+   * query, because the API server may be restarting.
+   */
+  private List<String> listPendingResources(boolean isFirst) throws ClusterUnreachableException {
+    try {
+      return listPendingResources(StatusContext.parseNamespaceObjects(objects.get()));
+    } catch (ClusterUnreachableException e) {
+      if (isFirst) {
+        throw e;
+      }
+      return List.of("the API server");
+    }
+  }
+
+  /**
+   * Returns the pods and workloads that are not rolled out yet. Provisioners are checked only after
+   * Kafka is ready.
+   */
+  private List<String> listPendingResources(LiveObjects live) {
+    List<String> missing = new ArrayList<>();
+    for (Workload workload : committed.kafkaWorkloads()) {
+      K8sObject object = workload.object();
+      Optional<K8sObject> found = live.find(object);
+      if (found.isEmpty()) {
+        missing.add(object.displayName() + " (does not exist)");
+      } else if (object.hasKind("StatefulSet") || object.hasKind("Deployment")) {
+        addPendingPods(live, workload, found.get(), missing);
+      }
+    }
+    if (missing.isEmpty()) {
+      committed.provisioners().stream()
+          .filter(each -> !isProvisionerDone(live, each))
+          .map(K8sObject::displayName)
+          .forEach(missing::add);
+    }
+    return missing;
+  }
+
+  /**
+   * Describes the partition moves that are still pending. Excludes moves that are blocked until the
+   * user acts, which {@link Status} reports.
+   */
+  private Optional<String> describePendingMoves() {
+    if (committed.kafkaWorkloads().stream().allMatch(each -> Workload.isStopped(each.object()))) {
+      return Optional.empty();
+    }
+    KafkaState state = kafka.get();
+    PendingMoves moves = new PendingMoves(committed, state);
+    if (!state.topics().isKnown()) {
+      // Keep waiting if Kafka is slow or has no leader. Other query failures, such as a missing
+      // pods/exec permission, may be permanent, so in those cases wait only if a broker is
+      // draining.
+      boolean isNeeded =
+          state.isSlow() || state.isLeaderless() || !moves.declaredState().drainingBrokers().isEmpty();
+      return isNeeded ? Optional.of("Kafka to list its partitions") : Optional.empty();
+    }
+    if (moves.isPending()) {
+      return Optional.of("partitions to move: " + moves.describeProgress());
+    }
+    return state.brokers().stream()
+        .map(BrokerRegistration::id)
+        .filter(id -> moves.declaredState().removedBrokers().contains(id) && state.topics().replicasOn(id) == 0)
+        .findFirst()
+        .map(id -> "broker " + id + " to be unregistered");
+  }
+
+  /** Returns whether a provisioner has applied topics and users, or has given up. */
+  static boolean isProvisionerDone(LiveObjects live, K8sObject provisioner) {
+    return provisioner.hasKind("Job") ? isFinished(live, provisioner) : isRolledOut(live, provisioner);
+  }
+
+  /** Returns whether a Job has finished. A failed Job counts, because it does not run again. */
+  private static boolean isFinished(LiveObjects live, K8sObject job) {
+    return live.find("Job", job.name())
+        .map(each ->
+            PodState.isConditionTrue(each, "Complete") || PodState.isConditionTrue(each, "Failed"))
+        .orElse(!job.node().textAt("spec", "ttlSecondsAfterFinished").isEmpty());
+  }
+
+  private static boolean isRolledOut(LiveObjects live, K8sObject deployment) {
+    return live.find(deployment)
+        .map(each -> isLatestGenerationObserved(each)
+            && readIntField(each, "status", "updatedReplicas")
+                == readIntField(each, "status", "replicas")
+            && (readIntField(each, "status", "readyReplicas") == LiveObjects.desiredReplicas(each)
+                || live.podsOf(each).stream().anyMatch(RolloutWatcher::hasCompletedInitContainer)))
+        .orElse(false);
+  }
+
+  /**
+   * Returns whether the provisioner pod's init container has applied topics and users. Pod
+   * readiness is not a usable signal, because the pod is unready while a partition move is stuck.
+   */
+  private static boolean hasCompletedInitContainer(PodState pod) {
+    return pod.isConditionTrue("Initialized") && !pod.isTerminating();
+  }
+
+  private static boolean isLatestGenerationObserved(K8sObject workload) {
+    return readIntField(workload, "status", "observedGeneration")
+        >= readIntField(workload, "metadata", "generation");
+  }
+
+  private void addPendingPods(
+      LiveObjects live, Workload workload, K8sObject liveWorkload, List<String> missing) {
+    int replicas = committed.replicas(workload, liveWorkload);
+    List<PodState> pods = live.podsOf(liveWorkload);
+    pods.stream()
+        .filter(pod -> !pod.isReady() || pod.hasOldRevision(liveWorkload))
+        .forEach(pod -> missing.add(pod.name() + (pod.isReady() ? " (old revision)" : "")));
+    if (missing.isEmpty() && (pods.size() < replicas || !isLatestGenerationObserved(liveWorkload))) {
+      missing.add(liveWorkload.displayName() + " (" + pods.size() + " of " + replicas + " pods)");
+    }
+  }
+
+  private static int readIntField(K8sObject object, String... path) {
+    return Math.max(0, Digits.parseOrMinusOne(object.node().textAt(path), 9));
+  }
+}

@@ -1,0 +1,170 @@
+package io.github.kafkak3s.node;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+
+/**
+ * The properties file of a Kafka node: its log directories, its listeners and the controller
+ * addresses.
+ */
+final class NodeProperties {
+  private static final String VOTERS_PROPERTY = "controller.quorum.voters";
+  private static final String BOOTSTRAP_SERVERS_PROPERTY = "controller.quorum.bootstrap.servers";
+
+  private final String pod;
+  private final Properties options = new Properties();
+
+  /** Reads a Kafka node's properties file, which must be named {@code <pod>.properties}. */
+  NodeProperties(Path file) throws IOException {
+    this.pod = file.getFileName().toString().replaceFirst("\\.properties$", "");
+    try (Reader reader = Files.newBufferedReader(file)) {
+      options.load(reader);
+    }
+  }
+
+  String pod() {
+    return pod;
+  }
+
+  int nodeId() {
+    return Integer.parseInt(options.getProperty("node.id").trim());
+  }
+
+  /** Returns the log directories. The first directory holds the metadata log. */
+  List<Path> logDirectories() {
+    List<Path> directories = new ArrayList<>();
+    for (String option : new String[] {"metadata.log.dir", "log.dirs"}) {
+      for (String directory : parseListProperty(option)) {
+        directories.add(Path.of(directory));
+      }
+    }
+    return directories;
+  }
+
+  /** Returns the address at which the other controllers reach this controller. */
+  String controllerAddress() {
+    return controllerAddresses().get(pod);
+  }
+
+  /** Returns the addresses of the other controllers, keyed by pod name. */
+  Map<String, String> otherControllerAddresses() {
+    Map<String, String> others = controllerAddresses();
+    others.remove(pod);
+    return others;
+  }
+
+  private Map<String, String> controllerAddresses() {
+    Map<String, String> controllers = new TreeMap<>();
+    for (String voter : parseListProperty(VOTERS_PROPERTY)) {
+      String address = voter.substring(voter.indexOf('@') + 1);
+      controllers.put(podOf(address), address);
+    }
+    // Also add the bootstrap servers, because after a scale-up they include controllers that are
+    // not in the static voter list.
+    for (String address : parseListProperty(BOOTSTRAP_SERVERS_PROPERTY)) {
+      controllers.put(podOf(address), address);
+    }
+    return controllers;
+  }
+
+  /**
+   * Returns whether this Kafka node was already a voter before the controller quorum was scaled up.
+   */
+  boolean isOriginalVoterOfScaledUpQuorum() {
+    return !parseListProperty(VOTERS_PROPERTY).isEmpty() && !parseListProperty(BOOTSTRAP_SERVERS_PROPERTY).isEmpty();
+  }
+
+  /**
+   * Returns the config for formatting a voter of a dynamic quorum. It has bootstrap servers instead
+   * of the static voter list.
+   */
+  Properties propertiesWithoutStaticVoters() {
+    Properties others = new Properties();
+    others.putAll(options);
+    others.remove(VOTERS_PROPERTY);
+    others.put(BOOTSTRAP_SERVERS_PROPERTY, String.join(",", controllerAddresses().values()));
+    return others;
+  }
+
+  /** Returns the pod name, which is the first label of the host name. */
+  private static String podOf(String address) {
+    return address.replaceFirst("[.:].*", "");
+  }
+
+  /** Returns the bind address of the controller listener, such as {@code :9093}. */
+  String bindAddress() {
+    return findListenerValue("listeners", controllerListenerName(), "://");
+  }
+
+  private String findListenerValue(String option, String listener, String separator) {
+    String prefix = listener + separator;
+    for (String each : parseListProperty(option)) {
+      if (each.startsWith(prefix)) {
+        return each.substring(prefix.length());
+      }
+    }
+    throw new IllegalStateException(option + " has no listener " + listener);
+  }
+
+  private String controllerListenerName() {
+    return parseListProperty("controller.listener.names").get(0);
+  }
+
+  /** Returns the client config for the controller listener, with this node's credentials. */
+  Properties clientProperties() {
+    return clientProperties(controllerListenerName());
+  }
+
+  /** Returns the advertised address of the inter-broker listener. */
+  String brokerAddress() {
+    return findListenerValue("advertised.listeners", brokerListener(), "://");
+  }
+
+  /** Returns the client config for this broker's inter-broker listener. */
+  Properties brokerClientProperties() {
+    Properties client = clientProperties(brokerListener());
+    client.put("bootstrap.servers", brokerAddress());
+    client.put("client.id", "readiness");
+    return client;
+  }
+
+  private String brokerListener() {
+    return options.getProperty("inter.broker.listener.name").trim();
+  }
+
+  private Properties clientProperties(String listener) {
+    Properties client = new Properties();
+    client.put(
+        "security.protocol", findListenerValue("listener.security.protocol.map", listener, ":"));
+    String prefix = "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
+    for (String name : options.stringPropertyNames()) {
+      if (name.startsWith("ssl.") || name.startsWith("config.providers")) {
+        client.put(name, options.getProperty(name));
+      }
+    }
+    for (String name : options.stringPropertyNames()) {
+      if (name.startsWith(prefix + "ssl.")) {
+        client.put(name.substring(prefix.length()), options.getProperty(name));
+      }
+    }
+    return client;
+  }
+
+  private List<String> parseListProperty(String option) {
+    List<String> items = new ArrayList<>();
+    for (String item : options.getProperty(option, "").split(",")) {
+      if (!item.isBlank()) {
+        items.add(item.trim());
+      }
+    }
+    return items;
+  }
+}

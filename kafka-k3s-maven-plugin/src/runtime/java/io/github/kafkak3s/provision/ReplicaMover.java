@@ -1,0 +1,236 @@
+package io.github.kafkak3s.provision;
+
+import io.github.kafkak3s.provision.Obstacle.Effect;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
+
+/**
+ * Moves replicas in batches until they match the {@link PlacementGoals}. Each round reads the
+ * cluster state and plans from scratch, so the process can be killed at any point and resumed by
+ * another process.
+ */
+final class ReplicaMover {
+  /** The result of a round. */
+  enum Progress {
+    /** Replicas are moving, or the mover is waiting for a temporary obstacle to clear. */
+    BUSY,
+    /** All moves that are possible have completed. */
+    SETTLED,
+    /** The remaining moves require user action; see {@link #failures}. */
+    BLOCKED
+  }
+
+  /**
+   * The size limit for a batch of reassignments. Small batches limit both the extra disk space in
+   * use and the copying that is wasted if the commit is reverted.
+   */
+  static final ReassignmentPlan.BatchLimit BATCH_LIMIT =
+      (partitions, bytes) -> partitions >= 32 || (partitions >= 4 && bytes >= 256L << 20);
+
+  /** How long to wait for a stopped broker, which may be restarting, before planning without it. */
+  private static final Duration BROKER_TIMEOUT = Duration.ofMinutes(5);
+
+  private final PlacementGoals goals;
+  private final Log log;
+  private final Throttles throttles;
+  private final UnderfilledBrokers underfilled;
+  private final MinIsrCaps minIsrCaps;
+  private final Reassignments reassignments;
+  private final Set<Integer> unregistered = new HashSet<>();
+  private boolean hasAdoptedTopicConfigs;
+  private Map<TopicPartition, List<Integer>> previousAssignment = Map.of();
+  private long allBrokersLastSeenNanos = System.nanoTime();
+  private List<String> failures = List.of();
+
+  ReplicaMover(DesiredState state, PlacementGoals goals, Log log) {
+    this.goals = goals;
+    this.log = log;
+    this.throttles = new Throttles(goals.throttleBytesPerSecond(), state);
+    this.underfilled = new UnderfilledBrokers(goals);
+    this.minIsrCaps = new MinIsrCaps(state, log);
+    this.reassignments = new Reassignments(log);
+  }
+
+  /** Returns the reasons for the last {@link Progress#BLOCKED}, as messages for the user. */
+  List<String> blockingReasons() {
+    return failures;
+  }
+
+  /**
+   * Makes the next round unregister the removed brokers again, in case one of them restarted and
+   * stopped between two rounds.
+   */
+  void forgetUnregisteredBrokers() {
+    unregistered.clear();
+  }
+
+  /** Reads the cluster and starts at most one batch. */
+  Progress runRound(Admin admin) throws ExecutionException, InterruptedException {
+    DynamicConfigs configs = new DynamicConfigs(admin);
+    ClusterLayout layout = ClusterLayout.read(admin);
+    Map<ConfigResource, Map<String, String>> brokerConfigs = configs.fetchOverrides(
+        layout.runningBrokerIds().stream().map(DynamicConfigs::brokerResource).collect(Collectors.toList()));
+    adoptTopicConfigs(configs, layout);
+    throttles.adoptBrokerThrottles(configs, brokerConfigs);
+    unregistered.removeAll(layout.runningBrokerIds());
+    underfilled.readAndSetMarkers(configs, layout, brokerConfigs);
+    Set<Integer> stopped = stoppedBrokers(layout);
+    if (stopped.isEmpty()) {
+      allBrokersLastSeenNanos = System.nanoTime();
+    }
+    if (superviseRunningMoves(admin, layout, stopped)) {
+      previousAssignment = Map.of();
+      return Progress.BUSY;
+    }
+    DiskUsage disks = DiskUsage.read(admin, layout.runningBrokerIds());
+    ReassignmentPlan plan = Planner.planNextBatch(layout, disks, goals, underfilled.ids(), BATCH_LIMIT);
+    boolean hasWork = !plan.moves().isEmpty()
+        || !plan.obstacles().isEmpty()
+        || !underfilled.ids().isEmpty()
+        || throttles.hasActiveThrottles()
+        || minIsrCaps.hasActiveCaps();
+    if (hasWork && (!isAssignmentStable(layout) || shouldWaitForBrokers(stopped))) {
+      return Progress.BUSY;
+    }
+    reassignments.electLeaders(admin);
+    if (!plan.moves().isEmpty()) {
+      previousAssignment = Map.of();
+      log.allowRepeats();
+      throttles.throttleNewReplicas(configs, plan);
+      minIsrCaps.capTopicsInPlan(configs, plan);
+      reassignments.start(admin, plan, disks);
+      return Progress.BUSY;
+    }
+    minIsrCaps.removeCaps(configs);
+    throttles.removeAllThrottles(configs, layout.runningBrokerIds());
+    if (!plan.hasObstacleWithEffect(Effect.WAIT)) {
+      underfilled.removeMarkers(configs, brokerConfigs);
+    }
+    return reportResultAndUnregisterBrokers(admin, layout, plan, stopped);
+  }
+
+  /** Takes over the topic overrides of an interrupted mover. Only the first round reads them. */
+  private void adoptTopicConfigs(DynamicConfigs configs, ClusterLayout layout)
+      throws ExecutionException, InterruptedException {
+    if (!hasAdoptedTopicConfigs) {
+      Map<ConfigResource, Map<String, String>> overrides =
+          configs.fetchOverrides(layout.partitions().stream()
+              .map(partition -> DynamicConfigs.topicResource(partition.id().topic()))
+              .collect(Collectors.toSet()));
+      throttles.adoptTopicThrottles(overrides);
+      minIsrCaps.adoptExistingCaps(overrides);
+      hasAdoptedTopicConfigs = true;
+    }
+  }
+
+  /**
+   * Cancels obsolete reassignments and returns whether any reassignment is still in progress.
+   * Partitions without a leader do not count, because their reassignments cannot progress.
+   */
+  private boolean superviseRunningMoves(Admin admin, ClusterLayout layout, Set<Integer> stopped)
+      throws ExecutionException, InterruptedException {
+    // Cancel reassignments to a broker that stays down, because they would block all other moves.
+    // If the mover has set no throttles, another tool started them, so leave them alone.
+    Set<Integer> unavailable =
+        throttles.hasActiveThrottles() && !shouldWaitForBrokers(stopped) ? stopped : Set.of();
+    reassignments.cancelObsolete(
+        admin, layout, id -> goals.isLeaving(id) || unavailable.contains(id), underfilled.ids());
+    return layout.partitions().stream()
+        .anyMatch(each -> each.hasLeader() && layout.reassignments().containsKey(each.id()));
+  }
+
+  /**
+   * Returns whether the replica assignment is unchanged since the previous round. The check is
+   * needed because a broker briefly lists both the old and the new replicas after the controller
+   * has completed a reassignment.
+   */
+  private boolean isAssignmentStable(ClusterLayout layout) {
+    Map<TopicPartition, List<Integer>> before = previousAssignment;
+    previousAssignment = layout.assignment();
+    return previousAssignment.equals(before);
+  }
+
+  /** Returns the brokers that are not running, excluding brokers that are draining or removed. */
+  private Set<Integer> stoppedBrokers(ClusterLayout layout) {
+    Set<Integer> stopped = new TreeSet<>(layout.replicaCounts().keySet());
+    stopped.addAll(goals.addedBrokers());
+    layout.reassignments().values().forEach(running -> stopped.addAll(running.addingReplicas()));
+    stopped.removeIf(id -> layout.runningBrokerIds().contains(id) || goals.isLeaving(id));
+    return stopped;
+  }
+
+  private boolean shouldWaitForBrokers(Set<Integer> stopped) {
+    stopped.forEach(id -> log.printOnce("waiting for broker " + id + " to start"));
+    return !stopped.isEmpty()
+        && System.nanoTime() - allBrokersLastSeenNanos < BROKER_TIMEOUT.toNanos();
+  }
+
+  /**
+   * Reports the result once no more replicas can move, and unregisters removed brokers that hold no
+   * replicas.
+   */
+  private Progress reportResultAndUnregisterBrokers(Admin admin, ClusterLayout layout, ReassignmentPlan plan, Set<Integer> stopped)
+      throws ExecutionException, InterruptedException {
+    Set<Integer> withReplicas = layout.replicaCounts().keySet();
+    boolean isWaiting = plan.hasObstacleWithEffect(Effect.WAIT);
+    for (int id : goals.addedBrokers()) {
+      if (stopped.contains(id) && !withReplicas.contains(id)) {
+        log.printOnce("waiting for broker " + id + " to start");
+        isWaiting = true;
+      }
+    }
+    for (int id : goals.drainingBrokers()) {
+      if (!withReplicas.contains(id)) {
+        log.printOnce("broker " + id + " is empty");
+      }
+    }
+    for (int id : goals.removedBrokers()) {
+      if (layout.runningBrokerIds().contains(id)) {
+        log.printOnce("waiting for removed broker " + id + " to stop");
+        isWaiting = true;
+      } else if (!withReplicas.contains(id) && !unregistered.contains(id)) {
+        unregister(admin, id);
+        unregistered.add(id);
+      }
+    }
+    obstacleMessages(plan, Effect.NONE).forEach(log::printOnce);
+    obstacleMessages(plan, Effect.WAIT).forEach(log::printOnce);
+    failures = obstacleMessages(plan, Effect.FAIL);
+    if (!failures.isEmpty()) {
+      return Progress.BLOCKED;
+    }
+    return isWaiting ? Progress.BUSY : Progress.SETTLED;
+  }
+
+  private static List<String> obstacleMessages(ReassignmentPlan plan, Effect effect) {
+    return plan.obstacles().entrySet().stream()
+        .filter(obstacle -> obstacle.getKey().effect() == effect)
+        .map(obstacle -> obstacle.getKey().message(obstacle.getValue()))
+        .collect(Collectors.toList());
+  }
+
+  /**
+   * Unregisters a broker, ignoring the error if it is not registered. The registration is not
+   * checked first, because Kafka 3.9 cannot list stopped brokers.
+   */
+  private void unregister(Admin admin, int id) throws ExecutionException, InterruptedException {
+    try {
+      admin.unregisterBroker(id).all().get();
+      log.printOnce("unregister broker " + id);
+    } catch (ExecutionException e) {
+      if (!(e.getCause() instanceof BrokerIdNotRegisteredException)) {
+        throw e;
+      }
+    }
+  }
+}

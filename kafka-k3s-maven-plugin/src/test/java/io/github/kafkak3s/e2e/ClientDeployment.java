@@ -1,0 +1,106 @@
+package io.github.kafkak3s.e2e;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Base64;
+
+/**
+ * A Deployment that runs {@link ClientProgram} and mounts a user's Secret as described in
+ * docs/security.md.
+ */
+final class ClientDeployment {
+  private static final String MANIFESTS = """
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: %1$s}
+      binaryData: {program: %2$s}
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: %1$s}
+      spec:
+        selector: {matchLabels: {app: %1$s}}
+        template:
+          metadata: {labels: {app: %1$s}}
+          spec:
+            terminationGracePeriodSeconds: 1
+            securityContext:
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile: {type: RuntimeDefault}
+            containers:
+              - name: client
+                image: docker.io/apache/kafka:%3$s
+                command: [/opt/kafka/bin/kafka-run-class.sh, %4$s]
+                args: [/etc/kafka-client/client.properties]
+                env:
+                  - {name: CLASSPATH, value: /program}
+                  - {name: LOG_DIR, value: /tmp}
+                  - {name: KAFKA_HEAP_OPTS, value: -Xmx128m}
+                  - {name: KAFKA_JMX_OPTS, value: -Djava.awt.headless=true}
+                  - name: KAFKA_JVM_PERFORMANCE_OPTS
+                    value: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+                resources: {requests: {cpu: 50m, memory: 128Mi}}
+                securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+                volumeMounts:
+                  - {name: program, mountPath: /program}
+                  - {name: kafka, mountPath: /etc/kafka-client, readOnly: true}
+            volumes:
+              - name: program
+                configMap: {name: %1$s, items: [{key: program, path: %5$s}]}
+              - {name: kafka, secret: {secretName: %6$s}}
+      """;
+
+  private final TestNamespace namespace;
+  private final String name;
+  private int questions;
+
+  private ClientDeployment(TestNamespace namespace, String name) {
+    this.namespace = namespace;
+    this.name = name;
+  }
+
+  /**
+   * Starts a client that uses the client.properties from a Secret. Does not wait for it to be
+   * ready.
+   */
+  static ClientDeployment start(TestProject project, TestNamespace namespace, String name, String secret) {
+    String type = ClientProgram.class.getName();
+    String path = type.replace('.', '/') + ".class";
+    try (InputStream bytes = ClientProgram.class.getResourceAsStream("/" + path)) {
+      String program = Base64.getEncoder().encodeToString(bytes.readAllBytes());
+      project.write(
+          name + ".yaml",
+          MANIFESTS.formatted(name, program, TestCluster.KAFKA_VERSION, type, path, secret));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    namespace.kubectl("create", "-f", name + ".yaml");
+    return new ClientDeployment(namespace, name);
+  }
+
+  /** Waits until the client can write and all replicas are in sync, then reads the topic back. */
+  RecordCounts takeRecordCounts() {
+    questions++;
+    String ask = "touch /tmp/question-%1$s; cat /tmp/answer-%1$s".formatted(questions);
+    StringBuilder answer = new StringBuilder();
+    Wait.until(name + " writes to all partitions and reads them back", () -> {
+      // Fail if the client has restarted: it no longer knows which records were acknowledged, and
+      // it answers only the first count request.
+      if (questions > 1 && exec("ls /tmp").lines().noneMatch("answer-1"::equals)) {
+        throw new IllegalStateException(name + " has restarted, and lost its count");
+      }
+      return !answer.append(exec(ask)).isEmpty();
+    });
+    return RecordCounts.parse(answer.toString());
+  }
+
+  void delete() {
+    namespace.kubectl("delete", "-f", name + ".yaml");
+  }
+
+  private String exec(String line) {
+    return namespace.exec("deployment/" + name, "client", line);
+  }
+}

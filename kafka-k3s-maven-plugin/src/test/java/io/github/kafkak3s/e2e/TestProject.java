@@ -1,0 +1,116 @@
+package io.github.kafkak3s.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.CaseFiles;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A simulated user project with a kafka.yaml, in which tests run Maven and kubectl. */
+final class TestProject {
+  private static final String PLUGIN_COORDINATES = "io.github.kafkak3s:kafka-k3s-maven-plugin:"
+      + System.getProperty("kafka-k3s.e2e.version", "0.1.0-SNAPSHOT");
+
+  private final Path directory;
+  private final String kubeconfig;
+
+  /**
+   * Creates a project in a directory.
+   *
+   * @param kubeconfig the value of KUBECONFIG for all commands
+   */
+  TestProject(Path directory, String kubeconfig) {
+    this.directory = directory;
+    this.kubeconfig = kubeconfig;
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  String read(String file) {
+    try {
+      return Files.readString(directory.resolve(file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void write(String file, String text) {
+    try {
+      Files.createDirectories(directory.resolve(file).getParent());
+      Files.writeString(directory.resolve(file), text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Copies the kafka.yaml and manifests of a case in {@code src/test/resources/released} into the
+   * project.
+   */
+  void copyReleasedCase(String name) throws IOException {
+    CaseFiles.readFiles(CaseFiles.groupDirectory("released").resolve(name)).forEach(this::write);
+  }
+
+  /** Replaces text in kafka.yaml. */
+  void replaceInKafkaYaml(String text, String replacement) {
+    String before = read("kafka.yaml");
+    assertTrue(before.contains(text), () -> "kafka.yaml has no " + text + ":\n" + before);
+    write("kafka.yaml", before.replace(text, replacement));
+  }
+
+  /** Adds fields to the {@code spec} of kafka.yaml. */
+  void addSpecFields(String fields) {
+    replaceInKafkaYaml("\nspec:\n", "\nspec:\n" + fields.indent(2));
+  }
+
+  /** Runs a goal of the freshly built plugin and returns its log. */
+  String mvn(String goal, String... options) {
+    return startMvn(goal, options).awaitExit().outputOrFail();
+  }
+
+  /** Starts a goal without waiting, for goals that may fail or that run until stopped. */
+  Command startMvn(String goal, String... options) {
+    return start(mvnCommand(goal, options));
+  }
+
+  /** Returns the command line that runs a goal of the freshly built plugin. */
+  static List<String> mvnCommand(String goal, String... options) {
+    String home = System.getProperty("maven.home", "");
+    String mvn = File.separatorChar == '/' ? "mvn" : "mvn.cmd";
+    List<String> words = new ArrayList<>(List.of(
+        home.isEmpty() ? mvn : Path.of(home, "bin", mvn).toString(),
+        "-B",
+        "-ntp",
+        PLUGIN_COORDINATES + ":" + goal));
+    Optional.ofNullable(System.getProperty("maven.repo.local"))
+        .ifPresent(repository -> words.add("-Dmaven.repo.local=" + repository));
+    words.addAll(List.of(options));
+    return words;
+  }
+
+  /** Runs a shell command line, such as a command from the docs or from a goal's output. */
+  Command.Result sh(String line) {
+    return start(List.of("sh", "-c", line)).awaitExit();
+  }
+
+  Command start(List<String> arguments) {
+    ProcessBuilder program = new ProcessBuilder(arguments).directory(directory.toFile());
+    Map<String, String> environment = program.environment();
+    environment.put("KUBECONFIG", kubeconfig);
+    environment.merge(
+        "MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (options, more) -> options + " " + more);
+    // Hide the plugin's own Git repository and CI environment from the simulated project.
+    environment.put("GIT_CEILING_DIRECTORIES", directory.getParent().toString());
+    environment.put("CI", "false");
+    return new Command(program);
+  }
+}
