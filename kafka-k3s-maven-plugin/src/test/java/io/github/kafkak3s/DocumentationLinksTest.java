@@ -61,7 +61,8 @@ class DocumentationLinksTest {
     }
     List<String> missing = new ArrayList<>();
     for (Path file : files) {
-      missingPages(readLeniently(file)).forEach(page -> missing.add(ROOT.relativize(file) + ": " + page));
+      missingPages(readLeniently(file))
+          .forEach(page -> missing.add(ROOT.relativize(file) + ": " + page));
     }
     assertEquals(List.of(), missing);
   }

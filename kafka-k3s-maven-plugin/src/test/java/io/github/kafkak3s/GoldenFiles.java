@@ -34,10 +34,11 @@ public final class GoldenFiles {
   }
 
   /**
-   * Compares a set of files with a golden directory, or overwrites it if {@link CaseFiles#UPDATE_EXPECTED_OUTPUT}
-   * is set.
+   * Compares a set of files with a golden directory, or overwrites it if
+   * {@link CaseFiles#UPDATE_EXPECTED_OUTPUT} is set.
    */
-  public static void assertDirectoryMatches(Path directory, Map<String, String> texts) throws IOException {
+  public static void assertDirectoryMatches(Path directory, Map<String, String> texts)
+      throws IOException {
     if (CaseFiles.UPDATE_EXPECTED_OUTPUT) {
       CaseFiles.replaceContents(directory, texts);
     }

@@ -55,8 +55,9 @@ public final class LineEdits {
     common = new int[oldLines.size() + 1][newLines.size() + 1];
     for (int i = oldLines.size() - 1; i >= 0; i--) {
       for (int j = newLines.size() - 1; j >= 0; j--) {
-        common[i][j] =
-            areLinesEqual(i, j) ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
+        common[i][j] = areLinesEqual(i, j)
+            ? common[i + 1][j + 1] + 1
+            : Math.max(common[i + 1][j], common[i][j + 1]);
       }
     }
   }

@@ -21,7 +21,8 @@ public final class ManifestMutator {
    */
   public ManifestMutator(Collection<String> donors, List<String> rules) {
     texts = new TextMutator(List.copyOf(donors), EdgeCaseValues.VALUES);
-    trees = new TreeMutator(donors.stream().map(MutableYamlTree::parse).toList(), texts, EdgeCaseValues.VALUES);
+    trees = new TreeMutator(
+        donors.stream().map(MutableYamlTree::parse).toList(), texts, EdgeCaseValues.VALUES);
     comments = buildSuppressionComments(rules);
   }
 

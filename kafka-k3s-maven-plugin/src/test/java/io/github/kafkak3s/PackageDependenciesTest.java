@@ -33,7 +33,8 @@ class PackageDependenciesTest {
   @ArchTest
   static final ArchRule onlyMojoUsesMaven = noClasses()
       .that()
-      .resideOutsideOfPackages(ROOT_PACKAGE_PREFIX + "mojo..", ROOT_PACKAGE_PREFIX + "kafka_k3s_maven_plugin..")
+      .resideOutsideOfPackages(
+          ROOT_PACKAGE_PREFIX + "mojo..", ROOT_PACKAGE_PREFIX + "kafka_k3s_maven_plugin..")
       .should()
       .dependOnClassesThat()
       .resideInAnyPackage("org.apache.maven..", "org.codehaus.plexus..");
@@ -41,7 +42,8 @@ class PackageDependenciesTest {
   @ArchTest
   static final ArchRule onlyRenderersUseKubernetesModel = noClasses()
       .that()
-      .resideOutsideOfPackages(ROOT_PACKAGE_PREFIX + "compiler.render..", ROOT_PACKAGE_PREFIX + "compiler.legacy..")
+      .resideOutsideOfPackages(
+          ROOT_PACKAGE_PREFIX + "compiler.render..", ROOT_PACKAGE_PREFIX + "compiler.legacy..")
       .should()
       .dependOnClassesThat()
       .resideInAPackage("io.fabric8..");
@@ -108,7 +110,10 @@ class PackageDependenciesTest {
   @ArchTest
   static final ArchRule programsInKafkaPodsUseOnlyKafkaLibraries = noClasses()
       .that()
-      .resideInAnyPackage(ROOT_PACKAGE_PREFIX + "node..", ROOT_PACKAGE_PREFIX + "inspect..", ROOT_PACKAGE_PREFIX + "forward..")
+      .resideInAnyPackage(
+          ROOT_PACKAGE_PREFIX + "node..",
+          ROOT_PACKAGE_PREFIX + "inspect..",
+          ROOT_PACKAGE_PREFIX + "forward..")
       .should()
       .dependOnClassesThat()
       .resideOutsideOfPackages(
@@ -170,7 +175,8 @@ class PackageDependenciesTest {
   private static ArchRule buildLayerRule() throws IOException {
     LayeredArchitecture layers = layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
-        .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT_PACKAGE_PREFIX + "kafka_k3s_maven_plugin..");
+        .ensureAllClassesAreContainedInArchitectureIgnoring(
+            ROOT_PACKAGE_PREFIX + "kafka_k3s_maven_plugin..");
     List<Layer> table = readDependencyTable();
     for (Layer layer : table) {
       layers = layers.layer(layer.name()).definedBy(ROOT_PACKAGE_PREFIX + layer.name() + "..");

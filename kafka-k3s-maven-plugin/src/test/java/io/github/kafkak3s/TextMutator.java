@@ -64,7 +64,8 @@ public final class TextMutator {
         indentedBlockAt(lines, at).clear();
         lines.addAll(at, parts);
       }
-      case 9 -> lines.set(at, value(key(line)) + key(choices.pick(choices.pick(donors))) + value(line));
+      case 9 ->
+        lines.set(at, value(key(line)) + key(choices.pick(choices.pick(donors))) + value(line));
       default -> {
         int from = choices.nextIntBelow(line.length() + 1);
         int to = Math.min(line.length(), from + choices.nextIntBelow(8));

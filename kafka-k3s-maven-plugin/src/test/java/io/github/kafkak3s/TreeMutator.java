@@ -75,7 +75,8 @@ public final class TreeMutator {
    * @param textMutator the mutator for multi-line strings
    * @param replacementValues the replacement values
    */
-  TreeMutator(List<MutableYamlTree> donors, TextMutator textMutator, List<String> replacementValues) {
+  TreeMutator(
+      List<MutableYamlTree> donors, TextMutator textMutator, List<String> replacementValues) {
     this.texts = textMutator;
     this.words = List.copyOf(replacementValues);
     Set<String> seen = new HashSet<>();
@@ -122,7 +123,9 @@ public final class TreeMutator {
       case 2, 3 -> {
         List<MutableYamlTree> same = byKey.getOrDefault(value.key, List.of());
         value.replaceWith(
-            same.isEmpty() ? MutableYamlTree.rawScalar(choices.pick(words)) : choices.pick(same).copy());
+            same.isEmpty()
+                ? MutableYamlTree.rawScalar(choices.pick(words))
+                : choices.pick(same).copy());
       }
       case 4, 5, 6 -> {
         List<MutableYamlTree> there = below.getOrDefault(value.key, List.of());
@@ -170,8 +173,9 @@ public final class TreeMutator {
         } else if (!value.isCollection()) {
           int from = choices.nextIntBelow(value.text.length() + 1);
           int to = Math.min(value.text.length(), from + choices.nextIntBelow(4));
-          value.replaceWith(MutableYamlTree.stringScalar(
-              value.text.substring(0, from) + choices.pick(SPECIAL_CHARACTERS) + value.text.substring(to)));
+          value.replaceWith(MutableYamlTree.stringScalar(value.text.substring(0, from)
+              + choices.pick(SPECIAL_CHARACTERS)
+              + value.text.substring(to)));
         }
       }
       case 18 -> {

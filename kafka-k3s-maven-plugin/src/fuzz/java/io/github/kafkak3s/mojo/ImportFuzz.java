@@ -18,7 +18,8 @@ class ImportFuzz {
     ImportFuzzTarget imports = new ImportFuzzTarget(Files.createTempDirectory("kafka-k3s-fuzz"));
     // Allow 30 seconds per input, because an input can contain several clusters, and each cluster
     // is compiled once for every imported value.
-    run = new FuzzRun("imports", Duration.ofSeconds(30), imports::importManifests, imports::writeManifests);
+    run = new FuzzRun(
+        "imports", Duration.ofSeconds(30), imports::importManifests, imports::writeManifests);
   }
 
   @AfterAll

@@ -66,7 +66,9 @@ final class ImportFuzzTarget {
     }
     Files.createDirectories(directory);
     String text = mutator.mutate(choices.pick(strimzi), choices);
-    Files.write(directory.resolve("kafka.yaml"), ManifestInputGenerator.encodeWithOccasionalCorruption(text, choices));
+    Files.write(
+        directory.resolve("kafka.yaml"),
+        ManifestInputGenerator.encodeWithOccasionalCorruption(text, choices));
   }
 
   private static void assertImportProducesValidYaml(Path manifests) throws IOException {
@@ -79,7 +81,8 @@ final class ImportFuzzTarget {
       String text = task.generateKafkaYaml(cluster, manifests);
       Findings faults = new Findings();
       assertTrue(
-          YamlReader.readSingleDocument("kafka.yaml", text, YamlLimits.KAFKA_YAML, faults).isPresent()
+          YamlReader.readSingleDocument("kafka.yaml", text, YamlLimits.KAFKA_YAML, faults)
+                  .isPresent()
               && !faults.hasErrors(),
           () -> manifests + " " + faults.sorted() + "\n" + text);
       assertTrue(text.chars().allMatch(c -> c == '\n' || !Character.isISOControl(c)), text);

@@ -63,7 +63,8 @@ final class PodsFuzzTarget {
         List.of(), listWorkingDirectory(), "no files are left outside the working directory");
   }
 
-  private void prepareClusterPods(ManifestModel bundle, KafkaCluster cluster, int choice) throws IOException {
+  private void prepareClusterPods(ManifestModel bundle, KafkaCluster cluster, int choice)
+      throws IOException {
     Path directory = parent.resolve("run");
     LocalSettings settings = new LocalSettings(
         directory,

@@ -19,8 +19,9 @@ final class CommittedQuorumReader {
   /**
    * Matches the key of a pod's properties file in a ConfigMap, or a quorum property in that file.
    */
-  private static final Pattern POD_FILE_OR_QUORUM_LINE = Pattern.compile("(?m)^ {2}(\\S+)\\.properties: \\|$"
-      + "|^ {4}controller\\.quorum\\.(voters|bootstrap\\.servers)=(\\S+)$");
+  private static final Pattern POD_FILE_OR_QUORUM_LINE =
+      Pattern.compile("(?m)^ {2}(\\S+)\\.properties: \\|$"
+          + "|^ {4}controller\\.quorum\\.(voters|bootstrap\\.servers)=(\\S+)$");
 
   private static final Pattern DEFAULT_FACTOR_LINE =
       Pattern.compile("(?m)^ {4}default\\.replication\\.factor=(\\d{1,9})$");

@@ -1,10 +1,10 @@
 package io.github.kafkak3s.compiler;
 
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.cluster.CommittedQuorumState;
 import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Defaults.ProvisionerVersion;
-import io.github.kafkak3s.compiler.cluster.CommittedQuorumState;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.legacy.ReleasedJars;
 import io.github.kafkak3s.compiler.render.DefaultsAnnotation;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
@@ -100,8 +100,8 @@ record CommittedStatefulSets(
       committed.readGeneratedFile(directory, object + CONFIG_MAP_SUFFIX).ifPresent(configMaps::add);
     }
     List<String> allConfigMaps = committed.readFilesEndingWith(directory, CONFIG_MAP_SUFFIX);
-    CommittedQuorumState quorum =
-        CommittedQuorumReader.read(configMaps, allConfigMaps, texts.values(), committed.adoptsCurrentDefaults());
+    CommittedQuorumState quorum = CommittedQuorumReader.read(
+        configMaps, allConfigMaps, texts.values(), committed.adoptsCurrentDefaults());
     String namespace = file.metadata().effectiveNamespace();
     boolean isOther = quorum.isScaledUp()
         && texts.values().stream().noneMatch(text -> namespaceOf(text).equals(namespace));
@@ -131,19 +131,22 @@ record CommittedStatefulSets(
     return texts.values().stream()
         .map(DefaultsAnnotation::parseDefaults)
         .min(OLDEST_FIRST)
-        .map(defaults ->
-            withReleasedJars(defaults.withQuorum(quorum).withLegacyAdmissionPolicy(hasLegacyAdmissionPolicy)));
+        .map(defaults -> withReleasedJars(
+            defaults.withQuorum(quorum).withLegacyAdmissionPolicy(hasLegacyAdmissionPolicy)));
   }
 
   private Defaults withReleasedJars(Defaults defaults) {
-    Map<BundledProgram, BundledProgram.Jar> jars = ReleasedJars.findInConfigMaps(configMaps, defaults.level());
+    Map<BundledProgram, BundledProgram.Jar> jars =
+        ReleasedJars.findInConfigMaps(configMaps, defaults.level());
     boolean wasDeployment =
         !defaults.hasProvisionJob() || provisioner.contains("\nkind: Deployment\n");
     if (!wasDeployment) {
       return defaults.withProvisionerAndJars(ProvisionerVersion.JOB, jars);
     }
     return defaults.withProvisionerAndJars(
-        jars.containsKey(BundledProgram.PROVISION) ? ProvisionerVersion.INIT_CONTAINER : ProvisionerVersion.CURRENT,
+        jars.containsKey(BundledProgram.PROVISION)
+            ? ProvisionerVersion.INIT_CONTAINER
+            : ProvisionerVersion.CURRENT,
         jars);
   }
 
@@ -174,11 +177,16 @@ record CommittedStatefulSets(
   }
 
   private static String namespaceOf(String text) {
-    return parseFirstDocument(text).map(set -> set.textAt("metadata", "namespace")).orElse("");
+    return parseFirstDocument(text)
+        .map(set -> set.textAt("metadata", "namespace"))
+        .orElse("");
   }
 
   private static Object parsePodTemplate(String text) {
-    return parseFirstDocument(text).map(set -> set.at("spec", "template")).map(YamlTrees::toSortedTree).orElse(null);
+    return parseFirstDocument(text)
+        .map(set -> set.at("spec", "template"))
+        .map(YamlTrees::toSortedTree)
+        .orElse(null);
   }
 
   private static Optional<YamlNode> parseFirstDocument(String text) {

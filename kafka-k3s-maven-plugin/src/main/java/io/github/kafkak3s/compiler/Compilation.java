@@ -17,11 +17,11 @@ import java.util.Map;
  * @param environments the environment names; empty if the file declares none
  * @param images the content of images.txt, which lists the fully qualified images of all bundles,
  *     sorted, one per line
- * @param extraManifestSources the source file of each extra manifest, by its path in the output directory, such
- *     as {@code kafka/console.yaml}
+ * @param extraManifestSources the source file of each extra manifest, by its path in the output
+ *     directory, such as {@code kafka/console.yaml}
  * @param notes informational messages that are not findings
- * @param environmentConflicts a message for each group of environments that cannot share a Kubernetes cluster,
- *     keyed by their bundle directories
+ * @param environmentConflicts a message for each group of environments that cannot share a
+ *     Kubernetes cluster, keyed by their bundle directories
  */
 public record Compilation(
     String text,

@@ -114,7 +114,8 @@ final class CompilationBuilder {
       ImageRef reference = ImageRef.parse(image);
       String digest = reference.digest().orElse("");
       if (reference.kafkaImageFamily().hasKnownEntrypoint()
-          && reference.hasSameDigestButOtherVersion(pinned.merge(digest, reference, (first, any) -> first))) {
+          && reference.hasSameDigestButOtherVersion(
+              pinned.merge(digest, reference, (first, any) -> first))) {
         clusters.stream()
             .flatMap(file -> file.spec().find(KafkaSpec.IMAGE).stream())
             .flatMap(each -> each.value().find(ImageSpec.DIGEST).stream())

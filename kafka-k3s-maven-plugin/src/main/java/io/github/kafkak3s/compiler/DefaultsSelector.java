@@ -1,8 +1,8 @@
 package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.DefaultRetention;
+import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.legacy.DowngradeChain;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
@@ -75,7 +75,8 @@ final class DefaultsSelector {
     return file.spec().value(KafkaSpec.BOOTSTRAP) ? Defaults.NEWEST : Defaults.ofExistingCluster();
   }
 
-  private RenderedCluster upgradeDefaultsIfAffected(RenderedCluster kept, CommittedStatefulSets committed) {
+  private RenderedCluster upgradeDefaultsIfAffected(
+      RenderedCluster kept, CommittedStatefulSets committed) {
     Defaults.Level level = defaults(kept).level();
     RenderedCluster now = kept;
     // Upgrade one defaults version at a time, because a user's patch may only apply to the output
@@ -101,7 +102,10 @@ final class DefaultsSelector {
         && defaults(now).hasLegacyAdmissionPolicy()
         && committed.areChangedBy(now.texts())) {
       now = tryRenderWith(
-              defaults(now).withLegacyAdmissionPolicy(false), "the current admission policy", now, committed)
+              defaults(now).withLegacyAdmissionPolicy(false),
+              "the current admission policy",
+              now,
+              committed)
           .orElse(now);
     }
     if (defaults(now).level() != level && committed.allPodsRestartWith(now.texts())) {
@@ -123,8 +127,8 @@ final class DefaultsSelector {
       String description,
       RenderedCluster currentRendering,
       CommittedStatefulSets committed) {
-    RenderedCluster next =
-        RenderedCluster.render(currentRendering.file(), defaults, committed.acceptedRuleIds(), catalogues);
+    RenderedCluster next = RenderedCluster.render(
+        currentRendering.file(), defaults, committed.acceptedRuleIds(), catalogues);
     for (Finding error : next.findings().sorted()) {
       if (error.severity() == Severity.ERROR) {
         currentRendering

@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler;
 import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,18 +23,26 @@ final class EnvironmentConflicts {
    */
   private final Map<String, List<String>> bundlesByResource = new LinkedHashMap<>();
 
+  /** The resources that are StatefulSets. Sharing one means that two clusters are identical. */
+  private final Set<String> statefulSets = new HashSet<>();
+
   void addBundleObjects(String directory, List<Object> trees) {
     Set<String> own = new TreeSet<>();
     for (Object tree : trees) {
       Object kind = YamlTrees.valueAt(tree, "kind");
       if (!"Namespace".equals(kind)) {
-        own.add(kind + " " + ExtraManifests.qualifiedName(tree));
+        String resource = kind + " " + ExtraManifests.qualifiedName(tree);
+        own.add(resource);
+        if ("StatefulSet".equals(kind)) {
+          statefulSets.add(resource);
+        }
         if (YamlTrees.valueAt(tree, "spec") instanceof Map<?, ?> spec) {
           addPorts(spec, own);
         }
       }
     }
-    own.forEach(claim -> bundlesByResource.computeIfAbsent(claim, any -> new ArrayList<>()).add(directory));
+    own.forEach(claim ->
+        bundlesByResource.computeIfAbsent(claim, any -> new ArrayList<>()).add(directory));
   }
 
   /**
@@ -66,14 +75,14 @@ final class EnvironmentConflicts {
       }
     });
     Map<List<String>, String> lines = new LinkedHashMap<>();
-    shared.forEach((directories, same) -> lines.put(directories, describeConflict(directories, same)));
+    shared.forEach(
+        (directories, same) -> lines.put(directories, describeConflict(directories, same)));
     return lines;
   }
 
-  private static String describeConflict(List<String> directories, List<String> sharedResources) {
+  private String describeConflict(List<String> directories, List<String> sharedResources) {
     String names = EnvironmentAdvice.joinNames(directories, directories.size());
-    boolean isWhole = sharedResources.stream().anyMatch(claim -> claim.startsWith("StatefulSet "));
-    return isWhole
+    return sharedResources.stream().anyMatch(statefulSets::contains)
         ? names + " have the same namespace and name: on one Kubernetes cluster each replaces the"
             + " other. Set another metadata.namespace in one of them, unless each has a Kubernetes"
             + " cluster of its own"
@@ -82,7 +91,8 @@ final class EnvironmentConflicts {
                 names,
                 String.join(
                         ", ",
-                        sharedResources.subList(0, Math.min(sharedResources.size(), MAX_LISTED_RESOURCES)))
+                        sharedResources.subList(
+                            0, Math.min(sharedResources.size(), MAX_LISTED_RESOURCES)))
                     + (sharedResources.size() > MAX_LISTED_RESOURCES ? ", …" : ""));
   }
 }

@@ -50,7 +50,8 @@ final class ExtraManifests {
    * @param names the project-relative path of each file, by file name
    * @param trees all parsed YAML documents
    */
-  record MatchedManifests(Map<String, String> texts, Map<String, String> names, List<Object> trees) {}
+  record MatchedManifests(
+      Map<String, String> texts, Map<String, String> names, List<Object> trees) {}
 
   private record Manifest(String name, String text, List<YamlNode> documents) {}
 
@@ -71,7 +72,8 @@ final class ExtraManifests {
    */
   MatchedManifests select(RenderedCluster rendering) {
     List<Located<String>> patterns = rendering.file().spec().value(KafkaSpec.EXTRA_MANIFESTS);
-    MatchedManifests selection = new MatchedManifests(new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
+    MatchedManifests selection =
+        new MatchedManifests(new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
     if (patterns.isEmpty() || rendering.cluster().isEmpty()) {
       return selection;
     }

@@ -51,7 +51,8 @@ record RenderedCluster(
         ClusterResolver.resolve(file, defaults, catalogues, findings, notes);
     List<RenderedObject> objects = cluster.isEmpty()
         ? List.of()
-        : Renderer.render(cluster.get(), patches(file), new DowngradeChain(cluster.get()), findings);
+        : Renderer.render(
+            cluster.get(), patches(file), new DowngradeChain(cluster.get()), findings);
     AcceptedChanges.addAnnotation(accepted, objects);
     Map<String, String> texts = new TreeMap<>();
     for (RenderedObject object : objects) {

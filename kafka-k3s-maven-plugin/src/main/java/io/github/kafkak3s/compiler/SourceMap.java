@@ -2,7 +2,6 @@ package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.spec.Field;
-import io.github.kafkak3s.compiler.spec.SpecSection;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
@@ -11,6 +10,7 @@ import io.github.kafkak3s.compiler.spec.PatchOperation;
 import io.github.kafkak3s.compiler.spec.PatchSpec;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
+import io.github.kafkak3s.compiler.spec.SpecSection;
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.yaml.JsonPointer;
@@ -124,7 +124,10 @@ public record SourceMap(KafkaFile file) {
       return pool == null ? Map.of() : pool.value().podFields();
     }
     return belongsToExporter(value)
-        ? file.spec().optionalValue(KafkaSpec.METRICS).map(SpecSection::podFields).orElse(Map.of())
+        ? file.spec()
+            .optionalValue(KafkaSpec.METRICS)
+            .map(SpecSection::podFields)
+            .orElse(Map.of())
         : PodSpecFields.provisionerSchedulingFields(file.spec());
   }
 

@@ -80,7 +80,8 @@ record ForwardedBroker(
       client.setTcpNoDelay(true);
       broker.setTcpNoDelay(true);
       NavigableMap<Integer, RequestToRewrite> open = new ConcurrentSkipListMap<>();
-      startDaemonThread(() -> relayUntilClosed(broker, client, (from, to) -> forwardResponse(from, to, open)));
+      startDaemonThread(
+          () -> relayUntilClosed(broker, client, (from, to) -> forwardResponse(from, to, open)));
       relayUntilClosed(client, broker, (from, to) -> forwardRequest(from, to, open));
     } catch (IOException e) {
       forward.reportUnreachable(e);
@@ -109,7 +110,9 @@ record ForwardedBroker(
 
   /** Forwards one request. A request starts with its size, API key, version and correlation id. */
   private static void forwardRequest(
-      DataInputStream from, DataOutputStream to, NavigableMap<Integer, RequestToRewrite> pendingRequests)
+      DataInputStream from,
+      DataOutputStream to,
+      NavigableMap<Integer, RequestToRewrite> pendingRequests)
       throws IOException {
     int size = from.readInt();
     short key = from.readShort();
@@ -143,7 +146,8 @@ record ForwardedBroker(
     }
   }
 
-  private static void copyBytes(DataInputStream from, DataOutputStream to, int size) throws IOException {
+  private static void copyBytes(DataInputStream from, DataOutputStream to, int size)
+      throws IOException {
     byte[] buffer = new byte[Math.min(Math.max(size, 0), BUFFER_SIZE)];
     for (int left = size; left > 0; ) {
       int count = Math.min(left, buffer.length);

@@ -87,7 +87,8 @@ public final class Baseline {
    * Returns the new baseline text, with one execution's entries replaced by the given findings.
    * Entries of other executions are kept.
    */
-  static String renderUpdatedText(String previousText, String executionId, Collection<Finding> findings) {
+  static String renderUpdatedText(
+      String previousText, String executionId, Collection<Finding> findings) {
     TreeSet<String> entries = new TreeSet<>();
     for (String line : previousText.split("\n", -1)) {
       Matcher entry = LINE.matcher(line);

@@ -24,7 +24,8 @@ final class Fingerprint {
    * that object, and the hash of the given key.
    */
   static Finding.Identity identity(ObjectFinding objectFinding, String key) {
-    ObjectFinding named = objectFinding.isInObjectSourceFile() ? objectFinding : objectFinding.canonical();
+    ObjectFinding named =
+        objectFinding.isInObjectSourceFile() ? objectFinding : objectFinding.canonical();
     return new Finding.Identity(objectIdOf(named), relativePointerOf(named), hash(key));
   }
 

@@ -54,7 +54,11 @@ final class HelpVariableRewriter {
           : option;
     }
     boolean isOption = option.startsWith("listener.name.")
-        || node.orElseThrow().declaredConfig().catalogue().findBrokerProperty(option).isPresent();
+        || node.orElseThrow()
+            .declaredConfig()
+            .catalogue()
+            .findBrokerProperty(option)
+            .isPresent();
     return isOption
         ? node.orElseThrow().image().variableForProperty(option).orElse(option)
         : option;

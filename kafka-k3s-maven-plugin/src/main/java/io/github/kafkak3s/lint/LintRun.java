@@ -132,8 +132,9 @@ public final class LintRun {
    */
   public void addProofs(BundleFindings bundleFindings) {
     if (proofs.size() < MAX_PROOFS) {
-      proofs.addAll(
-          Proof.of(bundleFindings.input().bundle(), new StartBlockers(bundleFindings)::describeBlockingErrors));
+      proofs.addAll(Proof.of(
+          bundleFindings.input().bundle(),
+          new StartBlockers(bundleFindings)::describeBlockingErrors));
     }
   }
 
@@ -163,7 +164,8 @@ public final class LintRun {
     if (!faults.isEmpty()) {
       ObjectIndex objects = new ObjectIndex(input.bundle().set());
       for (Finding fault : faults) {
-        findings.add(traceToSource(objects.toObjectFinding(fault, "", null), origin).withFingerprintKey());
+        findings.add(
+            traceToSource(objects.toObjectFinding(fault, "", null), origin).withFingerprintKey());
       }
     }
     return new BundleFindings(input, findings, suppressedThere, superseded);
@@ -286,7 +288,8 @@ public final class LintRun {
 
   private void add(ObjectFinding objectFinding, LintSettings settings) {
     Finding finding = objectFinding.finding();
-    Optional<LintSettings.SeverityOverride> decision = decisions.findAndMarkUsed(finding.rule(), settings);
+    Optional<LintSettings.SeverityOverride> decision =
+        decisions.findAndMarkUsed(finding.rule(), settings);
     if (decision.isPresent()) {
       if (decision.get().severity().isEmpty()) {
         suppressed++;

@@ -111,11 +111,14 @@ final class Linter {
    */
   private List<ObjectFinding> markKustomizeFindings(LintInput input, List<ObjectFinding> findings) {
     Set<String> ids = new HashSet<>();
-    findings.stream().filter(ObjectFinding::isInObjectSourceFile).forEach(each -> ids.add(each.ruleId()));
+    findings.stream()
+        .filter(ObjectFinding::isInObjectSourceFile)
+        .forEach(each -> ids.add(each.ruleId()));
     List<RegisteredRule> again =
         rules.stream().filter(rule -> ids.contains(rule.rule().id())).toList();
     ManifestModel built = input.bundle();
-    ManifestModel files = ManifestModel.of(built.set().withoutKustomizeChanges(), built.context(), catalogues);
+    ManifestModel files =
+        ManifestModel.of(built.set().withoutKustomizeChanges(), built.context(), catalogues);
     Set<String> known = new HashSet<>();
     new Linter(again)
         .check(new LintInput(files, input.parseErrors()), new ArrayList<>())
@@ -158,7 +161,8 @@ final class Linter {
     Set<ObjectFinding> distinct = new LinkedHashSet<>();
     for (Reporter.FindingBuilder each : builders) {
       ObjectFinding found = objects
-          .toObjectFinding(each.build(names), each.valueName(), each.object(), unrelatedWorkloads::contains)
+          .toObjectFinding(
+              each.build(names), each.valueName(), each.object(), unrelatedWorkloads::contains)
           .withHost(each.host());
       if (each.isMarkedAsAffectingKafka() || unrelatedWorkloads.concernsKafka(found)) {
         distinct.add(found);
@@ -255,7 +259,9 @@ final class Linter {
       }
     }
     Finding finding = worst.finding();
-    return worst.withFinding(finding.withLocations(finding.place(), related)).withCanonicalFinding(first);
+    return worst
+        .withFinding(finding.withLocations(finding.place(), related))
+        .withCanonicalFinding(first);
   }
 
   /**

@@ -95,7 +95,8 @@ record ObjectFinding(
 
   /** Returns a copy whose message states that it applies to the output of a kustomization. */
   ObjectFinding withKustomizationNote(String kustomization) {
-    return withFinding(finding.withMessage(finding.message() + KUSTOMIZATION_NOTE_PREFIX + kustomization));
+    return withFinding(
+        finding.withMessage(finding.message() + KUSTOMIZATION_NOTE_PREFIX + kustomization));
   }
 
   /**

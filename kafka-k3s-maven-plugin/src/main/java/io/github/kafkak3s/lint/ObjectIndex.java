@@ -69,7 +69,8 @@ final class ObjectIndex {
         kustomizations.put(kustomization.file(), kustomization);
       }
       for (K8sObject object : manifests.objects()) {
-        if (manifests.kustomizeOutcome().changedObjects().contains(object) && !isGenerated(object)) {
+        if (manifests.kustomizeOutcome().changedObjects().contains(object)
+            && !isGenerated(object)) {
           addPatchedValues(object.node(), object);
         }
       }
@@ -157,13 +158,16 @@ final class ObjectIndex {
     K8sObject kustomization = kustomizations.get(finding.place().file());
     if (finding.place().pointer().startsWith("/secretGenerator/")) {
       // Treat the location as a Secret, so that source excerpts mask its values.
-      kustomization = part == null ? object.map(ObjectIndex::placeholderSecretFor).orElse(null) : null;
+      kustomization =
+          part == null ? object.map(ObjectIndex::placeholderSecretFor).orElse(null) : null;
     }
     ObjectFinding found = new ObjectFinding(
         finding,
         valueName,
         object,
-        kustomization == null ? object.map(K8sObject::beforeKustomize) : Optional.of(kustomization));
+        kustomization == null
+            ? object.map(K8sObject::beforeKustomize)
+            : Optional.of(kustomization));
     return part == null || part.originalPlace().equals(part.place())
         ? found
         : found.withCanonicalFinding(toObjectFinding(

@@ -29,7 +29,8 @@ public record RegisteredRule(
     List<String> causes,
     GeneratedOutputPolicy generatedOutputPolicy,
     LintRule check) {
-  private static final String RULES_PACKAGE_PREFIX = RegisteredRule.class.getPackageName() + ".rules.";
+  private static final String RULES_PACKAGE_PREFIX =
+      RegisteredRule.class.getPackageName() + ".rules.";
 
   /** Returns all lint rules, ordered by ID. */
   public static List<RegisteredRule> all() {
@@ -69,7 +70,8 @@ public record RegisteredRule(
           List.copyOf(precedes),
           splitValueOf(more, "follows"),
           GeneratedOutputPolicy.of(more),
-          (LintRule) Class.forName(RULES_PACKAGE_PREFIX + row.check()).getConstructor().newInstance());
+          (LintRule)
+              Class.forName(RULES_PACKAGE_PREFIX + row.check()).getConstructor().newInstance());
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(
           "%s names %s, which is not a rule class"

@@ -36,9 +36,11 @@ final class RuleOverrides {
     return decision;
   }
 
-  private static Optional<LintSettings.SeverityOverride> findApplicableOverride(Rule rule, LintSettings settings) {
+  private static Optional<LintSettings.SeverityOverride> findApplicableOverride(
+      Rule rule, LintSettings settings) {
     Optional<LintSettings.SeverityOverride> found = Optional.empty();
-    for (Map.Entry<String, LintSettings.SeverityOverride> each : settings.rules().entrySet()) {
+    for (Map.Entry<String, LintSettings.SeverityOverride> each :
+        settings.rules().entrySet()) {
       boolean isNamed = RuleTable.find(each.getKey())
           .map(RuleTable.Row::currentRule)
           .filter(rule::equals)
@@ -57,7 +59,8 @@ final class RuleOverrides {
   private Map<Place, String> validateAndListDisabledRules(Findings problems) {
     Map<Place, String> offs = new HashMap<>();
     for (LintSettings settings : asked.keySet()) {
-      for (Map.Entry<String, LintSettings.SeverityOverride> each : settings.rules().entrySet()) {
+      for (Map.Entry<String, LintSettings.SeverityOverride> each :
+          settings.rules().entrySet()) {
         String name = each.getKey();
         LintSettings.SeverityOverride decision = each.getValue();
         Optional<RuleTable.Row> row = RuleTable.find(name);
@@ -83,7 +86,8 @@ final class RuleOverrides {
    * after all findings have been processed.
    */
   Set<Place> unusedLocations() {
-    Set<Place> unneeded = new HashSet<>(validateAndListDisabledRules(new Findings()).keySet());
+    Set<Place> unneeded =
+        new HashSet<>(validateAndListDisabledRules(new Findings()).keySet());
     unneeded.removeAll(used);
     return unneeded;
   }

@@ -173,7 +173,8 @@ final class Suppressions {
     found.object().ifPresent(object -> subjects.add(object.node()));
     boolean covered = false;
     for (Object subject : subjects) {
-      List<Entry> about = bySubject.getOrDefault(new RuleInScope(found.ruleId(), subject), List.of());
+      List<Entry> about =
+          bySubject.getOrDefault(new RuleInScope(found.ruleId(), subject), List.of());
       about.forEach(entry -> entry.used = true);
       covered |= !about.isEmpty();
     }

@@ -11,7 +11,8 @@ import java.util.Locale;
  * @param toleratedFailures the number of simultaneous failures to tolerate, 0 or more
  * @param place the location of the guarantee in kafka.yaml
  */
-public record Guarantee(Capability capability, FailureDomain domain, int toleratedFailures, Place place) {
+public record Guarantee(
+    Capability capability, FailureDomain domain, int toleratedFailures, Place place) {
   /** A capability of the cluster that a guarantee can cover. */
   public enum Capability {
     /** Writes with acks=all are acknowledged. */

@@ -103,7 +103,8 @@ public record ManifestModel(
    * Records an operator's custom resource or a Helm release as unresolved, because the objects that
    * it generates are not in the manifests.
    */
-  private static void recordIfOperatorResource(K8sObject object, List<UnresolvedConstruct> unknowns) {
+  private static void recordIfOperatorResource(
+      K8sObject object, List<UnresolvedConstruct> unknowns) {
     boolean isOperators = switch (object.kind()) {
       case "Kafka", "KafkaNodePool", "KafkaCluster", "KRaftController" ->
         !object.group().isEmpty();
@@ -239,7 +240,8 @@ public record ManifestModel(
   public boolean usesDefaultReplicationFactor(KafkaNode broker) {
     return context.isGenerated()
         || broker.declaredConfig().booleanValue("auto.create.topics.enable").orElse(true)
-        || Stream.concat(topicCalls().stream(), TopicCreateCommand.findProvisionedTopics(this).stream())
+        || Stream.concat(
+                topicCalls().stream(), TopicCreateCommand.findProvisionedTopics(this).stream())
             .anyMatch(call -> call.replicationFactor().isEmpty());
   }
 

@@ -37,7 +37,8 @@ public record NetworkPolicyEvaluator(ManifestModel bundle) {
    * The other end of a connection. A peer is a workload, the cluster DNS in the given namespace, or
    * any pod that does not belong to a given workload.
    */
-  private record Peer(Optional<Workload> workload, String namespace, Optional<Workload> excludedWorkload) {
+  private record Peer(
+      Optional<Workload> workload, String namespace, Optional<Workload> excludedWorkload) {
     /** A source outside the namespace of the policy. */
     static final Peer OUTSIDE_NAMESPACE = new Peer(Optional.empty(), "", Optional.empty());
 
@@ -55,7 +56,8 @@ public record NetworkPolicyEvaluator(ManifestModel bundle) {
 
   /** Returns the policy that blocks connections from one workload to a port of another, if any. */
   public Optional<PolicyDenial> findDenial(Workload source, Workload target, int port) {
-    Optional<PolicyDenial> ingress = findDenialInDirection("ingress", target, "TCP", port, Peer.of(source));
+    Optional<PolicyDenial> ingress =
+        findDenialInDirection("ingress", target, "TCP", port, Peer.of(source));
     return ingress.isPresent()
         ? ingress
         : findDenialInDirection("egress", source, "TCP", port, Peer.of(target));
@@ -81,7 +83,8 @@ public record NetworkPolicyEvaluator(ManifestModel bundle) {
     // traffic comes from a Kubernetes node or from ServiceLB's pods.
     return access.type() == ExternalAccess.Type.ROUTE
         ? findDenialForOtherPods(target, port).isPresent()
-        : findDenialInDirection("ingress", target, "TCP", port, Peer.OUTSIDE_NAMESPACE).isPresent();
+        : findDenialInDirection("ingress", target, "TCP", port, Peer.OUTSIDE_NAMESPACE)
+            .isPresent();
   }
 
   /**

@@ -21,8 +21,10 @@ import java.util.Set;
 
 /** Determines from pod templates which pods may share a Kubernetes node. */
 public final class PodPlacement {
-  private static final String REQUIRED_AFFINITY_FIELD = "requiredDuringSchedulingIgnoredDuringExecution";
-  private static final String PREFERRED_AFFINITY_FIELD = "preferredDuringSchedulingIgnoredDuringExecution";
+  private static final String REQUIRED_AFFINITY_FIELD =
+      "requiredDuringSchedulingIgnoredDuringExecution";
+  private static final String PREFERRED_AFFINITY_FIELD =
+      "preferredDuringSchedulingIgnoredDuringExecution";
 
   /**
    * Labels that many Kubernetes nodes have in common. A selector that uses only these labels does
@@ -60,7 +62,8 @@ public final class PodPlacement {
         separations.add(new SeparationRule(Selector.of(term.at("labelSelector")), term, true));
       }
     }
-    for (YamlNode weighted : spec.itemsAt("affinity", "podAntiAffinity", PREFERRED_AFFINITY_FIELD)) {
+    for (YamlNode weighted :
+        spec.itemsAt("affinity", "podAntiAffinity", PREFERRED_AFFINITY_FIELD)) {
       YamlNode term = weighted.at("podAffinityTerm");
       if (term != null && intendedTopologyKey(term).isEmpty()) {
         separations.add(new SeparationRule(Selector.of(term.at("labelSelector")), term, false));
@@ -74,7 +77,8 @@ public final class PodPlacement {
       // all pods to run on one node.
       boolean isFelt = skew <= 1 || skew < workload.replicas();
       if (isFelt && !(isAnyway && intendedTopologyKey(each).isPresent())) {
-        separations.add(new SeparationRule(Selector.of(each.at("labelSelector")), each, isRequired));
+        separations.add(
+            new SeparationRule(Selector.of(each.at("labelSelector")), each, isRequired));
       }
     }
     return List.copyOf(separations);
@@ -90,8 +94,10 @@ public final class PodPlacement {
   /** Returns the terms and constraints whose topology key is misspelt and so matches no node. */
   public static List<YamlNode> termsWithMisspeltKey(Workload workload) {
     YamlNode spec = workload.podSpec();
-    List<YamlNode> terms = new ArrayList<>(spec.itemsAt("affinity", "podAntiAffinity", REQUIRED_AFFINITY_FIELD));
-    for (YamlNode weighted : spec.itemsAt("affinity", "podAntiAffinity", PREFERRED_AFFINITY_FIELD)) {
+    List<YamlNode> terms =
+        new ArrayList<>(spec.itemsAt("affinity", "podAntiAffinity", REQUIRED_AFFINITY_FIELD));
+    for (YamlNode weighted :
+        spec.itemsAt("affinity", "podAntiAffinity", PREFERRED_AFFINITY_FIELD)) {
       if (weighted.at("podAffinityTerm") != null) {
         terms.add(weighted.at("podAffinityTerm"));
       }
@@ -111,7 +117,8 @@ public final class PodPlacement {
     return areKeptOnSeparateNodes(one, other, true);
   }
 
-  private static boolean areKeptOnSeparateNodes(KafkaNode one, KafkaNode other, boolean isRequired) {
+  private static boolean areKeptOnSeparateNodes(
+      KafkaNode one, KafkaNode other, boolean isRequired) {
     return hasRuleSeparating(one, other, isRequired)
         || hasRuleSeparating(other, one, isRequired)
         || !Collections.disjoint(hostPorts(one), hostPorts(other))
@@ -179,8 +186,9 @@ public final class PodPlacement {
   private static String nodeConstraints(Workload workload) {
     YamlNode spec = workload.podSpec();
     StringBuilder asked = new StringBuilder(spec.textAt("nodeName"));
-    for (YamlNode node :
-        new YamlNode[] {spec.at("nodeSelector"), spec.at("affinity", "nodeAffinity", REQUIRED_AFFINITY_FIELD)}) {
+    for (YamlNode node : new YamlNode[] {
+      spec.at("nodeSelector"), spec.at("affinity", "nodeAffinity", REQUIRED_AFFINITY_FIELD)
+    }) {
       Object tree = node == null ? null : YamlTrees.toSortedTree(node);
       asked.append(tree == null ? "" : tree);
     }

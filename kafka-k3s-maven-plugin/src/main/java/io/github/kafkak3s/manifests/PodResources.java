@@ -26,7 +26,8 @@ public record PodResources(BigDecimal amount, YamlNode largestValueNode) {
    * @param kind {@code requests} or {@code limits}
    * @param resource {@code cpu} or {@code memory}
    */
-  public static Optional<PodResources> computeTotal(Workload workload, String kind, String resource) {
+  public static Optional<PodResources> computeTotal(
+      Workload workload, String kind, String resource) {
     BigDecimal sum = BigDecimal.ZERO;
     BigDecimal max = BigDecimal.ZERO;
     YamlNode largest = null;

@@ -108,9 +108,12 @@ public record ToolCommands(
    * needed.
    */
   public String connectionArguments(String tool) {
-    String option =
-        tool.equals("kafka-cluster") && !supportsCommandConfigFlag ? "--config" : "--command-config";
-    return isSecured ? bootstrapServer + " " + option + " " + CLIENT_PROPERTIES_PATH : bootstrapServer;
+    String option = tool.equals("kafka-cluster") && !supportsCommandConfigFlag
+        ? "--config"
+        : "--command-config";
+    return isSecured
+        ? bootstrapServer + " " + option + " " + CLIENT_PROPERTIES_PATH
+        : bootstrapServer;
   }
 
   /**

@@ -26,15 +26,21 @@ import java.util.regex.Pattern;
  * @param replicationFactor the replication factor, if given as a number
  */
 public record TopicCreateCommand(
-    K8sObject object, String text, Place place, Optional<Long> partitions, Optional<Long> replicationFactor) {
+    K8sObject object,
+    String text,
+    Place place,
+    Optional<Long> partitions,
+    Optional<Long> replicationFactor) {
   private static final String TOPICS_TOOL = "kafka-topics";
   private static final Pattern TOPIC_OPTION =
       Pattern.compile("--topic[= ]+[\"']?([A-Za-z0-9._-]{1,249})(?![A-Za-z0-9._$<-])");
 
   private static final Pattern BOOTSTRAP_SERVER_OPTION =
       Pattern.compile("--bootstrap-server[= ]+[\"']?([A-Za-z0-9.-]+):\\d");
-  private static final Pattern PARTITIONS_OPTION = Pattern.compile("--partitions[= ]+(\\d{1,9})\\b");
-  private static final Pattern REPLICATION_FACTOR_OPTION = Pattern.compile("--replication-factor[= ]+(\\d{1,5})\\b");
+  private static final Pattern PARTITIONS_OPTION =
+      Pattern.compile("--partitions[= ]+(\\d{1,9})\\b");
+  private static final Pattern REPLICATION_FACTOR_OPTION =
+      Pattern.compile("--replication-factor[= ]+(\\d{1,5})\\b");
 
   private static final Pattern REPLICA_ASSIGNMENT_OPTION =
       Pattern.compile("--replica-assignment[= ]+([0-9:]++)(?!<)");

@@ -52,7 +52,8 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
     if (owner.isPresent()) {
       String goal = step.module().execution().getGoal();
       getLog()
-          .info("Skipping %s: %s belongs to %s".formatted(goal, step.kafkaYamlDisplayPath(), owner.get()));
+          .info("Skipping %s: %s belongs to %s"
+              .formatted(goal, step.kafkaYamlDisplayPath(), owner.get()));
     }
     return owner.isPresent();
   }

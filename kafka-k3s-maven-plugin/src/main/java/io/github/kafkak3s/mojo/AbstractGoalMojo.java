@@ -88,7 +88,8 @@ abstract class AbstractGoalMojo extends AbstractMojo {
    * @param isGoalSkipped reads the goal's own skip flag from an instance of the goal
    */
   final <T extends AbstractGoalMojo> boolean isSkippedIn(
-      ModuleInvocation call, Class<T> type, Predicate<T> isGoalSkipped) throws MojoExecutionException {
+      ModuleInvocation call, Class<T> type, Predicate<T> isGoalSkipped)
+      throws MojoExecutionException {
     MojoExecution its = executionOf(call);
     AbstractGoalMojo goal = createConfiguredMojo(call, its);
     try {
@@ -105,7 +106,9 @@ abstract class AbstractGoalMojo extends AbstractMojo {
    */
   final List<ModuleInvocation> moduleCalls() {
     BuildModule called = module();
-    return isDelegate || !called.isCommandLineInvocation() ? List.of() : ModuleInvocation.expandPerModule(called);
+    return isDelegate || !called.isCommandLineInvocation()
+        ? List.of()
+        : ModuleInvocation.expandPerModule(called);
   }
 
   final BuildModule module() {
@@ -175,7 +178,8 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   }
 
   /** Executes this goal for one module, using the parameters from that module's POM. */
-  final void executeInModule(ModuleInvocation call) throws MojoExecutionException, MojoFailureException {
+  final void executeInModule(ModuleInvocation call)
+      throws MojoExecutionException, MojoFailureException {
     MojoExecution its = executionOf(call);
     AbstractGoalMojo goal = createConfiguredMojo(call, its);
     try {
@@ -193,8 +197,8 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   }
 
   /** Creates an instance of this goal with a module's parameters. The caller must release it. */
-  private AbstractGoalMojo createConfiguredMojo(ModuleInvocation call, MojoExecution moduleExecution)
-      throws MojoExecutionException {
+  private AbstractGoalMojo createConfiguredMojo(
+      ModuleInvocation call, MojoExecution moduleExecution) throws MojoExecutionException {
     MavenSession within = session.clone();
     within.setCurrentProject(call.project());
     try {

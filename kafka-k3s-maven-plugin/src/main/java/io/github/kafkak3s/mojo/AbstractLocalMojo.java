@@ -161,7 +161,8 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
     }
     Matcher parts = HOST_AND_PORT.matcher(text);
     boolean isRight = parts.matches() && GoalParameters.isPort(parts.group(2));
-    GoalParameters.failUnlessValid(isRight, "local.port", text, "is not like 9092 or 172.17.0.1:9092");
+    GoalParameters.failUnlessValid(
+        isRight, "local.port", text, "is not like 9092 or 172.17.0.1:9092");
     String host = parts.group(1) == null ? "127.0.0.1" : parts.group(1);
     return Optional.of(new FixedPorts(host, Integer.parseInt(parts.group(2))));
   }

@@ -17,7 +17,8 @@ import org.apache.maven.plugin.MojoFailureException;
  * @param configuredBase the base commit set by the user; if empty, it is taken from the CI
  *     environment
  */
-record BaseCommitComparison(CompileStep step, Optional<String> configuredBase, BaseCommit ciBaseCommit) {
+record BaseCommitComparison(
+    CompileStep step, Optional<String> configuredBase, BaseCommit ciBaseCommit) {
   /**
    * Fails if the change would break a running cluster. If the comparison is not possible, fails
    * when the user set the base commit explicitly, and otherwise logs a warning in CI.
@@ -51,13 +52,14 @@ record BaseCommitComparison(CompileStep step, Optional<String> configuredBase, B
         .formatted(step.outputDisplayPath(), commit, problem);
   }
 
-  private void compareWithRevision(Compilation compilation, String revision, ChangedFiles difference)
+  private void compareWithRevision(
+      Compilation compilation, String revision, ChangedFiles difference)
       throws MojoFailureException {
     Findings findings = new Findings();
     // Label the deployed files as "revision:path", which is Git's notation for a path in another
     // commit.
-    CommittedBundles deployed =
-        step.committed().ofOtherCommit(revision + ":" + step.outputDisplayPath(), difference.oldContents());
+    CommittedBundles deployed = step.committed()
+        .ofOtherCommit(revision + ":" + step.outputDisplayPath(), difference.oldContents());
     step.reportBreakingChanges(deployed, compilation, Set.of(), findings);
     try {
       new Console(step.module(), new FindingFormatter("", deployed::readByDisplayName))
@@ -66,7 +68,11 @@ record BaseCommitComparison(CompileStep step, Optional<String> configuredBase, B
       throw new MojoFailureException(
           "%s\nThe running cluster has the manifests of %s and cannot take this change. To correct or accept it, run: git restore --source=%s %s && %s"
               .formatted(
-                  e.getMessage(), revision, revision, step.outputDisplayPath(), step.generateCommandLine()),
+                  e.getMessage(),
+                  revision,
+                  revision,
+                  step.outputDisplayPath(),
+                  step.generateCommandLine()),
           e);
     }
   }

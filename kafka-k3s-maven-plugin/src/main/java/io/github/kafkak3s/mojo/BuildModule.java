@@ -90,7 +90,9 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
       directory = paths().root().resolve(called);
     }
     boolean isOnly = hasManifests || session.getUserProperties().containsKey("kafka-k3s.file");
-    return isOnly && isCommandLineInvocation() ? directory : moduleSubdirectoryIfShared(directory.toFile());
+    return isOnly && isCommandLineInvocation()
+        ? directory
+        : moduleSubdirectoryIfShared(directory.toFile());
   }
 
   /**
@@ -138,7 +140,8 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
    * path, such as {@code docs/running.md}.
    */
   List<String> explainPageCommands(String text, Map<String, String> options) {
-    return DOCS_PAGE_PATTERN.matcher(text)
+    return DOCS_PAGE_PATTERN
+        .matcher(text)
         .results()
         .map(page -> {
           Map<String, String> all = new LinkedHashMap<>(Map.of("page", page.group(1)));
@@ -172,7 +175,8 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
    * module. The goal is fully qualified if the POM does not declare the plugin.
    */
   String qualifyCommands(String help) {
-    return GOAL_COMMAND_PATTERN.matcher(help)
+    return GOAL_COMMAND_PATTERN
+        .matcher(help)
         .replaceAll(goal -> Matcher.quoteReplacement(mavenCommand(goal.group(1), Map.of())));
   }
 

@@ -11,8 +11,8 @@ import io.github.kafkak3s.lint.BundleFindings;
 import io.github.kafkak3s.lint.LintInput;
 import io.github.kafkak3s.lint.LintRun;
 import io.github.kafkak3s.lint.LintSettings;
-import io.github.kafkak3s.lint.RegisteredRule;
 import io.github.kafkak3s.lint.Origin;
+import io.github.kafkak3s.lint.RegisteredRule;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -104,8 +104,8 @@ final class BundleLinter {
     run.setEnvironmentAdvice(new EnvironmentAdvice(fileName, compilation.environments()));
     LintSettings last = LintSettings.DEFAULT;
     for (Bundle bundle : compilation.bundles()) {
-      last = applyFailOnOverride(
-          LintContexts.toLintSettings(compilation.files().get(bundle.directory()).spec()));
+      last = applyFailOnOverride(LintContexts.toLintSettings(
+          compilation.files().get(bundle.directory()).spec()));
     }
     OrderedParallel.mapInOrder(
         compilation.bundles(),

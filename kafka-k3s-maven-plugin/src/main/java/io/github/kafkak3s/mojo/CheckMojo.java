@@ -1,9 +1,9 @@
 package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.manifests.bundle.FileState;
 import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.OutputComparison.ComparedFile;
-import io.github.kafkak3s.manifests.bundle.FileState;
 import io.github.kafkak3s.operations.git.BaseCommit;
 import java.io.File;
 import java.util.ArrayList;
@@ -82,10 +82,12 @@ public final class CheckMojo extends AbstractClusterMojo {
     });
   }
 
-  private void verifyManifestsAreUpToDate(CompileStep step, Compilation compilation) throws MojoFailureException {
+  private void verifyManifestsAreUpToDate(CompileStep step, Compilation compilation)
+      throws MojoFailureException {
     OutputComparison comparison = step.compareWithOutputDirectory(compilation);
     if (comparison.isUpToDate()) {
-      getLog().info(step.outputDisplayPath() + " is up to date with " + step.kafkaYamlDisplayPath());
+      getLog()
+          .info(step.outputDisplayPath() + " is up to date with " + step.kafkaYamlDisplayPath());
       new BaseCommitComparison(step, Optional.ofNullable(base), new BaseCommit(variables))
           .failOnBreakingChanges(compilation);
       return;
@@ -125,7 +127,8 @@ public final class CheckMojo extends AbstractClusterMojo {
     counts.forEach(
         (state, count) -> words.add(count + " " + state.name().toLowerCase(Locale.ROOT)));
     StringBuilder summary = new StringBuilder("\n%s is out of date with %s: %s"
-        .formatted(step.outputDisplayPath(), step.kafkaYamlDisplayPath(), String.join(", ", words)));
+        .formatted(
+            step.outputDisplayPath(), step.kafkaYamlDisplayPath(), String.join(", ", words)));
     drift.stream()
         .filter(item -> !STATES_REPAIRED_BY_GENERATE.contains(item.state()))
         .limit(MAX_LISTED_FILES)

@@ -14,9 +14,9 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.bundle.BundleStore;
-import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.FileState;
 import io.github.kafkak3s.manifests.bundle.GeneratedOutput;
+import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import java.io.File;
 import java.nio.file.Path;
@@ -52,7 +52,11 @@ record CompileStep(
 
   /** Creates a step from a goal's parameters. A null argument selects that parameter's default. */
   CompileStep(BuildModule module, File file, File outputDirectory, String environment) {
-    this(module, file, module.paths().resolve(outputDirectory, DEFAULT_OUTPUT_DIRECTORY), environment);
+    this(
+        module,
+        file,
+        module.paths().resolve(outputDirectory, DEFAULT_OUTPUT_DIRECTORY),
+        environment);
   }
 
   private CompileStep(BuildModule module, File file, Path output, String environment) {
@@ -135,7 +139,8 @@ record CompileStep(
         .max(Comparator.comparing(each -> each.getBasedir().toPath().getNameCount()))
         .filter(each -> module.forProject(each).pom().isInBuildSection()
             && module.forProject(each).pom().usesKafkaYaml(file))
-        .filter(each -> !outputDirectory.startsWith(paths().base()) || !hasBundlesOnDisk(new Findings()))
+        .filter(each ->
+            !outputDirectory.startsWith(paths().base()) || !hasBundlesOnDisk(new Findings()))
         .map(MavenProject::getArtifactId);
   }
 
@@ -149,7 +154,8 @@ record CompileStep(
   }
 
   /** Compares the compiled files with the files in the output directory. */
-  Optional<OutputComparison> compareWithOutputDirectory(Compilation compilation, Findings findings) {
+  Optional<OutputComparison> compareWithOutputDirectory(
+      Compilation compilation, Findings findings) {
     GeneratedOutput files =
         new GeneratedOutput(compilation.bundles(), compilation.images(), compilesAllEnvironments());
     return store().compare(files, findings);

@@ -12,8 +12,8 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.core.yaml.YamlSource;
-import io.github.kafkak3s.manifests.bundle.OutputComparison.ComparedFile;
 import io.github.kafkak3s.manifests.bundle.FileState;
+import io.github.kafkak3s.manifests.bundle.OutputComparison.ComparedFile;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -62,9 +62,10 @@ final class EditedManifests {
     Findings faults = new Findings();
     Optional<YamlNode> committed = YamlSource.read(
             item.path(), item.name(), YamlLimits.MANIFESTS, faults)
-        .flatMap(text -> YamlReader.readSingleDocument(item.name(), text, YamlLimits.MANIFESTS, faults));
-    Optional<YamlNode> compiled =
-        YamlReader.readSingleDocument(item.name(), item.compiledText(), YamlLimits.MANIFESTS, faults);
+        .flatMap(
+            text -> YamlReader.readSingleDocument(item.name(), text, YamlLimits.MANIFESTS, faults));
+    Optional<YamlNode> compiled = YamlReader.readSingleDocument(
+        item.name(), item.compiledText(), YamlLimits.MANIFESTS, faults);
     if (compiled.isPresent() && committed.isPresent()) {
       String kind = compiled.get().textAt("kind");
       String name = compiled.get().textAt("metadata", "name");

@@ -50,8 +50,8 @@ record FixTask(CompileStep step, LintOptions options) {
       }
       BundleLinter lint = new BundleLinter(options, RegisteredRule.all(), Baseline.empty(), false);
       LintReport report = lint.lintRun()
-          .finish(
-              lint.lintCompiledManifests(paths.relativeToProject(file), outputName, compilation.get(), Map.of()));
+          .finish(lint.lintCompiledManifests(
+              paths.relativeToProject(file), outputName, compilation.get(), Map.of()));
       return new LintOutcome(true, report.findings(), lint.lintRun().unusedSuppressionLocations());
     };
   }
@@ -77,7 +77,8 @@ record FixTask(CompileStep step, LintOptions options) {
   private void applyFixes(Path file, byte[] bytes, String text) throws IOException {
     Log log = step.log();
     KafkaYamlFixer.FixResult fixed = new KafkaYamlFixer(
-            step.fileName(), createLinter(step.paths(), options, step.file(), step.relativeOutputPath()))
+            step.fileName(),
+            createLinter(step.paths(), options, step.file(), step.relativeOutputPath()))
         .fix(text);
     if (fixed.findings().isEmpty()) {
       log.info(step.kafkaYamlDisplayPath() + ": nothing to fix automatically");
@@ -92,7 +93,8 @@ record FixTask(CompileStep step, LintOptions options) {
           "Fixed " + finding.rule().id() + " " + finding.rule().slug() + ": " + finding.message());
     }
     byte[] before = text.getBytes(StandardCharsets.UTF_8);
-    LineDiff.unifiedDiff(step.kafkaYamlDisplayPath(), before, "fixed", fixed.text()).forEach(log::info);
+    LineDiff.unifiedDiff(step.kafkaYamlDisplayPath(), before, "fixed", fixed.text())
+        .forEach(log::info);
   }
 
   /** Replaces the file atomically, by renaming a temporary file. */

@@ -68,7 +68,10 @@ public final class ForwardMojo extends AbstractClusterMojo {
     }
     step.requireSingleEnvironment(compilation.get());
     GoalParameters.failUnlessValid(
-        GoalParameters.isPort(forwardPort), "forward.port", forwardPort, "is not a port, like 9092");
+        GoalParameters.isPort(forwardPort),
+        "forward.port",
+        forwardPort,
+        "is not a port, like 9092");
     KafkaFile source = compilation.get().files().values().iterator().next();
     Cluster cluster = LocalSecrets.resolveCluster(source).orElseThrow();
     forwardPortsUntilStopped(step.module(), cluster, Integer.parseInt(forwardPort));
@@ -86,7 +89,8 @@ public final class ForwardMojo extends AbstractClusterMojo {
     Path directory = module.executionDirectory().resolve("forward");
     try {
       requireOutput(kubectl.pods());
-      PortForwardClientConfig.of(cluster, client, servers, name -> requireOutput(kubectl.secret(name)))
+      PortForwardClientConfig.of(
+              cluster, client, servers, name -> requireOutput(kubectl.secret(name)))
           .writeClientFiles(directory);
     } catch (IOException e) {
       throw new MojoFailureException(

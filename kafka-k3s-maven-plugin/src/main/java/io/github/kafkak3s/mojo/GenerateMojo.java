@@ -72,7 +72,8 @@ public final class GenerateMojo extends AbstractClusterMojo {
   /**
    * Fails if the manifests have lint errors, such as pods that cannot start or possible data loss.
    */
-  private void failOnLintErrors(CompileStep step, Compilation compilation) throws MojoFailureException {
+  private void failOnLintErrors(CompileStep step, Compilation compilation)
+      throws MojoFailureException {
     // Run only the lint rules that can report errors, unless kafka.yaml raises other rules to
     // errors. The check for unused suppressions can be skipped, because it reports only warnings.
     boolean raises = compilation.files().values().stream()
@@ -82,16 +83,21 @@ public final class GenerateMojo extends AbstractClusterMojo {
         raises ? RegisteredRule.all() : RegisteredRule.errorRules(),
         Baseline.empty(),
         false);
-    LintSettings settings = lint.lintCompiledManifests(step.fileName(), step.relativeOutputPath(), compilation, Map.of());
-    LintReport errors =
-        (raises ? lint.lintRun().finish(settings) : lint.lintRun().finishPartialRun()).withErrorsOnly();
+    LintSettings settings = lint.lintCompiledManifests(
+        step.fileName(), step.relativeOutputPath(), compilation, Map.of());
+    LintReport errors = (raises
+            ? lint.lintRun().finish(settings)
+            : lint.lintRun().finishPartialRun())
+        .withErrorsOnly();
     if (errors.totalFindings() > 0) {
       new LintOutput(step.module(), LintOptions.FOR_GENERATE, lint.texts())
-          .printFindingsOrFail(errors, errors, step.kafkaYamlDisplayPath() + ": nothing was written", true);
+          .printFindingsOrFail(
+              errors, errors, step.kafkaYamlDisplayPath() + ": nothing was written", true);
     }
   }
 
-  private void writeManifests(CompileStep step, Compilation initialCompilation, Set<String> accepted)
+  private void writeManifests(
+      CompileStep step, Compilation initialCompilation, Set<String> accepted)
       throws MojoFailureException {
     Findings transitions = new Findings();
     BundleChanges changes =
@@ -108,7 +114,8 @@ public final class GenerateMojo extends AbstractClusterMojo {
     if (changes.acceptedRuleIds().isEmpty()) {
       output.unusedAcceptWarning(accepted).ifPresent(getLog()::warn);
     }
-    Compilation compilation = step.recompileWithAcceptedChanges(changes.acceptedRuleIds(), initialCompilation);
+    Compilation compilation =
+        step.recompileWithAcceptedChanges(changes.acceptedRuleIds(), initialCompilation);
     if (!skipLint) {
       failOnLintErrors(step, compilation);
     }

@@ -9,8 +9,8 @@ import io.github.kafkak3s.compiler.transition.ManualStep;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.Role;
-import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.FileState;
+import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.WriteResult;
 import io.github.kafkak3s.operations.git.GitCheckout;
 import java.io.File;
@@ -69,13 +69,14 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
     for (String directory : changes.newClusterDirectories()) {
       KafkaSpec spec = compilation.files().get(directory).spec();
       if (!spec.get(KafkaSpec.ADMISSION_POLICY).isExplicit()) {
-        log.info(
-            NO_ADMISSION_POLICY_HINT.formatted(displayDirectory(directory), step.kafkaYamlDisplayPath()));
+        log.info(NO_ADMISSION_POLICY_HINT.formatted(
+            displayDirectory(directory), step.kafkaYamlDisplayPath()));
       }
     }
     compilation.files().forEach((directory, file) -> {
       if (file.spec().value(KafkaSpec.BOOTSTRAP) && hasBrokerOnlyPool(file.spec())) {
-        log.warn(BOOTSTRAP_WARNING.formatted(displayDirectory(directory), step.kafkaYamlDisplayPath()));
+        log.warn(
+            BOOTSTRAP_WARNING.formatted(displayDirectory(directory), step.kafkaYamlDisplayPath()));
       }
     });
     compilation.environmentConflicts().forEach((directories, line) -> {

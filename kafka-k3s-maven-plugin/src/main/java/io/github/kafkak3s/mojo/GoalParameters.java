@@ -23,7 +23,8 @@ final class GoalParameters {
   static Optional<List<KubernetesNode>> parseNodes(String text) throws MojoFailureException {
     Optional<List<KubernetesNode>> hosts =
         Optional.ofNullable(text).flatMap(LintContext::parseNodes);
-    failUnlessValid(text == null || hosts.isPresent(), "nodes", text, "is not like servers=1,agents=2");
+    failUnlessValid(
+        text == null || hosts.isPresent(), "nodes", text, "is not like servers=1,agents=2");
     return hosts;
   }
 
@@ -53,7 +54,8 @@ final class GoalParameters {
 
   static Duration parseSeconds(String name, String text) throws MojoFailureException {
     boolean isNumber = text.matches("[1-9][0-9]{0,8}");
-    failUnlessValid(isNumber, name, text, "is not a whole number of seconds from 1 to 999999999, like 600");
+    failUnlessValid(
+        isNumber, name, text, "is not a whole number of seconds from 1 to 999999999, like 600");
     return Duration.ofSeconds(Long.parseLong(text));
   }
 
@@ -62,7 +64,8 @@ final class GoalParameters {
   }
 
   /** Fails if a parameter has a value that is not one of the allowed names. */
-  static void checkAllowedValues(String name, Collection<String> values, Collection<String> allowedValues)
+  static void checkAllowedValues(
+      String name, Collection<String> values, Collection<String> allowedValues)
       throws MojoFailureException {
     for (String value : values) {
       String hint = NearestName.didYouMeanHint(value, allowedValues);

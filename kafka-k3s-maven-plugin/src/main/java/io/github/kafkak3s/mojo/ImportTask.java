@@ -12,8 +12,8 @@ import io.github.kafkak3s.lint.fix.LintOutcome;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.bundle.Bundle;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.operations.importer.ClusterImport;
 import io.github.kafkak3s.operations.importer.ImportedCluster;
 import io.github.kafkak3s.operations.importer.SourceTree;
@@ -155,6 +155,8 @@ final class ImportTask {
     Bundle bundle = compilation.get().bundles().get(0);
     LintContext context = LintContexts.of(compilation.get().files().get(bundle.directory()));
     return Optional.of(ManifestModel.of(
-        ManifestSet.of(bundle, CompileStep.DEFAULT_OUTPUT_DIRECTORY, new Findings()), context, catalogues));
+        ManifestSet.of(bundle, CompileStep.DEFAULT_OUTPUT_DIRECTORY, new Findings()),
+        context,
+        catalogues));
   }
 }

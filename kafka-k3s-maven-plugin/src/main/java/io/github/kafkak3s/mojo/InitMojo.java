@@ -120,8 +120,9 @@ public final class InitMojo extends AbstractGoalMojo {
   private String nextSteps(String writtenFile) {
     MavenProject project = module().project();
     MojoExecution execution = module().execution();
-    Map<String, String> options =
-        writtenFile.equals(KafkaYaml.DEFAULT_FILE_NAME) ? Map.of() : Map.of("kafka-k3s.file", writtenFile);
+    Map<String, String> options = writtenFile.equals(KafkaYaml.DEFAULT_FILE_NAME)
+        ? Map.of()
+        : Map.of("kafka-k3s.file", writtenFile);
     String next = "Next: run " + module().mavenCommand("generate", options);
     if (project.getPlugin(execution.getPlugin().getKey()) != null) {
       return next;

@@ -71,7 +71,8 @@ final class KafkaYaml {
   }
 
   private static boolean hasKafkaYaml(MavenProject project) {
-    return project.getBasedir() != null && exists(project.getBasedir().toPath().resolve(DEFAULT_FILE_NAME))
+    return project.getBasedir() != null
+            && exists(project.getBasedir().toPath().resolve(DEFAULT_FILE_NAME))
         || hasFileParameter(project);
   }
 

@@ -21,8 +21,8 @@ import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.lint.LintSettings;
 import io.github.kafkak3s.lint.Origin;
 import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
 import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
 import io.github.kafkak3s.manifests.KubernetesNode;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -90,17 +90,21 @@ final class LintContexts {
       GuaranteesSpec said = spec.value(KafkaSpec.GUARANTEES);
       addGuarantee(Capability.WRITES, said.optionalValue(GuaranteesSpec.WRITES), guarantees);
       addGuarantee(Capability.READS, said.optionalValue(GuaranteesSpec.READS), guarantees);
-      addGuarantee(Capability.DURABILITY, said.optionalValue(GuaranteesSpec.DURABILITY), guarantees);
+      addGuarantee(
+          Capability.DURABILITY, said.optionalValue(GuaranteesSpec.DURABILITY), guarantees);
       addGuarantee(Capability.CONTROL, said.optionalValue(GuaranteesSpec.CONTROL), guarantees);
     }
     return guarantees;
   }
 
   private static void addGuarantee(
-      Capability promise, Optional<ToleratedFailures> toleratedFailures, List<Guarantee> guarantees) {
+      Capability promise,
+      Optional<ToleratedFailures> toleratedFailures,
+      List<Guarantee> guarantees) {
     for (FailureDomain domain : List.of(FailureDomain.NODE, FailureDomain.ZONE)) {
       toleratedFailures
-          .flatMap(each -> each.find(domain == FailureDomain.NODE ? ToleratedFailures.NODES : ToleratedFailures.ZONES))
+          .flatMap(each -> each.find(
+              domain == FailureDomain.NODE ? ToleratedFailures.NODES : ToleratedFailures.ZONES))
           .ifPresent(count ->
               guarantees.add(new Guarantee(promise, domain, count.value(), count.place())));
     }
@@ -134,7 +138,8 @@ final class LintContexts {
         rules, toSeverity(lint.value(LintSpec.FAIL_ON)), ignoredInfos(spec), true);
   }
 
-  private static LintSettings.SeverityOverride toRuleDecision(Located<LintSpec.RuleOverride> ruleOverride) {
+  private static LintSettings.SeverityOverride toRuleDecision(
+      Located<LintSpec.RuleOverride> ruleOverride) {
     return new LintSettings.SeverityOverride(
         toSeverity(ruleOverride.value().value(LintSpec.RuleOverride.SEVERITY)),
         ruleOverride.value().value(LintSpec.RuleOverride.REASON),
@@ -167,7 +172,8 @@ final class LintContexts {
     SourceMap origins = new SourceMap(compilation.files().get(bundle.directory()));
     return value -> {
       K8sObject object = value.object();
-      String source = compilation.extraManifestSources().get(object.file().substring(output.length() + 1));
+      String source =
+          compilation.extraManifestSources().get(object.file().substring(output.length() + 1));
       if (source != null) {
         Place place = value.place();
         // Subtract one from the line number, because the copied manifest has the generated header

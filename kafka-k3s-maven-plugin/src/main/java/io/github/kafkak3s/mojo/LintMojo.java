@@ -106,7 +106,8 @@ public final class LintMojo extends AbstractLintMojo {
     Findings findings = new Findings();
     Optional<Compilation> compilation = step.compile("lint", findings);
     if (compilation.isPresent()) {
-      new LintTask(step.module(), options, false).lintAndCompareWithCommitted(step, compilation.get(), findings);
+      new LintTask(step.module(), options, false)
+          .lintAndCompareWithCommitted(step, compilation.get(), findings);
     } else if (findings.hasErrors()) {
       new LintTask(step.module(), options, false).reportCompileErrors(step, findings);
     }
@@ -132,7 +133,8 @@ public final class LintMojo extends AbstractLintMojo {
       return "manifests=" + paths.relativeToProject(manifests.toPath());
     }
     List<String> subject = new ArrayList<>();
-    if (file != null && !paths.relativeToProject(file.toPath()).equals(KafkaYaml.DEFAULT_FILE_NAME)) {
+    if (file != null
+        && !paths.relativeToProject(file.toPath()).equals(KafkaYaml.DEFAULT_FILE_NAME)) {
       subject.add("file=" + paths.relativeToProject(file.toPath()));
     }
     if (environment != null) {

@@ -7,9 +7,9 @@ import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.lint.report.GitHubCommands;
 import io.github.kafkak3s.lint.report.LintConsole;
 import io.github.kafkak3s.lint.report.ProofText;
+import io.github.kafkak3s.lint.report.ReportContext;
 import io.github.kafkak3s.lint.report.ReportFormat;
 import io.github.kafkak3s.lint.report.SuppressionHint;
-import io.github.kafkak3s.lint.report.ReportContext;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +33,10 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
   private ReportContext createToolInfo() {
     ProjectPaths paths = module.paths();
     return new ReportContext(
-        module.plugin().getVersion(), paths.modulePrefix(), paths.checkoutPrefix(), options.subject());
+        module.plugin().getVersion(),
+        paths.modulePrefix(),
+        paths.checkoutPrefix(),
+        options.subject());
   }
 
   void writeReports(LintReport report) throws MojoExecutionException {
@@ -58,7 +61,8 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
    * @param isSuppressible whether the findings can be suppressed; false for compile errors in
    *     kafka.yaml
    */
-  void printFindingsOrFail(LintReport report, LintReport findingsToPrint, String subject, boolean isSuppressible)
+  void printFindingsOrFail(
+      LintReport report, LintReport findingsToPrint, String subject, boolean isSuppressible)
       throws MojoFailureException {
     Log log = module.log();
     ProjectPaths paths = module.paths();
@@ -72,7 +76,8 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
     if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
       // Bypass Maven's logger, because GitHub recognizes workflow commands only on lines without a
       // log prefix.
-      GitHubCommands.formatCommands(findingsToPrint, createToolInfo()).forEach(Console.stdout()::println);
+      GitHubCommands.formatCommands(findingsToPrint, createToolInfo())
+          .forEach(Console.stdout()::println);
     }
     Optional<String> explanation =
         Console.explainCommandHint(console.firstShownFinding().stream(), module);

@@ -109,32 +109,37 @@ final class LintTask {
   /**
    * Lints the manifests compiled from a kafka.yaml, and checks that the committed manifests match.
    */
-  void lintAndCompareWithCommitted(CompileStep step, Compilation compilation, Findings compilerFindings)
+  void lintAndCompareWithCommitted(
+      CompileStep step, Compilation compilation, Findings compilerFindings)
       throws MojoExecutionException, MojoFailureException {
     Findings changes = new Findings();
-    Map<String, Integer> minIsr =
-        step.reportBreakingChanges(step.committed(), compilation, Set.of(), changes).retainedMinIsr();
-    LintSettings settings = lint.lintCompiledManifests(step.fileName(), step.relativeOutputPath(), compilation, minIsr);
+    Map<String, Integer> minIsr = step.reportBreakingChanges(
+            step.committed(), compilation, Set.of(), changes)
+        .retainedMinIsr();
+    LintSettings settings =
+        lint.lintCompiledManifests(step.fileName(), step.relativeOutputPath(), compilation, minIsr);
     lint.addNonBundleFindings(compilerFindings.sorted(), settings);
     Place file = Place.ofFile(step.fileName());
     for (Finding change : changes.sorted()) {
       if (change.rule().equals(TransitionRules.MIN_ISR_CHANGE_IGNORED)) {
         // Report the finding in kafka.yaml, where the user made the change.
         RelatedLocation committed = new RelatedLocation(change.place(), "the committed value");
-        lint.addNonBundleFindings(List.of(change.withLocations(file, List.of(committed))), settings);
+        lint.addNonBundleFindings(
+            List.of(change.withLocations(file, List.of(committed))), settings);
       }
     }
-    List<RelatedLocation> files = step.compareWithOutputDirectory(compilation).driftedFiles().stream()
-        .map(item ->
-            new RelatedLocation(Place.ofFile(item.name()), "this " + item.state().description()))
-        .toList();
+    List<RelatedLocation> files =
+        step.compareWithOutputDirectory(compilation).driftedFiles().stream()
+            .map(item -> new RelatedLocation(
+                Place.ofFile(item.name()), "this " + item.state().description()))
+            .toList();
     if (!files.isEmpty()) {
       Finding stale = new Finding(
               InputRules.STALE_OUTPUT,
               InputRules.STALE_OUTPUT.severity(),
               file,
-              step.relativeOutputPath() + " is out of date with " + step.fileName() + ": " + files.size()
-                  + (files.size() == 1 ? " file differs" : " files differ"),
+              step.relativeOutputPath() + " is out of date with " + step.fileName() + ": "
+                  + files.size() + (files.size() == 1 ? " file differs" : " files differ"),
               "run " + step.generateCommandLine())
           .withConsequence("Argo CD and Flux apply what is committed")
           .withLocations(file, files);
@@ -146,7 +151,8 @@ final class LintTask {
   /** Lints the manifests compiled from a kafka.yaml, ignoring the committed manifests. */
   void lintCompiledManifests(CompileStep step, Compilation compilation)
       throws MojoExecutionException, MojoFailureException {
-    LintSettings settings = lint.lintCompiledManifests(step.fileName(), step.relativeOutputPath(), compilation, Map.of());
+    LintSettings settings = lint.lintCompiledManifests(
+        step.fileName(), step.relativeOutputPath(), compilation, Map.of());
     reportOrUpdateBaseline(settings, step.kafkaYamlDisplayPath(), step.compilesAllEnvironments());
   }
 
@@ -163,7 +169,8 @@ final class LintTask {
       module.log().info("Wrote " + module.paths().displayPath(file));
       return;
     }
-    LintReport report = isCompleteRun ? lint.lintRun().finish(settings) : lint.lintRun().finishPartialRun();
+    LintReport report =
+        isCompleteRun ? lint.lintRun().finish(settings) : lint.lintRun().finishPartialRun();
     LintOutput output = new LintOutput(module, options, lint.texts());
     output.writeReports(report);
     LintReport errors = report.withErrorsOnly();

@@ -58,7 +58,8 @@ record LocalBrokerRegistry(Map<Object, Object> context, String clusterName) {
     // once.
     MavenExecutionRequest request = module.session().getRequest();
     synchronized (request) {
-      request.setExecutionListener(createBrokerStoppingListener(request.getExecutionListener(), module));
+      request.setExecutionListener(
+          createBrokerStoppingListener(request.getExecutionListener(), module));
     }
   }
 
@@ -81,7 +82,8 @@ record LocalBrokerRegistry(Map<Object, Object> context, String clusterName) {
     return !keys.isEmpty();
   }
 
-  private ExecutionListener createBrokerStoppingListener(ExecutionListener delegate, BuildModule module) {
+  private ExecutionListener createBrokerStoppingListener(
+      ExecutionListener delegate, BuildModule module) {
     MavenProject project = module.project();
     return (ExecutionListener) Proxy.newProxyInstance(
         ExecutionListener.class.getClassLoader(),

@@ -23,8 +23,7 @@ import java.util.Optional;
  * @param path the directory that contains the Secrets
  * @param committedCa the information about the cluster's CA that is committed to Git
  */
-record LocalSecrets(
-    BuildModule module, Cluster cluster, Path path, CommittedCaState committedCa) {
+record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedCaState committedCa) {
   /**
    * Locates the local Secrets of a bundle. Returns empty if the cluster does not use TLS and
    * therefore needs no Secrets.

@@ -138,7 +138,8 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   }
 
   Path outputDirectoryOf(String executionId) {
-    return resolvePathParameter(executionId, "outputDirectory", CompileStep.DEFAULT_OUTPUT_DIRECTORY);
+    return resolvePathParameter(
+        executionId, "outputDirectory", CompileStep.DEFAULT_OUTPUT_DIRECTORY);
   }
 
   /**

@@ -59,8 +59,8 @@ final class PortForwardProcess implements AutoCloseable {
     }
     command.add("--");
     command.addAll(kubectl);
-    PortForwardProcess ports =
-        new PortForwardProcess(new ProcessBuilder(command).redirectErrorStream(true).start(), output);
+    PortForwardProcess ports = new PortForwardProcess(
+        new ProcessBuilder(command).redirectErrorStream(true).start(), output);
     Thread thread = new Thread(ports::readProcessOutput, "forward");
     thread.setDaemon(true);
     thread.start();

@@ -88,14 +88,17 @@ public final class RehearseMojo extends AbstractLintMojo {
 
   private LintOptions buildLintOptions(BuildModule module) throws MojoFailureException {
     return LintOptions.withoutReports(
-        GoalParameters.parseNodes(nodes), GoalParameters.parseFailOn(failOn), findBaselineFile(module));
+        GoalParameters.parseNodes(nodes),
+        GoalParameters.parseFailOn(failOn),
+        findBaselineFile(module));
   }
 
   private List<RunnableCluster> clustersFromManifests(LintOptions options)
       throws MojoExecutionException, MojoFailureException {
     Path directory = module().resolveManifestsPath(manifests);
     lintBeforeRehearsal(module(), options, lint -> lint.lintManifests(directory));
-    ClusterSearchResult found = ClusterSearchResult.findOrFail(module(), directory, options.hosts());
+    ClusterSearchResult found =
+        ClusterSearchResult.findOrFail(module(), directory, options.hosts());
     found.skippedDirectoriesMessage().ifPresent(getLog()::info);
     return found.clusters();
   }
@@ -107,11 +110,13 @@ public final class RehearseMojo extends AbstractLintMojo {
     if (compilation.isEmpty()) {
       return List.of();
     }
-    lintBeforeRehearsal(module, options, lint -> lint.lintCompiledManifests(step, compilation.get()));
+    lintBeforeRehearsal(
+        module, options, lint -> lint.lintCompiledManifests(step, compilation.get()));
     return RunnableCluster.fromCompilation(step, compilation.get(), options.hosts());
   }
 
-  private static void lintBeforeRehearsal(BuildModule module, LintOptions options, GoalAction<LintTask> lint)
+  private static void lintBeforeRehearsal(
+      BuildModule module, LintOptions options, GoalAction<LintTask> lint)
       throws MojoExecutionException, MojoFailureException {
     LintTask task = new LintTask(module, options, true);
     try {

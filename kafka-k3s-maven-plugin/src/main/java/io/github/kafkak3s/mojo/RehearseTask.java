@@ -10,10 +10,10 @@ import io.github.kafkak3s.brokers.rehearse.Rehearsal;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Verdict;
 import io.github.kafkak3s.brokers.rehearse.RehearsalRun;
 import io.github.kafkak3s.brokers.rehearse.RehearsalSettings;
+import io.github.kafkak3s.brokers.report.RehearsalConsoleReport;
+import io.github.kafkak3s.brokers.report.RehearsalHtmlReport;
 import io.github.kafkak3s.brokers.report.RehearsalJson;
 import io.github.kafkak3s.brokers.report.RehearsalMessages;
-import io.github.kafkak3s.brokers.report.RehearsalHtmlReport;
-import io.github.kafkak3s.brokers.report.RehearsalConsoleReport;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -122,10 +122,12 @@ record RehearseTask(
   private Path writeReports(Rehearsal rehearsal, Path directory) throws MojoExecutionException {
     Path page = directory.resolve(RehearsalHtmlReport.FILE_NAME);
     LintTask.writeTextFile(page, RehearsalHtmlReport.write(rehearsal), "");
-    LintTask.writeTextFile(directory.resolve(RehearsalJson.FILE_NAME), RehearsalJson.write(rehearsal), "");
+    LintTask.writeTextFile(
+        directory.resolve(RehearsalJson.FILE_NAME), RehearsalJson.write(rehearsal), "");
     for (RehearsalConsoleReport.Line line :
         RehearsalConsoleReport.renderLines(rehearsal, module.paths().displayPath(page))) {
-      Console.logAtSeverity(module.log(), line.isError() ? Severity.ERROR : Severity.INFO, line.text());
+      Console.logAtSeverity(
+          module.log(), line.isError() ? Severity.ERROR : Severity.INFO, line.text());
     }
     return page;
   }

@@ -32,7 +32,8 @@ final class RepairCommand {
         command.append(" -f ").append(quoteIfNeeded(pom));
       }
     }
-    boolean isDeclared = new PomConfiguration(project, plugin.getPluginLookupKey()).isPluginDeclared();
+    boolean isDeclared =
+        new PomConfiguration(project, plugin.getPluginLookupKey()).isPluginDeclared();
     command.append(' ').append(isDeclared ? plugin.getGoalPrefix() : plugin.getId());
     command.append(':').append(goal);
     options.forEach(

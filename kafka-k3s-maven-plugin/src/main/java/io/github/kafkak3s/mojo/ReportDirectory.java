@@ -19,7 +19,8 @@ final class ReportDirectory {
    * @param modules all modules of the build, including unselected modules
    * @param configuredDirectory the configured directory
    */
-  static Path resolveForModule(List<MavenProject> modules, MavenProject module, File configuredDirectory) {
+  static Path resolveForModule(
+      List<MavenProject> modules, MavenProject module, File configuredDirectory) {
     Path directory = configuredDirectory.toPath().toAbsolutePath().normalize();
     if (modules.size() < 2 || isInsideLeafModule(modules, module, directory)) {
       return directory;

@@ -202,8 +202,8 @@ public final class SecretsMojo extends AbstractClusterMojo {
   private void printWritten(LocalSecrets files, SecretDirectory.Result result, String certificate) {
     Log log = getLog();
     String shown = files.displayName();
-    log.info(
-        "Wrote to " + shown + ", readable only by you: " + String.join(", ", result.createdSecrets()));
+    log.info("Wrote to " + shown + ", readable only by you: "
+        + String.join(", ", result.createdSecrets()));
     UnaryOperator<String> file = name -> RepairCommand.quoteIfNeeded(shown + "/" + name + ".yaml");
     List<String> written = result.createdSecrets().stream().map(file).toList();
     String all = String.join(" -f ", written);

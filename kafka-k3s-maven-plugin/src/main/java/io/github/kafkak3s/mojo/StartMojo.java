@@ -25,7 +25,9 @@ public final class StartMojo extends AbstractLocalMojo {
    * brokers are always started from the current kafka.yaml, even if these manifests are out of
    * date.
    */
-  @Parameter(property = "kafka-k3s.outputDirectory", defaultValue = CompileStep.DEFAULT_OUTPUT_DIRECTORY)
+  @Parameter(
+      property = "kafka-k3s.outputDirectory",
+      defaultValue = CompileStep.DEFAULT_OUTPUT_DIRECTORY)
   private File outputDirectory;
 
   /**
@@ -68,7 +70,8 @@ public final class StartMojo extends AbstractLocalMojo {
         + (localNodes == null ? "" : ", as a single node")
         + (localPort == null ? "" : ", at port " + localPort);
     @SuppressWarnings("unchecked")
-    LocalBrokerRegistry kept = new LocalBrokerRegistry(getPluginContext(), module.executionSubdirectoryName());
+    LocalBrokerRegistry kept =
+        new LocalBrokerRegistry(getPluginContext(), module.executionSubdirectoryName());
     if (kept.areRunning(subject)) {
       getLog().info("The brokers of " + subject + " are already running");
       return;

@@ -174,7 +174,8 @@ public final class StatusMojo extends AbstractGoalMojo {
    */
   private List<CommittedManifests> findCommittedManifests(Optional<Severity> threshold)
       throws MojoFailureException {
-    Path saved = status == null ? null : status.toPath().resolve(SavedKubectlOutput.COMMITTED_DIRECTORY);
+    Path saved =
+        status == null ? null : status.toPath().resolve(SavedKubectlOutput.COMMITTED_DIRECTORY);
     ProjectPaths paths = module().paths();
     Path directory = manifests != null
         ? module().resolveManifestsPath(manifests)

@@ -4,8 +4,8 @@ import static io.github.kafkak3s.backup.BackupCluster.PASSWORD;
 import static io.github.kafkak3s.backup.BackupCluster.await;
 import static io.github.kafkak3s.backup.BackupWorkload.COMPACTED_TOPIC;
 import static io.github.kafkak3s.backup.BackupWorkload.GROUP;
-import static io.github.kafkak3s.backup.BackupWorkload.PARTITIONS;
 import static io.github.kafkak3s.backup.BackupWorkload.NON_TRANSACTIONAL_TOPIC;
+import static io.github.kafkak3s.backup.BackupWorkload.PARTITIONS;
 import static io.github.kafkak3s.backup.BackupWorkload.TOPICS;
 import static io.github.kafkak3s.backup.BackupWorkload.TRANSACTIONAL_TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -152,8 +152,8 @@ final class BackupCases {
     try (Producer<String, String> producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       for (int n = 0; n < 1000; n++) {
-        var unused =
-            producer.send(new ProducerRecord<>(HISTORY_TOPIC, 0, historyStart + n, "", "-".repeat(200)));
+        var unused = producer.send(
+            new ProducerRecord<>(HISTORY_TOPIC, 0, historyStart + n, "", "-".repeat(200)));
       }
     }
     cluster
@@ -271,7 +271,9 @@ final class BackupCases {
     assertContains("A topic orders exists, and a restore never overwrites a topic", log);
     String read = cluster.startWorkload("read", List.of("copy")).awaitExit(0);
     RestoreAudit audit = RestoreAudit.of(
-        written, read.replace(" copy ", " " + TRANSACTIONAL_TOPIC + " "), List.of(TRANSACTIONAL_TOPIC));
+        written,
+        read.replace(" copy ", " " + TRANSACTIONAL_TOPIC + " "),
+        List.of(TRANSACTIONAL_TOPIC));
     assertEquals(audit.acknowledgedRecords(), audit.matchingRecords());
     assertEquals(0, audit.matchingCommittedOffsets());
   }
@@ -293,24 +295,30 @@ final class BackupCases {
   private void finishesFailedRestore() throws Exception {
     deleteTopics(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC, HISTORY_TOPIC);
     String retention = "declared/history/config/retention.ms=3600000";
-    startRestore("first", "declared/history/state=present", retention).awaitExit(EXIT_PERMANENT_FAILURE);
+    startRestore("first", "declared/history/state=present", retention)
+        .awaitExit(EXIT_PERMANENT_FAILURE);
     assertContains(
-        "Topic orders keeps the records of the previous attempt", startRestore("second").awaitExit(0));
+        "Topic orders keeps the records of the previous attempt",
+        startRestore("second").awaitExit(0));
     auditRestoredTopics(TOPICS);
-    assertContains("A topic orders exists", startRestore("third").awaitExit(EXIT_PERMANENT_FAILURE));
+    assertContains(
+        "A topic orders exists", startRestore("third").awaitExit(EXIT_PERMANENT_FAILURE));
   }
 
   private void makesNoBackupDuringRestore() throws Exception {
     assertContains(
         "No backup is made until the restore in kafka.yaml is complete",
-        cluster.startBackupProgram("backup", 0, PASSWORD, "awaitRestore=third").awaitExit(EXIT_PERMANENT_FAILURE));
+        cluster
+            .startBackupProgram("backup", 0, PASSWORD, "awaitRestore=third")
+            .awaitExit(EXIT_PERMANENT_FAILURE));
     cluster.startBackupProgram("backup", 0, PASSWORD, "awaitRestore=second").awaitExit(0);
   }
 
   /** Removes a segment from the snapshots, as if restic had been unable to read it. */
   private void refusesMissingSegment() throws Exception {
     cluster.restic("rewrite", "--forget", "--exclude=payments/0/00000000000000000000.log");
-    String log = startRestore("gap", "restore/topic/payments=gap").awaitExit(EXIT_PERMANENT_FAILURE);
+    String log =
+        startRestore("gap", "restore/topic/payments=gap").awaitExit(EXIT_PERMANENT_FAILURE);
     assertContains("lacks segments of partition 0", log);
     assertFalse(listTopics().contains("gap"));
   }
@@ -356,7 +364,9 @@ final class BackupCases {
     }
     cluster.restic(
         "backup", "--tag=test/kafka", "--host=kafka-0", "--time=2019-01-01 00:00:00", file);
-    assertContains("no errors were found", cluster.startBackupProgram("prune", 0, PASSWORD, "broker/failing=true").awaitExit(0));
+    assertContains(
+        "no errors were found",
+        cluster.startBackupProgram("prune", 0, PASSWORD, "broker/failing=true").awaitExit(0));
     String snapshots = cluster.restic("snapshots");
     assertContains("failing", snapshots);
     assertFalse(snapshots.contains("removed") || snapshots.contains("2019-01-01"), snapshots);

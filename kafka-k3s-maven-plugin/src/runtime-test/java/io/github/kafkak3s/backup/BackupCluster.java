@@ -70,7 +70,9 @@ final class BackupCluster implements AutoCloseable {
     this.release = release;
     nodes = BareNodes.of(release);
     for (int id = 0; id < 2; id++) {
-      PropertiesLines options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(id, 0))
+      PropertiesLines options = (id == 0
+              ? nodes.combinedNodeConfig(0, 0)
+              : nodes.brokerConfig(id, 0))
           .with("advertised.listeners", nodes.formatListener("PLAINTEXT", id))
           .with("log.dirs", logDirectory(id, 0) + "," + logDirectory(id, 1))
           .with("auto.create.topics.enable", "false")
@@ -127,7 +129,8 @@ final class BackupCluster implements AutoCloseable {
    * Starts the backup program on the volumes of the given broker. If a setting occurs twice, the
    * later value is used.
    */
-  ChildProcess startBackupProgram(String command, int broker, String password, String... settings) throws IOException {
+  ChildProcess startBackupProgram(String command, int broker, String password, String... settings)
+      throws IOException {
     Path directory = createRunDirectory();
     List<String> lines = new ArrayList<>(List.of(
         "restic=" + findRestic().orElseThrow(),
@@ -158,7 +161,8 @@ final class BackupCluster implements AutoCloseable {
     command.addAll(List.of(arguments));
     Path log = directory.resolve("output.log");
     Map<String, String> environment = Map.of("RESTIC_PASSWORD", PASSWORD);
-    return new ChildProcess(nodes.machine().launch(command, directory, environment, log), log).awaitExit(0);
+    return new ChildProcess(nodes.machine().launch(command, directory, environment, log), log)
+        .awaitExit(0);
   }
 
   ChildProcess startProvisioner(String... state) throws IOException {
@@ -187,7 +191,8 @@ final class BackupCluster implements AutoCloseable {
     return directory;
   }
 
-  private ChildProcess startJava(Path directory, String password, String mainClass, List<String> arguments)
+  private ChildProcess startJava(
+      Path directory, String password, String mainClass, List<String> arguments)
       throws IOException {
     List<String> classpath = new ArrayList<>();
     for (String program : List.of("backup", "provision")) {

@@ -20,7 +20,8 @@ class BackupConsequences {
     return LabBundles.RELEASES.stream()
         .filter(
             release -> selected.isEmpty() || List.of(selected.split(",", -1)).contains(release))
-        .map(release -> dynamicContainer("Kafka " + release, BackupCases.basicAndRestartCases(release)));
+        .map(release ->
+            dynamicContainer("Kafka " + release, BackupCases.basicAndRestartCases(release)));
   }
 
   @TestFactory

@@ -40,7 +40,8 @@ class ManifestTest {
     Manifest.Partition saved = topic.partition(1).orElseThrow();
     assertEquals(
         List.of("/links/topics/orders", 5L, 70L, 4096L),
-        List.of(saved.parentDirectory(), saved.startOffset(), saved.endOffset(), saved.sizeInBytes()));
+        List.of(
+            saved.parentDirectory(), saved.startOffset(), saved.endOffset(), saved.sizeInBytes()));
     assertEquals(
         Map.of("billing", new OffsetAndMetadata(42, "some metadata")), saved.groupOffsets());
   }
@@ -62,7 +63,8 @@ class ManifestTest {
     Manifest manifest = new Manifest();
     manifest.addTopic("a.b", "other", 1, 1, Map.of());
     offsets.forEach(
-        manifest.addTopic("a", "id", 1, 1, Map.of()).addPartition(0, "/", 0, 9, 0, 1)::addGroupOffset);
+        manifest.addTopic("a", "id", 1, 1, Map.of()).addPartition(0, "/", 0, 9, 0, 1)
+            ::addGroupOffset);
     Manifest read = Manifest.parse(manifest.toPropertiesText());
     assertEquals(Set.of("a", "a.b"), read.topicNames());
     assertEquals(

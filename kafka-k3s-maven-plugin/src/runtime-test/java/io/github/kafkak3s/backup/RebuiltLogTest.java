@@ -115,10 +115,12 @@ class RebuiltLogTest {
     RetentionCheck.run("t", logs, retentionConfig("delete", 10 * DAY_MILLIS, -1), Map.of(), now);
     RetentionCheck.run("t", logs, retentionConfig("delete", -1, 1000), Map.of(), now);
     RetentionCheck.run("t", logs, retentionConfig("compact", DAY_MILLIS, 1), Map.of(), now);
-    RetentionCheck.run("t", logs, retentionConfig("delete", -1, 1), Map.of("retention.bytes", "1"), now);
+    RetentionCheck.run(
+        "t", logs, retentionConfig("delete", -1, 1), Map.of("retention.bytes", "1"), now);
     assertRefused(
         "Set retention.ms: " + 12 * DAY_MILLIS,
-        () -> RetentionCheck.run("t", logs, retentionConfig("compact,delete", DAY_MILLIS, -1), Map.of(), now));
+        () -> RetentionCheck.run(
+            "t", logs, retentionConfig("compact,delete", DAY_MILLIS, -1), Map.of(), now));
     assertRefused(
         "Set retention.bytes: " + logs.get(0).sizeInBytes(),
         () -> RetentionCheck.run("t", logs, retentionConfig("delete", -1, 1), Map.of(), now));

@@ -1,20 +1,20 @@
 package io.github.kafkak3s.backup;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 
 class RestorePlanTest {
   private final List<Snapshot> snapshots = new ArrayList<>();
@@ -113,7 +113,9 @@ class RestorePlanTest {
 
   private Map<Integer, String> snapshotIdsByPartition(int before) throws Exception {
     Map<Integer, String> ids = new TreeMap<>();
-    plan(before).findPartitionBackups("orders").forEach((number, each) -> ids.put(number, each.snapshot.id()));
+    plan(before)
+        .findPartitionBackups("orders")
+        .forEach((number, each) -> ids.put(number, each.snapshot.id()));
     return ids;
   }
 

@@ -7,8 +7,8 @@ import io.github.kafkak3s.core.certificates.CertificateAuthority;
 import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.Reproduces;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -70,8 +70,8 @@ class CertificateRenewalConsequences {
         .combinedNodeConfig(id, VOTERS)
         .with(
             "listeners",
-            nodes.formatListener("PLAINTEXT", id) + ",BROKER://" + nodes.address(id) + ":" + BROKER_PORT
-                + "," + nodes.formatListener("CONTROLLER", id))
+            nodes.formatListener("PLAINTEXT", id) + ",BROKER://" + nodes.address(id) + ":"
+                + BROKER_PORT + "," + nodes.formatListener("CONTROLLER", id))
         .with(
             "advertised.listeners",
             "PLAINTEXT://kafka-" + id + ":" + BareNodes.CLIENT_PORT + ",BROKER://kafka-" + id + ":"
@@ -81,7 +81,9 @@ class CertificateRenewalConsequences {
             "listener.security.protocol.map",
             "PLAINTEXT:PLAINTEXT,BROKER:SSL,CONTROLLER:" + renewal.controllerProtocol)
         .with("ssl.truststore.type", "PEM")
-        .with("ssl.truststore.location", nodes.workingDirectory().resolve("volume/ca.crt").toString())
+        .with(
+            "ssl.truststore.location",
+            nodes.workingDirectory().resolve("volume/ca.crt").toString())
         .with("listener.name.broker.ssl.client.auth", "required")
         // Close idle connections quickly, so that no connection from the last leader election is
         // still open when the certificate expires.
@@ -183,7 +185,8 @@ class CertificateRenewalConsequences {
    */
   private static BareNode expireCertificatesAndKillLeader(
       BareNodes labNodes, RenewalMode renewal, LabClient client) throws Exception {
-    CertificateAuthority authority = CertificateAuthority.createForTests(CertificateAuthority.KeyType.EC);
+    CertificateAuthority authority =
+        CertificateAuthority.createForTests(CertificateAuthority.KeyType.EC);
     List<String> names = List.of("kafka-0", "kafka-1", "kafka-2");
     X500Principal subject = new X500Principal("CN=kafka");
     List<BareNode> nodes = new ArrayList<>();
@@ -197,7 +200,8 @@ class CertificateRenewalConsequences {
     }
     client.awaitQuorum(VOTERS.length, VOTERS.length);
     client.createTopic("orders");
-    BigInteger serial = mountCertificate(labNodes, authority.issue(subject, names, List.of()), "second");
+    BigInteger serial =
+        mountCertificate(labNodes, authority.issue(subject, names, List.of()), "second");
     for (int id : VOTERS) {
       if (renewal != RenewalMode.ENGINE_FACTORY) {
         // Trigger a certificate reload. Any config change does that, even if it sets the default
@@ -214,7 +218,8 @@ class CertificateRenewalConsequences {
   }
 
   /** Asserts that the quorum elects a new leader and that the killed node rejoins. */
-  private static void assertQuorumSurvivesCertificateExpiry(String release, RenewalMode renewal) throws Exception {
+  private static void assertQuorumSurvivesCertificateExpiry(String release, RenewalMode renewal)
+      throws Exception {
     try (BareNodes lab = BareNodes.of(release)) {
       LabClient client = lab.startClient(VOTERS);
       client.setTimeoutSeconds(150);

@@ -35,7 +35,8 @@ public class FormingConsequences {
   }
 
   /** Formats the disks of the given pods in parallel and starts their Kafka nodes. */
-  private static void formatAndStartPods(GeneratedCluster cluster, List<String> pods) throws Exception {
+  private static void formatAndStartPods(GeneratedCluster cluster, List<String> pods)
+      throws Exception {
     List<InitContainer> inits = new ArrayList<>();
     for (String pod : pods) {
       inits.add(cluster.startInitContainer(pod));
@@ -43,7 +44,8 @@ public class FormingConsequences {
     formatAndStartPods(cluster, pods, inits);
   }
 
-  private static void formatAndStartPods(GeneratedCluster cluster, List<String> pods, List<InitContainer> inits) {
+  private static void formatAndStartPods(
+      GeneratedCluster cluster, List<String> pods, List<InitContainer> inits) {
     List<CompletableFuture<Void>> started = new ArrayList<>();
     for (int i = 0; i < pods.size(); i++) {
       BareNode node = cluster.node(pods.get(i));

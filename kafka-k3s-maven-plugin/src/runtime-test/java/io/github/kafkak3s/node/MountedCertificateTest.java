@@ -45,8 +45,10 @@ class MountedCertificateTest {
   @Test
   void usesRenewedCertificateEvenWithDifferentKeyType() throws Exception {
     configureEngineFactory();
-    assertCertificateInUse(issueAndMountCertificate(authority, "CN=kafka", POD_WILDCARD_HOST, "further.example.org"));
-    CertificateAuthority rsa = CertificateAuthority.createForTests(CertificateAuthority.KeyType.RSA);
+    assertCertificateInUse(
+        issueAndMountCertificate(authority, "CN=kafka", POD_WILDCARD_HOST, "further.example.org"));
+    CertificateAuthority rsa =
+        CertificateAuthority.createForTests(CertificateAuthority.KeyType.RSA);
     writeTrustedCas(authority, rsa);
     assertEquals(2, factory.truststore().size());
     assertCertificateInUse(issueAndMountCertificate(rsa, "CN=kafka", "kafka-0.kafka.kafka.svc"));
@@ -90,9 +92,11 @@ class MountedCertificateTest {
   @Test
   void rejectsCertificateThatOtherNodesWouldNotTrust() throws Exception {
     configureEngineFactory();
-    issueAndMountCertificate(authority.withLifetime(Duration.ofSeconds(-1)), "CN=kafka", POD_WILDCARD_HOST);
+    issueAndMountCertificate(
+        authority.withLifetime(Duration.ofSeconds(-1)), "CN=kafka", POD_WILDCARD_HOST);
     assertCertificateRejected("tls.crt expired on 20");
-    issueAndMountCertificate(authority.createUnrelatedCaWithSameName(), "CN=kafka", POD_WILDCARD_HOST);
+    issueAndMountCertificate(
+        authority.createUnrelatedCaWithSameName(), "CN=kafka", POD_WILDCARD_HOST);
     assertCertificateRejected("other nodes would reject tls.crt with this ca.crt");
     issueAndMountCertificate(authority, "CN=other", POD_WILDCARD_HOST);
     assertCertificateRejected("its principal is User:CN=other, but super.users has User:CN=kafka");
@@ -104,9 +108,11 @@ class MountedCertificateTest {
 
   @Test
   void externalListenerMayChangeCaAndSubject() throws Exception {
-    issueAndMountCertificate(authority.createUnrelatedCaWithSameName(), "CN=example.org", POD_WILDCARD_HOST);
+    issueAndMountCertificate(
+        authority.createUnrelatedCaWithSameName(), "CN=example.org", POD_WILDCARD_HOST);
     configureEngineFactory();
-    assertCertificateInUse(issueAndMountCertificate(authority.createUnrelatedCaWithSameName(), "", POD_WILDCARD_HOST));
+    assertCertificateInUse(
+        issueAndMountCertificate(authority.createUnrelatedCaWithSameName(), "", POD_WILDCARD_HOST));
     assertFalse(readStateFile().contains("The CA in"), readStateFile());
   }
 
@@ -130,16 +136,20 @@ class MountedCertificateTest {
     factory.configure(options);
   }
 
-  private void assertCertificateInUse(TlsIdentity identity) throws GeneralSecurityException, IOException {
+  private void assertCertificateInUse(TlsIdentity identity)
+      throws GeneralSecurityException, IOException {
     assertPresented(identity);
-    assertTrue(readStateFile().contains("Z New connections use the certificate in "), readStateFile());
+    assertTrue(
+        readStateFile().contains("Z New connections use the certificate in "), readStateFile());
   }
 
-  private void assertCertificateRejected(String reason) throws GeneralSecurityException, IOException {
+  private void assertCertificateRejected(String reason)
+      throws GeneralSecurityException, IOException {
     assertPresented(first);
     assertTrue(readStateFile().contains(reason), readStateFile());
     assertEquals(1, readStateFile().lines().count());
-    assertFalse(readStateFile().contains(first.keyPem(Optional.empty()).lines().toList().get(1)));
+    assertFalse(
+        readStateFile().contains(first.keyPem(Optional.empty()).lines().toList().get(1)));
   }
 
   private void assertPresented(TlsIdentity identity) throws GeneralSecurityException {
@@ -154,7 +164,8 @@ class MountedCertificateTest {
     return Files.readString(file);
   }
 
-  private TlsIdentity issueAndMountCertificate(CertificateAuthority issuer, String subject, String... names)
+  private TlsIdentity issueAndMountCertificate(
+      CertificateAuthority issuer, String subject, String... names)
       throws GeneralSecurityException, IOException {
     TlsIdentity identity = issuer.issue(new X500Principal(subject), List.of(names), List.of());
     write("tls.crt", identity.chainPem());
@@ -162,7 +173,8 @@ class MountedCertificateTest {
     return identity;
   }
 
-  private void writeTrustedCas(CertificateAuthority... authorities) throws GeneralSecurityException, IOException {
+  private void writeTrustedCas(CertificateAuthority... authorities)
+      throws GeneralSecurityException, IOException {
     StringBuilder text = new StringBuilder();
     for (CertificateAuthority each : authorities) {
       text.append(TlsIdentity.toPem(each.certificate()));

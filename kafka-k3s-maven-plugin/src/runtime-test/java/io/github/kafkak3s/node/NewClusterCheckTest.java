@@ -29,7 +29,8 @@ class NewClusterCheckTest {
   void waitsForSecondRoundOfAnswers() {
     assertEquals(
         NewClusterCheck.UNCONFIRMED,
-        NewClusterCheck.evaluate(DiskState.EMPTY, true, Map.of(), answers(DiskState.EMPTY, "process")));
+        NewClusterCheck.evaluate(
+            DiskState.EMPTY, true, Map.of(), answers(DiskState.EMPTY, "process")));
   }
 
   /**
@@ -41,10 +42,17 @@ class NewClusterCheckTest {
     assertEquals(
         NewClusterCheck.UNCONFIRMED,
         NewClusterCheck.evaluate(
-            DiskState.EMPTY, true, answers(DiskState.EMPTY, "old"), answers(DiskState.EMPTY, "new")));
+            DiskState.EMPTY,
+            true,
+            answers(DiskState.EMPTY, "old"),
+            answers(DiskState.EMPTY, "new")));
   }
 
   private static Map<String, HandshakeReply> answers(DiskState disk, String process) {
-    return Map.of("kafka-1", new HandshakeReply(DiskState.EMPTY, "one"), "kafka-2", new HandshakeReply(disk, process));
+    return Map.of(
+        "kafka-1",
+        new HandshakeReply(DiskState.EMPTY, "one"),
+        "kafka-2",
+        new HandshakeReply(disk, process));
   }
 }

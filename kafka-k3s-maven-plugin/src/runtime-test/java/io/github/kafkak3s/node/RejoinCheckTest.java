@@ -13,22 +13,35 @@ import org.junit.jupiter.api.Test;
  * disk and voter 1 is the leader.
  */
 class RejoinCheckTest {
-  private static final PartitionData INITIAL_QUORUM_STATE = quorumWithEndOffsets(90, 100, 100, 100, 100);
+  private static final PartitionData INITIAL_QUORUM_STATE =
+      quorumWithEndOffsets(90, 100, 100, 100, 100);
 
   @Test
   void isSafeOnceEveryOtherVoterHasFetchedNewRecord() {
     assertEquals(
-        Outcome.SAFE, RejoinCheck.evaluate(0, INITIAL_QUORUM_STATE, quorumWithEndOffsets(90, 102, 101, 102, 101)).outcome());
+        Outcome.SAFE,
+        RejoinCheck.evaluate(0, INITIAL_QUORUM_STATE, quorumWithEndOffsets(90, 102, 101, 102, 101))
+            .outcome());
+  }
+
+  @Test
+  void missingLeaderIsLoggedInTheWordingThatStatusRecognizes() {
+    assertEquals(
+        "the others have a leader (timed out)",
+        RejoinCheck.noLeader("timed out").pendingCondition());
   }
 
   @Test
   void waitsUntilLeaderAppendsRecord() {
-    assertEquals(Outcome.NO_NEW_RECORD, RejoinCheck.evaluate(0, INITIAL_QUORUM_STATE, INITIAL_QUORUM_STATE).outcome());
+    assertEquals(
+        Outcome.NO_NEW_RECORD,
+        RejoinCheck.evaluate(0, INITIAL_QUORUM_STATE, INITIAL_QUORUM_STATE).outcome());
   }
 
   @Test
   void waitsForLaggingVoterEvenIfMajorityHasCaughtUp() {
-    RejoinCheck check = RejoinCheck.evaluate(0, INITIAL_QUORUM_STATE, quorumWithEndOffsets(90, 101, 101, 101, 100));
+    RejoinCheck check =
+        RejoinCheck.evaluate(0, INITIAL_QUORUM_STATE, quorumWithEndOffsets(90, 101, 101, 101, 100));
     assertEquals(Outcome.VOTERS_BEHIND, check.outcome());
     assertEquals("each other voter has all metadata (not yet node 4)", check.pendingCondition());
   }
@@ -37,19 +50,22 @@ class RejoinCheckTest {
   void waitsWhileOldProcessWithSameIdStillFetches() {
     assertEquals(
         Outcome.OLD_PROCESS_RUNNING,
-        RejoinCheck.evaluate(0, INITIAL_QUORUM_STATE, quorumWithEndOffsets(101, 101, 101, 101, 101)).outcome());
+        RejoinCheck.evaluate(0, INITIAL_QUORUM_STATE, quorumWithEndOffsets(101, 101, 101, 101, 101))
+            .outcome());
   }
 
   @Test
   void waitsIfLeaderIsMissingFromVoters() {
     PartitionData first = quorumWithEndOffsets(90, 100, 100).setLeaderId(7);
     assertEquals(
-        Outcome.VOTERS_BEHIND, RejoinCheck.evaluate(0, first, quorumWithEndOffsets(90, 101, 101)).outcome());
+        Outcome.VOTERS_BEHIND,
+        RejoinCheck.evaluate(0, first, quorumWithEndOffsets(90, 101, 101)).outcome());
   }
 
   @Test
   void waitsIfNoControllerIsReachable() {
-    assertEquals(Outcome.NO_LEADER, new RunningQuorum(null).checkRejoinSafety(List.of()).outcome());
+    assertEquals(
+        Outcome.NO_LEADER, new RunningQuorum(null).checkRejoinSafety(List.of()).outcome());
   }
 
   private static PartitionData quorumWithEndOffsets(long... endOffsets) {

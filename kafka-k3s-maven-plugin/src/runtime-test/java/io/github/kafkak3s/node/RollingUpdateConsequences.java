@@ -44,7 +44,8 @@ class RollingUpdateConsequences {
         CaseFiles.readFiles(GoldenBundles.compileToDirectory("smallest")),
         bundle,
         text -> text.replace(
-            IN_SYNC_PROBE_YAML, "readinessProbe:\n            tcpSocket:\n              port: replication"));
+            IN_SYNC_PROBE_YAML,
+            "readinessProbe:\n            tcpSocket:\n              port: replication"));
     assertEquals(1, smallestIsrDuringUpdate("by port", byPort, release, false));
   }
 
@@ -86,14 +87,16 @@ class RollingUpdateConsequences {
       CompletableFuture<Void> copying = waitsForLaggingBroker
           ? cluster.changeThrottleRateAfter(SECONDS, FAST_THROTTLE)
           : CompletableFuture.completedFuture(null);
-      RollingUpdateCluster.runRollingUpdate(cluster.pods(), waitsForLaggingBroker ? 10_000 : 30_000, () -> {
-        for (LabClient.Partition partition : client.partitions("live")) {
-          fewest.accumulateAndGet(partition.inSync().size(), Math::min);
-        }
-        if (!waitsForLaggingBroker && downs.incrementAndGet() == cluster.pods().size()) {
-          cluster.throttleReplication(FAST_THROTTLE);
-        }
-      });
+      RollingUpdateCluster.runRollingUpdate(
+          cluster.pods(), waitsForLaggingBroker ? 10_000 : 30_000, () -> {
+            for (LabClient.Partition partition : client.partitions("live")) {
+              fewest.accumulateAndGet(partition.inSync().size(), Math::min);
+            }
+            if (!waitsForLaggingBroker
+                && downs.incrementAndGet() == cluster.pods().size()) {
+              cluster.throttleReplication(FAST_THROTTLE);
+            }
+          });
       copying.join();
       traffic.awaitWrites();
       long pause = traffic.takeLongestGapMillis();

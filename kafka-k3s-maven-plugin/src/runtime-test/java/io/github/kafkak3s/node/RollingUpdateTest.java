@@ -30,7 +30,8 @@ class RollingUpdateTest {
    * Checks readiness after a disk loss, with one broker permanently down, and after a full restart.
    */
   static void assertReadinessWaitsForReplicas(String release) throws Exception {
-    try (RollingUpdateCluster cluster = RollingUpdateCluster.startFromBundle(LocalBundles.loadGolden("smallest"), release)) {
+    try (RollingUpdateCluster cluster =
+        RollingUpdateCluster.startFromBundle(LocalBundles.loadGolden("smallest"), release)) {
       LabClient client = cluster.client();
       client.createTopic("orders", 2, 3);
       cluster.fillTopic("orders", 8);

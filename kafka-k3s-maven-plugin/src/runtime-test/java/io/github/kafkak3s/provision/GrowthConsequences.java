@@ -70,7 +70,8 @@ public class GrowthConsequences {
     Path configFileFor(GeneratedCluster cluster) throws IOException;
   }
 
-  private static void scaleUp(String release, String extraYaml, ClientConfigSupplier options) throws Exception {
+  private static void scaleUp(String release, String extraYaml, ClientConfigSupplier options)
+      throws Exception {
     String three = yaml(release, 3) + extraYaml;
     try (GeneratedCluster cluster =
         GeneratedCluster.forScaleUp(release, yaml(release, 1) + extraYaml, three)) {
@@ -143,8 +144,8 @@ public class GrowthConsequences {
   }
 
   /** Starts the new pods and, once they are ready, restarts the old pods, as Kubernetes does. */
-  private static void rollOutNewPods(GeneratedCluster cluster, LiveTraffic traffic, int from, int to)
-      throws Exception {
+  private static void rollOutNewPods(
+      GeneratedCluster cluster, LiveTraffic traffic, int from, int to) throws Exception {
     for (int pod = from; pod < to; pod++) {
       cluster.formatDisk("kafka-" + pod);
       cluster.node("kafka-" + pod).start();

@@ -101,8 +101,8 @@ class InterruptedGrowthConsequences {
   }
 
   /** Kills a node and the provisioner, restarts both, and prints the impact on writes. */
-  private static void killAndRestartNodeAndProvisioner(String when, String pod, GeneratedCluster cluster, LiveTraffic traffic)
-      throws Exception {
+  private static void killAndRestartNodeAndProvisioner(
+      String when, String pod, GeneratedCluster cluster, LiveTraffic traffic) throws Exception {
     traffic.awaitWrites();
     traffic.takeLongestGapMillis();
     cluster.killProvisioner();

@@ -95,7 +95,8 @@ class PlannerTest {
   void waitsToLowerReplicationFactorWhileAReplicaLags() {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
     cluster.addPartition(new Partition(ORDERS, List.of(0, 1, 2), List.of(2), true), 100);
-    ReassignmentPlan last = cluster.applyPlansUntilDone(NO_BROKERS, "topic orders replicas=1", "shrink orders");
+    ReassignmentPlan last =
+        cluster.applyPlansUntilDone(NO_BROKERS, "topic orders replicas=1", "shrink orders");
     assertEquals(Map.of(Obstacle.NOT_IN_SYNC, List.of(ORDERS)), last.obstacles());
   }
 

@@ -66,17 +66,24 @@ final class ProvisionCases {
             dynamicTest(
                 "creates topics, and changes nothing in a second run", cases::createsTopics),
             dynamicTest("changes configs and removes undeclared overrides", cases::changesConfigs),
-            dynamicTest("adds partitions but refuses to remove them", cases::addsPartitionsButRefusesToRemoveThem),
+            dynamicTest(
+                "adds partitions but refuses to remove them",
+                cases::addsPartitionsButRefusesToRemoveThem),
             dynamicTest(
                 "refuses a lower replication factor but applies other changes",
                 cases::refusesLowerReplicationFactor),
             dynamicTest("deletes only topics that are declared absent", cases::deletesAbsentTopics),
             dynamicTest("accepts unusual topic names", cases::acceptsUnusualNames),
-            dynamicTest("applies other topics when one fails", cases::createsOtherTopicsWhenOneIsRejected),
+            dynamicTest(
+                "applies other topics when one fails", cases::createsOtherTopicsWhenOneIsRejected),
             dynamicTest("tolerates a concurrent run", cases::toleratesConcurrentRun),
             dynamicTest("raises features by name", cases::raisesButNeverLowersFeatureLevels),
-            dynamicTest("waits until every node supports a feature level", cases::createsTopicsWhileWaitingForFeatureSupport),
-            dynamicTest("applies topics without waiting for replicas", cases::applyOnlyRunFinishesWithoutMovingReplicas))
+            dynamicTest(
+                "waits until every node supports a feature level",
+                cases::createsTopicsWhileWaitingForFeatureSupport),
+            dynamicTest(
+                "applies topics without waiting for replicas",
+                cases::applyOnlyRunFinishesWithoutMovingReplicas))
         .onClose(() -> {
           try {
             classes.close();
@@ -151,7 +158,8 @@ final class ProvisionCases {
         "topic changed: cleanup.policy=compact,delete, retention.ms=2000000 (was 1000000),"
             + " segment.ms removed (was 600000)\n"
             + SUCCESS_MESSAGE,
-        runExpectingExitCode(0, "topic changed cleanup.policy=compact,delete retention.ms=2000000"));
+        runExpectingExitCode(
+            0, "topic changed cleanup.policy=compact,delete retention.ms=2000000"));
     assertEquals(
         "DEFAULT_CONFIG", client.topicConfigs("changed").get("segment.ms").source());
     // Kafka returns values of every type exactly as they were written, so the second run must
@@ -164,7 +172,9 @@ final class ProvisionCases {
 
   private void addsPartitionsButRefusesToRemoveThem() throws Exception {
     runExpectingExitCode(0, "topic wide partitions=2");
-    assertEquals("topic wide: 5 partitions (was 2)\n" + SUCCESS_MESSAGE, runExpectingExitCode(0, "topic wide partitions=5"));
+    assertEquals(
+        "topic wide: 5 partitions (was 2)\n" + SUCCESS_MESSAGE,
+        runExpectingExitCode(0, "topic wide partitions=5"));
     assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, "topic wide"));
     assertEquals(
         "create topic made\n"
@@ -193,7 +203,8 @@ final class ProvisionCases {
     assertEquals(
         "delete topic gone.soon\ncreate topic gone_soon\n" + SUCCESS_MESSAGE,
         runExpectingExitCode(0, "topic gone.soon absent", "topic gone_soon"));
-    assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, "topic gone.soon absent", "topic gone_soon"));
+    assertEquals(
+        SUCCESS_MESSAGE, runExpectingExitCode(0, "topic gone.soon absent", "topic gone_soon"));
   }
 
   private void acceptsUnusualNames() throws Exception {
@@ -210,7 +221,8 @@ final class ProvisionCases {
    * already have rejected the value.
    */
   private void createsOtherTopicsWhenOneIsRejected() throws Exception {
-    String output = runExpectingExitCode(EXIT_INVALID_STATE, "topic before", "topic broken retention.ms=x", "topic after");
+    String output = runExpectingExitCode(
+        EXIT_INVALID_STATE, "topic before", "topic broken retention.ms=x", "topic after");
     assertTrue(output.contains("create topic before\n"), output);
     assertTrue(output.contains("create topic after\n"), output);
     assertTrue(output.contains("failed: create topic broken retention.ms=x: "), output);
@@ -223,7 +235,8 @@ final class ProvisionCases {
     String[] state = Stream.iterate(0, i -> i < 30, i -> i + 1)
         .map(i -> "topic twice." + i + " partitions=2 retention.ms=100000")
         .toArray(String[]::new);
-    CompletableFuture<String> other = CompletableFuture.supplyAsync(() -> runExpectingExitCode(0, state));
+    CompletableFuture<String> other =
+        CompletableFuture.supplyAsync(() -> runExpectingExitCode(0, state));
     runExpectingExitCode(0, state);
     other.get(180, TimeUnit.SECONDS);
     assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, state));
@@ -235,13 +248,15 @@ final class ProvisionCases {
     }
     String[] state = {"feature metadata.version=25", "feature group.version=1"};
     assertEquals(
-        "features: group.version=1 (was 0), metadata.version=25 (was 21)\n" + SUCCESS_MESSAGE, runExpectingExitCode(0, state));
+        "features: group.version=1 (was 0), metadata.version=25 (was 21)\n" + SUCCESS_MESSAGE,
+        runExpectingExitCode(0, state));
     assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, state));
     assertEquals(SUCCESS_MESSAGE, runExpectingExitCode(0, "feature metadata.version=21"));
   }
 
   private void createsTopicsWhileWaitingForFeatureSupport() throws Exception {
-    runUntilOutputContains("\nwaiting: features: ", "topic meanwhile", "feature metadata.version=99");
+    runUntilOutputContains(
+        "\nwaiting: features: ", "topic meanwhile", "feature metadata.version=99");
     assertEquals(new LabClient.Topic(1, 1), client.describeTopic("meanwhile"));
   }
 
@@ -285,7 +300,8 @@ final class ProvisionCases {
     return runProvisioner(new ByteArrayOutputStream(), List.of(), state);
   }
 
-  private RunResult runProvisioner(ByteArrayOutputStream output, List<String> options, String... state) {
+  private RunResult runProvisioner(
+      ByteArrayOutputStream output, List<String> options, String... state) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     // Set the context class loader, because Kafka uses it to load the classes named in its config.

@@ -78,25 +78,35 @@ final class ProvisionMoveCases {
   static Stream<DynamicTest> casesFor(String release) throws Exception {
     ProvisionMoveCases cases = new ProvisionMoveCases(BareNodes.of(release));
     return Stream.of(
-            dynamicTest("leaves an undeclared new broker empty", cases::movesNothingToBrokerThatIsNotDeclaredAsAdded),
-            dynamicTest("fills an added broker although it is killed", cases::movesReplicasToAddedBroker),
+            dynamicTest(
+                "leaves an undeclared new broker empty",
+                cases::movesNothingToBrokerThatIsNotDeclaredAsAdded),
+            dynamicTest(
+                "fills an added broker although it is killed", cases::movesReplicasToAddedBroker),
             dynamicTest("keeps a later manual placement", cases::keepsManualPlacement),
-            dynamicTest("cancels the copies of a reverted drain", cases::cancelsMovesWhenDrainIsReverted),
+            dynamicTest(
+                "cancels the copies of a reverted drain", cases::cancelsMovesWhenDrainIsReverted),
             dynamicTest("keeps a draining broker empty", cases::keepsDrainingBrokerEmpty),
-            dynamicTest("refills a broker after its drain is reverted", cases::refillsDrainedBrokerAfterRevert),
+            dynamicTest(
+                "refills a broker after its drain is reverted",
+                cases::refillsDrainedBrokerAfterRevert),
             dynamicTest("lowers and raises a replication factor", cases::changesReplicationFactor),
-            dynamicTest("reports a broker that was removed too early", cases::reportsBrokerRemovedBeforeItWasDrained),
+            dynamicTest(
+                "reports a broker that was removed too early",
+                cases::reportsBrokerRemovedBeforeItWasDrained),
             dynamicTest("unregisters a drained and removed broker", cases::unregistersBroker))
         .onClose(cases::close);
   }
 
   private void movesNothingToBrokerThatIsNotDeclaredAsAdded() throws Exception {
     for (int id = 0; id < 4; id++) {
-      PropertiesLines options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(id, 0))
+      PropertiesLines options = (id == 0
+              ? nodes.combinedNodeConfig(0, 0)
+              : nodes.brokerConfig(id, 0))
           .with("advertised.listeners", "PLAINTEXT://" + address(id));
       if (id == 3) {
-        options =
-            options.with("log.dirs", options.get("log.dirs") + "," + nodes.workingDirectory() + "/second");
+        options = options.with(
+            "log.dirs", options.get("log.dirs") + "," + nodes.workingDirectory() + "/second");
       }
       brokers.add(nodes.createNode(id, options).format().start());
     }
@@ -128,12 +138,16 @@ final class ProvisionMoveCases {
     for (Future<RecordMetadata> write : writes) {
       write.get();
     }
-    assertFalse(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0).contains("move "));
+    assertFalse(
+        startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0).contains("move "));
   }
 
   private void movesReplicasToAddedBroker() throws Exception {
-    startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "added 3", SLOW_THROTTLE_LINE).killAfterLogLine("move ");
-    startProvisioner(List.of("--apply"), ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "added 3", SLOW_THROTTLE_LINE).awaitExit(0);
+    startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "added 3", SLOW_THROTTLE_LINE)
+        .killAfterLogLine("move ");
+    startProvisioner(
+            List.of("--apply"), ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "added 3", SLOW_THROTTLE_LINE)
+        .awaitExit(0);
     assertCacheTopicIsWritableDuringMove();
     // The temporary min.insync.replicas override must be removed even from an undeclared topic.
     startProvisioner(ORDERS_TOPIC_LINE, "added 3").awaitExit(0);
@@ -166,12 +180,15 @@ final class ProvisionMoveCases {
             Optional.of(new NewPartitionReassignment(List.of(0, 1, 2)))))
         .all()
         .get();
-    assertFalse(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "added 3").awaitExit(0).contains("move "));
+    assertFalse(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "added 3")
+        .awaitExit(0)
+        .contains("move "));
     assertEquals(2, replicaCounts("orders").get(3));
   }
 
   private void cancelsMovesWhenDrainIsReverted() throws Exception {
-    startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "drain 3", SLOW_THROTTLE_LINE).killAfterLogLine("move ");
+    startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "drain 3", SLOW_THROTTLE_LINE)
+        .killAfterLogLine("move ");
     String log = startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0);
     assertTrue(log.contains("cancel the copy of "), log);
     assertBalanced();
@@ -179,7 +196,8 @@ final class ProvisionMoveCases {
   }
 
   private void keepsDrainingBrokerEmpty() throws Exception {
-    ProvisionerProcess run = startProvisioner(List.of("--move"), ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "drain 3");
+    ProvisionerProcess run =
+        startProvisioner(List.of("--move"), ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "drain 3");
     run.awaitLine("The cluster matches the declared state.");
     assertEquals(Set.of(0, 1, 2), replicaCounts("orders", "cache").keySet());
     admin
@@ -216,7 +234,8 @@ final class ProvisionMoveCases {
 
   private void reportsBrokerRemovedBeforeItWasDrained() throws Exception {
     brokers.get(3).stop();
-    String log = startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "removed 3").awaitExit(1);
+    String log =
+        startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "removed 3").awaitExit(1);
     assertTrue(log.contains("Only a removed broker has the records of cache-"), log);
     assertFalse(log.contains("unregister broker"), log);
     assertEquals(Map.of(0, 4, 1, 4, 2, 4), replicaCounts("orders"));
@@ -224,10 +243,16 @@ final class ProvisionMoveCases {
 
   private void unregistersBroker() throws Exception {
     brokers.get(3).startAndAwaitClientPort();
-    assertTrue(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "drain 3").awaitExit(0).contains("broker 3 is empty"));
+    assertTrue(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "drain 3")
+        .awaitExit(0)
+        .contains("broker 3 is empty"));
     brokers.get(3).stop();
-    assertTrue(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "removed 3").awaitExit(0).contains("unregister broker 3"));
-    assertFalse(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "removed 3").awaitExit(0).contains("unregister broker"));
+    assertTrue(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "removed 3")
+        .awaitExit(0)
+        .contains("unregister broker 3"));
+    assertFalse(startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "removed 3")
+        .awaitExit(0)
+        .contains("unregister broker"));
     for (String topic : List.of("orders", "cache")) {
       for (int number = 0; number < 4; number++) {
         TopicPartition id = new TopicPartition(topic, number);
@@ -299,7 +324,8 @@ final class ProvisionMoveCases {
   }
 
   /** Starts the provisioner as a process, with the client jars of the release. */
-  private ProvisionerProcess startProvisioner(List<String> options, String... state) throws IOException {
+  private ProvisionerProcess startProvisioner(List<String> options, String... state)
+      throws IOException {
     Path directory = Files.createDirectory(nodes.workingDirectory().resolve("provision-" + runs));
     runs++;
     List<String> lines = new ArrayList<>(List.of(state));

@@ -83,15 +83,22 @@ final class ProvisionUserCases {
             dynamicTest("grants and revokes permissions", cases::changesPermissions),
             dynamicTest("denies access, optionally per host", cases::enforcesDenyAcls),
             dynamicTest("changes and removes quotas", cases::changesQuotas),
-            dynamicTest("adds deny rules first and removes them last", cases::neverWidensAccessWhileChangingDenyAcls),
+            dynamicTest(
+                "adds deny rules first and removes them last",
+                cases::neverWidensAccessWhileChangingDenyAcls),
             dynamicTest(
                 "deletes the password, ACLs and quotas of an absent user",
                 cases::deletesAbsentUser),
-            dynamicTest("deletes passwords of two mechanisms", cases::deletesCredentialsOfBothScramMechanisms),
+            dynamicTest(
+                "deletes passwords of two mechanisms",
+                cases::deletesCredentialsOfBothScramMechanisms),
             dynamicTest("reports an untrusted certificate", cases::reportsUntrustedCertificate),
             dynamicTest("accepts unusual names and passwords", cases::acceptsUnusualCredentials),
-            dynamicTest("refuses passwords that clients cannot send", cases::rejectsEmptyOrNonPrintablePasswords),
-            dynamicTest("sets passwords when a topic fails", cases::continuesAfterRejectedTopicConfig),
+            dynamicTest(
+                "refuses passwords that clients cannot send",
+                cases::rejectsEmptyOrNonPrintablePasswords),
+            dynamicTest(
+                "sets passwords when a topic fails", cases::continuesAfterRejectedTopicConfig),
             dynamicTest("tolerates a concurrent run", cases::toleratesConcurrentRun),
             dynamicTest("creates a hundred topics", cases::createsManyTopics),
             dynamicTest("leaks no password", cases::leaksNoPassword),
@@ -145,7 +152,9 @@ final class ProvisionUserCases {
     UserClient shop = client("shop", "secret of the shop");
     assertEquals(UserClient.SUCCESS, shop.produce("placed", "one"));
     assertEquals(UserClient.SUCCESS, shop.produceInTransaction("placed", "one", "shop-1"));
-    assertEquals("TransactionalIdAuthorizationException", shop.produceInTransaction("placed", "one", "other"));
+    assertEquals(
+        "TransactionalIdAuthorizationException",
+        shop.produceInTransaction("placed", "one", "other"));
     assertEquals("TopicAuthorizationException", shop.produce("billed", "one"));
   }
 
@@ -155,14 +164,17 @@ final class ProvisionUserCases {
     String[] state = {"user changed", "user same", "allow changed write topic placed"};
     runExpectingExitCode(0, state);
     declarePassword("changed", "after");
-    assertEquals(List.of("set the password of user changed", SUCCESS_MESSAGE), runExpectingExitCode(0, state));
+    assertEquals(
+        List.of("set the password of user changed", SUCCESS_MESSAGE),
+        runExpectingExitCode(0, state));
     assertEquals(AUTHENTICATION_ERROR, client("changed", "before").produce("placed", "one"));
     assertEquals(UserClient.SUCCESS, client("changed", "after").produce("placed", "one"));
   }
 
   private void changesPermissions() throws Exception {
     declarePassword("reader", "reads");
-    runExpectingExitCode(0, "user reader", "allow reader read topic placed", "allow reader read group mine");
+    runExpectingExitCode(
+        0, "user reader", "allow reader read topic placed", "allow reader read group mine");
     assertEquals("one", client("reader", "reads").consumeFirstRecord("placed", "mine"));
     assertEquals(
         List.of(
@@ -173,7 +185,9 @@ final class ProvisionUserCases {
         runExpectingExitCode(0, "user reader", "allow reader read topic place*").stream()
             .sorted()
             .toList());
-    assertEquals("GroupAuthorizationException", client("reader", "reads").consumeFirstRecord("placed", "mine"));
+    assertEquals(
+        "GroupAuthorizationException",
+        client("reader", "reads").consumeFirstRecord("placed", "mine"));
   }
 
   private void enforcesDenyAcls() throws Exception {
@@ -224,7 +238,8 @@ final class ProvisionUserCases {
     assertEquals("one", client("partner", "partner").consumeFirstRecord("placed", "theirs"));
     runExpectingExitCode(0, state[0], state[1], state[2], "deny partner read topic placed");
     assertEquals(
-        "TopicAuthorizationException", client("partner", "partner").consumeFirstRecord("placed", "theirs"));
+        "TopicAuthorizationException",
+        client("partner", "partner").consumeFirstRecord("placed", "theirs"));
   }
 
   /**
@@ -234,15 +249,18 @@ final class ProvisionUserCases {
   private void deletesCredentialsOfBothScramMechanisms() throws Exception {
     declarePassword("both", "both");
     runExpectingExitCode(0, "user both");
-    try (Admin admin = Admin.create(
-        UserClient.of(cluster.writeClientProperties(cluster.preferredClientListener())).options())) {
+    try (Admin admin =
+        Admin.create(UserClient.of(cluster.writeClientProperties(cluster.preferredClientListener()))
+            .options())) {
       admin
           .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
               "both", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "both")))
           .all()
           .get();
     }
-    assertEquals(List.of("delete the password of user both", SUCCESS_MESSAGE), runExpectingExitCode(0, "user both absent"));
+    assertEquals(
+        List.of("delete the password of user both", SUCCESS_MESSAGE),
+        runExpectingExitCode(0, "user both absent"));
     assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, "user both absent"));
   }
 
@@ -275,8 +293,8 @@ final class ProvisionUserCases {
       });
       answers.start();
       String servers = "localhost:" + server.getLocalPort();
-      List<String> output =
-          startProvisionerWithServers(servers, "user named", "topic named.anyway").awaitExit(EXIT_INVALID_STATE);
+      List<String> output = startProvisionerWithServers(servers, "user named", "topic named.anyway")
+          .awaitExit(EXIT_INVALID_STATE);
       assertEquals("create topic named.anyway", output.get(0));
       String last = output.get(output.size() - 1);
       assertTrue(
@@ -295,7 +313,8 @@ final class ProvisionUserCases {
                 + " (was 20000000)",
             SUCCESS_MESSAGE),
         runExpectingExitCode(0, "user quick consumer_byte_rate=7"));
-    assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, "user quick consumer_byte_rate=7"));
+    assertEquals(
+        List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, "user quick consumer_byte_rate=7"));
   }
 
   private void deletesAbsentUser() throws Exception {
@@ -362,14 +381,18 @@ final class ProvisionUserCases {
   private void continuesAfterRejectedTopicConfig() throws Exception {
     declarePassword("patient", "patient");
     List<String> output = runExpectingExitCode(
-        EXIT_INVALID_STATE, "topic broken retention.ms=x", "user patient", "allow patient read group *");
+        EXIT_INVALID_STATE,
+        "topic broken retention.ms=x",
+        "user patient",
+        "allow patient read group *");
     assertTrue(output.contains("set the password of user patient"), output::toString);
     assertTrue(
         output.stream().anyMatch(line -> line.startsWith("failed: create topic broken ")),
         output::toString);
     assertEquals(
         List.of("create topic broken retention.ms=5", SUCCESS_MESSAGE),
-        runExpectingExitCode(0, "topic broken retention.ms=5", "user patient", "allow patient read group *"));
+        runExpectingExitCode(
+            0, "topic broken retention.ms=5", "user patient", "allow patient read group *"));
   }
 
   private void toleratesConcurrentRun() throws Exception {
@@ -444,8 +467,9 @@ final class ProvisionUserCases {
 
   /** Returns a client that has only the CA certificate, a user name and a password. */
   private UserClient client(String user, String password) throws Exception {
-    Properties options =
-        UserClient.of(cluster.writeClientProperties(cluster.preferredClientListener())).options();
+    Properties options = UserClient.of(
+            cluster.writeClientProperties(cluster.preferredClientListener()))
+        .options();
     options.keySet().removeIf(key -> key.toString().startsWith("ssl.keystore."));
     options.put(
         "sasl.jaas.config",
@@ -460,10 +484,12 @@ final class ProvisionUserCases {
 
   /** Starts the provisioner as a separate process, as in a pod. */
   private ProvisionerProcess startProvisioner(String... state) throws Exception {
-    return startProvisionerWithServers(cluster.bootstrapServers().get(cluster.preferredClientListener()), state);
+    return startProvisionerWithServers(
+        cluster.bootstrapServers().get(cluster.preferredClientListener()), state);
   }
 
-  private ProvisionerProcess startProvisionerWithServers(String servers, String... state) throws Exception {
+  private ProvisionerProcess startProvisionerWithServers(String servers, String... state)
+      throws Exception {
     Path own = Files.createDirectories(directory.resolve("passwords").resolve("" + runs));
     runs++;
     for (Map.Entry<String, byte[]> password : passwords.entrySet()) {

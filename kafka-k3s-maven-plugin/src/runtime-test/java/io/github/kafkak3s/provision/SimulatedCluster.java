@@ -72,7 +72,8 @@ final class SimulatedCluster {
       for (int replica = 0; replica < factor; replica++) {
         ids.add((start + number + replica) % brokers);
       }
-      addPartition(new Partition(new TopicPartition(topic, number), ids, ids, true), partitionBytes);
+      addPartition(
+          new Partition(new TopicPartition(topic, number), ids, ids, true), partitionBytes);
     }
   }
 
@@ -113,10 +114,12 @@ final class SimulatedCluster {
    * Plans and applies batches until the planner returns a batch without moves, and returns that
    * last plan.
    */
-  ReassignmentPlan applyPlansUntilDone(Set<Integer> underfilled, List<String> state, BatchCheck check) {
+  ReassignmentPlan applyPlansUntilDone(
+      Set<Integer> underfilled, List<String> state, BatchCheck check) {
     PlacementGoals goals = new PlacementGoals(new DesiredState(state));
     for (int batch = 0; batch < MAX_BATCHES; batch++) {
-      ReassignmentPlan plan = Planner.planNextBatch(layout(), disks(), goals, underfilled, ReplicaMover.BATCH_LIMIT);
+      ReassignmentPlan plan =
+          Planner.planNextBatch(layout(), disks(), goals, underfilled, ReplicaMover.BATCH_LIMIT);
       if (plan.moves().isEmpty()) {
         return plan;
       }

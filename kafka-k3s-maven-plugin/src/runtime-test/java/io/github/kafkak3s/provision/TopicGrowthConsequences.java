@@ -48,7 +48,8 @@ class TopicGrowthConsequences {
   void reassignmentWaitsUntilDiskIsLargeEnough(String release) throws Exception {
     try (GeneratedCluster cluster = GeneratedCluster.of(release, yaml(release, 1))) {
       // At least one of these disks must receive a new replica, wherever the first replica is.
-      List<Path> disks = List.of(cluster.volumeDirectory("kafka-1"), cluster.volumeDirectory("kafka-2"));
+      List<Path> disks =
+          List.of(cluster.volumeDirectory("kafka-1"), cluster.volumeDirectory("kafka-2"));
       for (Path disk : disks) {
         Files.createDirectories(disk);
       }

@@ -76,7 +76,8 @@ final class BatchReader implements Closeable {
     if (size > batch.capacity()) {
       batch = ByteBuffer.wrap(Arrays.copyOf(batch.array(), size));
     }
-    requireIntact(in.readNBytes(batch.array(), ATTRIBUTES_POSITION, size - ATTRIBUTES_POSITION) == size - ATTRIBUTES_POSITION);
+    requireIntact(in.readNBytes(batch.array(), ATTRIBUTES_POSITION, size - ATTRIBUTES_POSITION)
+        == size - ATTRIBUTES_POSITION);
     requireIntact(batch.getInt(CRC_POSITION) == checksum() && batch.getLong(0) >= nextOffset);
     nextOffset = batch.getLong(0) + batch.getInt(LAST_OFFSET_DELTA_POSITION) + 1;
     requireIntact(nextOffset <= endOffset);
@@ -142,7 +143,8 @@ final class BatchReader implements Closeable {
    */
   void writeWithoutProducer(OutputStream out) throws IOException {
     batch.putInt(LEADER_EPOCH_POSITION, 0);
-    batch.putShort(ATTRIBUTES_POSITION, (short) (batch.getShort(ATTRIBUTES_POSITION) & ~TRANSACTIONAL_FLAG_MASK));
+    batch.putShort(ATTRIBUTES_POSITION, (short)
+        (batch.getShort(ATTRIBUTES_POSITION) & ~TRANSACTIONAL_FLAG_MASK));
     // Set the producer id, producer epoch and base sequence to -1, which means "no producer".
     Arrays.fill(batch.array(), PRODUCER_ID_POSITION, RECORD_COUNT_POSITION, (byte) -1);
     batch.putInt(CRC_POSITION, checksum());

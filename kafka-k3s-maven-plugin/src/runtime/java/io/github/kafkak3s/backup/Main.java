@@ -128,7 +128,8 @@ public final class Main {
     }
   }
 
-  private void executeCommand(Report report) throws IOException, ExecutionException, InterruptedException {
+  private void executeCommand(Report report)
+      throws IOException, ExecutionException, InterruptedException {
     // This marker file reveals that an earlier attempt was killed, because it survives a container
     // restart (but not the deletion of the pod). The restarted container only removes the hard
     // links. It does not retry the backup, because a second kill would leave the links in place

@@ -11,8 +11,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  * The table of contents of a snapshot. It lists every topic of the cluster, and the partitions
  * whose segments are in this snapshot.
  *
- * <p>This is a stored format: later releases must read it. Increase {@link #FORMAT_VERSION} for any change
- * that an earlier release would misread.
+ * <p>This is a stored format: later releases must read it. Increase {@link #FORMAT_VERSION} for any
+ * change that an earlier release would misread.
  */
 final class Manifest {
   static final String FILE = "manifest.properties";
@@ -100,7 +100,8 @@ final class Manifest {
       return partition.has("end") ? Optional.of(new Partition(partition)) : Optional.empty();
     }
 
-    Partition addPartition(int number, String parent, long start, long end, long bytes, int segments) {
+    Partition addPartition(
+        int number, String parent, long start, long end, long bytes, int segments) {
       PropertyTree partition = tree.child(number);
       partition.put("parent", parent);
       partition.put("start", start);

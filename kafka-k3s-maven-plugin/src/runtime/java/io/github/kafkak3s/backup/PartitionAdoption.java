@@ -78,7 +78,8 @@ final class PartitionAdoption {
    * Moves the rebuilt partition directories into the broker's log directories, and creates the
    * topic with this broker as the only replica.
    */
-  void createTopic(TopicDownload download) throws IOException, ExecutionException, InterruptedException {
+  void createTopic(TopicDownload download)
+      throws IOException, ExecutionException, InterruptedException {
     if (disks.size() > 1) {
       chooseLogDirectories(download);
     }
@@ -128,7 +129,8 @@ final class PartitionAdoption {
    *
    * @param mayHaveExpired whether retention may already have deleted all restored records
    */
-  void awaitPartitionsAdopted(boolean mayHaveExpired) throws IOException, ExecutionException, InterruptedException {
+  void awaitPartitionsAdopted(boolean mayHaveExpired)
+      throws IOException, ExecutionException, InterruptedException {
     for (int check = 0; check < MAX_POLL_ATTEMPTS; check++) {
       try {
         if (isAdopted(mayHaveExpired)) {
@@ -211,7 +213,8 @@ final class PartitionAdoption {
    * Deletes the directories that an interrupted restore moved into place without creating their
    * topic. A later topic of that name would otherwise start with their records.
    */
-  static void deleteOrphanedDirectories(List<Disk> disks, Set<String> existingTopics) throws IOException {
+  static void deleteOrphanedDirectories(List<Disk> disks, Set<String> existingTopics)
+      throws IOException {
     for (Disk disk : disks) {
       for (Path directory : Disk.list(disk.logDirectory())) {
         Matcher name = PARTITION_DIRECTORY.matcher(directory.getFileName().toString());

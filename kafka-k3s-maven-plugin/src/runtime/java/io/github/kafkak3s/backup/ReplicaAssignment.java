@@ -58,8 +58,8 @@ final class ReplicaAssignment {
   /** Fails if the new replicas would fill the disks of a broker. */
   void requireDiskSpace() throws BackupException, ExecutionException, InterruptedException {
     Map<Integer, Long> needed = new HashMap<>();
-    replicas.forEach(
-        (partition, ids) -> ids.forEach(id -> needed.merge(id, topic.sizeInBytes(partition), Long::sum)));
+    replicas.forEach((partition, ids) ->
+        ids.forEach(id -> needed.merge(id, topic.sizeInBytes(partition), Long::sum)));
     var directories = admin.describeLogDirs(needed.keySet()).allDescriptions().get();
     for (Map.Entry<Integer, Long> broker : needed.entrySet()) {
       long spare = 0;

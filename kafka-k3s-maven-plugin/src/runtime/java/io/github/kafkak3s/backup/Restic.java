@@ -171,7 +171,8 @@ final class Restic {
 
   private static String readLastLines(Path errors) throws IOException {
     List<String> lines = List.of(Files.readString(errors).strip().split("\\R+"));
-    return String.join("\n", lines.subList(Math.max(0, lines.size() - MAX_ERROR_LINES), lines.size()));
+    return String.join(
+        "\n", lines.subList(Math.max(0, lines.size() - MAX_ERROR_LINES), lines.size()));
   }
 
   private final class Result {

@@ -1,7 +1,5 @@
 package io.github.kafkak3s.backup;
 
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,8 +12,10 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
@@ -66,7 +66,8 @@ final class Restore {
       report.log("This restore has already run. To repeat it, change restore.before.");
       return;
     }
-    PartitionAdoption.deleteOrphanedDirectories(disks, admin.listTopics().names().get());
+    PartitionAdoption.deleteOrphanedDirectories(
+        disks, admin.listTopics().names().get());
     RestorePlan plan = createPlan();
     Map<String, String> pending = new TreeMap<>(settings.topicsToRestore());
     if (pending.isEmpty()) {
@@ -168,7 +169,9 @@ final class Restore {
     boolean restoresAll = settings.topicsToRestore().isEmpty();
     String topicKey = Ledger.restoredTopicKey(existing.topicId());
     String earlierRestore = progress.get(topicKey);
-    if (restoresAll && earlierRestore != null && !progress.containsKey(Ledger.restoreKey(earlierRestore))) {
+    if (restoresAll
+        && earlierRestore != null
+        && !progress.containsKey(Ledger.restoreKey(earlierRestore))) {
       ledger.write(Map.of(topicKey, settings.restoreId()));
       report.addWarning("Topic " + topic.name() + " keeps the records of the previous attempt.");
     } else if (restoresAll && wasNeverLost(existing, topic)) {
@@ -189,7 +192,9 @@ final class Restore {
     if (!existing.topicId().toString().equals(topic.backedUpTopic().id())) {
       return false;
     }
-    return PartitionCapture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest()).entrySet().stream()
+    return PartitionCapture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest())
+        .entrySet()
+        .stream()
         .allMatch(end -> end.getValue() >= topic.endOffset(end.getKey()));
   }
 
@@ -228,7 +233,8 @@ final class Restore {
    * Runs a step and retries it on retriable errors, because other brokers reject requests about a
    * new topic until they have received its metadata.
    */
-  private static void runWithRetries(RetriableOperation step) throws ExecutionException, InterruptedException {
+  private static void runWithRetries(RetriableOperation step)
+      throws ExecutionException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
         step.run();

@@ -89,7 +89,8 @@ final class RestorePlan {
    * Returns the snapshot to restore each partition from, keyed by partition number. Partitions that
    * are in no snapshot are omitted.
    */
-  Map<Integer, PartitionBackup> findPartitionBackups(String name) throws IOException, InterruptedException {
+  Map<Integer, PartitionBackup> findPartitionBackups(String name)
+      throws IOException, InterruptedException {
     Manifest.Topic newest = topic(name);
     Map<Integer, PartitionBackup> sources = new TreeMap<>();
     for (Snapshot snapshot : candidates) {
@@ -116,16 +117,19 @@ final class RestorePlan {
     List<String> gaps = new ArrayList<>();
     int partitionCount = topic(name).partitionCount();
     if (sources.size() < partitionCount) {
-      gaps.add("Only the partitions " + sources.keySet() + " of " + partitionCount + " have a backup.");
+      gaps.add(
+          "Only the partitions " + sources.keySet() + " of " + partitionCount + " have a backup.");
     }
     Map<String, List<Integer>> outdated = new TreeMap<>();
     sources.forEach((number, each) -> {
       if (isOutdated(each.snapshot)) {
-        outdated.computeIfAbsent(each.snapshot.toString(), key -> new ArrayList<>()).add(number);
+        outdated
+            .computeIfAbsent(each.snapshot.toString(), key -> new ArrayList<>())
+            .add(number);
       }
     });
-    outdated.forEach((snapshot, numbers) ->
-        gaps.add("The last backup of the partitions " + numbers + " is outdated: " + snapshot + "."));
+    outdated.forEach((snapshot, numbers) -> gaps.add(
+        "The last backup of the partitions " + numbers + " is outdated: " + snapshot + "."));
     return gaps.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", gaps));
   }
 

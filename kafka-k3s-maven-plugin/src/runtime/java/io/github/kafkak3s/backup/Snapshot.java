@@ -1,6 +1,5 @@
 package io.github.kafkak3s.backup;
 
-import java.util.stream.Collectors;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A restic snapshot: one backup of one broker. */
 final class Snapshot {

@@ -64,8 +64,7 @@ final class TopicDownload {
       Path saved =
           assignedDisk(partition).downloadsDirectory().resolve("saved/" + partition.partition());
       requireAllSegments(partition, Files.createDirectories(saved));
-      logs.add(RebuiltLog.build(
-          saved, topic.endOffset(partition), rebuiltDirectory(partition)));
+      logs.add(RebuiltLog.build(saved, topic.endOffset(partition), rebuiltDirectory(partition)));
     }
   }
 

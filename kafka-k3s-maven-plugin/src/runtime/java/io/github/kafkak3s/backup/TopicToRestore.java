@@ -1,10 +1,10 @@
 package io.github.kafkak3s.backup;
 
-import java.util.Optional;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;

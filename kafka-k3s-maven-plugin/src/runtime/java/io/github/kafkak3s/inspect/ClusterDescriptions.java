@@ -112,8 +112,8 @@ final class ClusterDescriptions {
               .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
               .collect(Collectors.toList()))
           .values()
-          .forEach((topic, config) ->
-              results.put(topic.name(), config.thenApply(ClusterDescriptions::formatConfigOverrides)));
+          .forEach((topic, config) -> results.put(
+              topic.name(), config.thenApply(ClusterDescriptions::formatConfigOverrides)));
       overrides.putAll(resultsOfExistingTopics(results));
     }
     return overrides;

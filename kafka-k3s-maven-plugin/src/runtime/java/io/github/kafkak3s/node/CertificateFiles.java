@@ -50,7 +50,8 @@ final class CertificateFiles {
    */
   private void pollPeriodically() {
     latestValidCertificate();
-    CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS).execute(this::pollPeriodically);
+    CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS)
+        .execute(this::pollPeriodically);
   }
 
   /** Returns the watcher for the keystore directory in a listener's config. */

@@ -58,7 +58,8 @@ final class ControllerHandshake {
    * @param bindAddress the bind address, such as {@code :9093}
    * @param address the address at which the other controllers reach this controller
    */
-  void startListening(String bindAddress, String address, Supplier<DiskState> disk) throws IOException {
+  void startListening(String bindAddress, String address, Supplier<DiskState> disk)
+      throws IOException {
     String process = UUID.randomUUID().toString();
     String host = host(bindAddress);
     ServerSocket server = new ServerSocket(

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.node;
 
-import io.github.kafkak3s.node.HandshakeReply.DiskState;
 import io.github.kafkak3s.node.FormatPermission.Reason;
+import io.github.kafkak3s.node.HandshakeReply.DiskState;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -139,7 +139,8 @@ public final class EmptyDisk {
   }
 
   private void tryToFormNewCluster(
-      Map<String, HandshakeReply> previousAnswers, Map<String, HandshakeReply> currentAnswers) throws IOException {
+      Map<String, HandshakeReply> previousAnswers, Map<String, HandshakeReply> currentAnswers)
+      throws IOException {
     boolean mayBootstrap = Files.readAllLines(policy).contains("bootstrap=true");
     switch (NewClusterCheck.evaluate(diskState(), mayBootstrap, previousAnswers, currentAnswers)) {
       case SAFE:
@@ -149,7 +150,8 @@ public final class EmptyDisk {
         logWaitReason("has an empty disk, and waits until all controllers answer", currentAnswers);
         break;
       case RECORDS_EXIST:
-        logWaitReason("cannot form a new cluster: disks hold records of a lost one", currentAnswers);
+        logWaitReason(
+            "cannot form a new cluster: disks hold records of a lost one", currentAnswers);
         break;
       case BOOTSTRAP_DISABLED:
         logWaitReason(
@@ -166,8 +168,9 @@ public final class EmptyDisk {
     long end = 0;
     while (true) {
       Map<String, HandshakeReply> now = port.queryOtherControllers();
-      long permitted =
-          now.values().stream().filter(each -> each.disk() == DiskState.PERMITTED).count();
+      long permitted = now.values().stream()
+          .filter(each -> each.disk() == DiskState.PERMITTED)
+          .count();
       int running = runningControllerAddresses(now).size();
       if (1 + permitted + running >= majority) {
         end = end == 0 ? System.nanoTime() + MINORITY_WAIT_NANOS : end;
@@ -220,7 +223,8 @@ public final class EmptyDisk {
 
   /**
    * Logs why this controller is waiting, together with the other controllers' states. Does not
-   * repeat an unchanged message.
+   * repeat an unchanged message. The {@code status} goal recognizes these messages in the pod's
+   * log, including those of released jars, so do not reword them.
    */
   private void logWaitReason(String reason, Map<String, HandshakeReply> answers) {
     StringBuilder text = new StringBuilder(file.pod() + " " + reason + ".");

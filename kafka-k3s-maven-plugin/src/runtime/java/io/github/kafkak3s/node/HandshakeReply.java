@@ -31,8 +31,8 @@ final class HandshakeReply {
   /**
    * Creates an answer.
    *
-   * @param detail the id of the process that answered or, for {@link DiskState#UNKNOWN}, the connection
-   *     error
+   * @param detail the id of the process that answered or, for {@link DiskState#UNKNOWN}, the
+   *     connection error
    */
   HandshakeReply(DiskState disk, String detail) {
     this.disk = disk;

@@ -79,7 +79,8 @@ final class NodeProperties {
    * Returns whether this Kafka node was already a voter before the controller quorum was scaled up.
    */
   boolean isOriginalVoterOfScaledUpQuorum() {
-    return !parseListProperty(VOTERS_PROPERTY).isEmpty() && !parseListProperty(BOOTSTRAP_SERVERS_PROPERTY).isEmpty();
+    return !parseListProperty(VOTERS_PROPERTY).isEmpty()
+        && !parseListProperty(BOOTSTRAP_SERVERS_PROPERTY).isEmpty();
   }
 
   /**
@@ -90,7 +91,8 @@ final class NodeProperties {
     Properties others = new Properties();
     others.putAll(options);
     others.remove(VOTERS_PROPERTY);
-    others.put(BOOTSTRAP_SERVERS_PROPERTY, String.join(",", controllerAddresses().values()));
+    others.put(
+        BOOTSTRAP_SERVERS_PROPERTY, String.join(",", controllerAddresses().values()));
     return others;
   }
 

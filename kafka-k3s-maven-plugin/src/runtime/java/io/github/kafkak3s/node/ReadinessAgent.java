@@ -29,7 +29,8 @@ public final class ReadinessAgent {
     Path state = Path.of(arguments.substring(comma + 1));
     // Clear the status left by the previous run of the container.
     writeStatusFile(state, "");
-    Thread thread = new Thread(() -> pollUntilInSync(new LocalReplicaSyncCheck(broker), state), "readiness");
+    Thread thread =
+        new Thread(() -> pollUntilInSync(new LocalReplicaSyncCheck(broker), state), "readiness");
     thread.setDaemon(true);
     thread.start();
   }

@@ -70,9 +70,10 @@ final class BackupGuard {
         removeFromLedger(topic.name());
       } else if (!existing.contains(topic.name()) && expiry.isAfter(Instant.now())) {
         topics.remove(topic);
-        changes.recordRefusal("Topic " + topic.name() + " has vanished, and is not created empty because"
-            + " it has a backup. Restore it (mvn kafka-k3s:explain -Dpage=backup), or create it"
-            + " with kafka-topics to start empty.");
+        changes.recordRefusal(
+            "Topic " + topic.name() + " has vanished, and is not created empty because"
+                + " it has a backup. Restore it (mvn kafka-k3s:explain -Dpage=backup), or create it"
+                + " with kafka-topics to start empty.");
       }
     }
     return topics;

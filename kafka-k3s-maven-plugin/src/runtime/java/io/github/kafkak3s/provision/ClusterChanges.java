@@ -58,7 +58,8 @@ final class ClusterChanges {
   }
 
   /** Returns the topics that need more replicas, each with its current replication factor. */
-  Map<String, Integer> topicsNeedingMoreReplicas(Admin admin) throws ExecutionException, InterruptedException {
+  Map<String, Integer> topicsNeedingMoreReplicas(Admin admin)
+      throws ExecutionException, InterruptedException {
     Map<String, Integer> growing = ClusterLayout.read(admin).topicsNeedingMoreReplicas(goals);
     hasPostponedConfigs |= !growing.isEmpty();
     return growing;
@@ -66,7 +67,8 @@ final class ClusterChanges {
 
   ChangeSet compareAll(Admin admin) throws ExecutionException, InterruptedException, IOException {
     ChangeSet changes = new ChangeSet();
-    List<Item> topics = new BackupGuard(state, client).excludeMissingTopicsWithBackup(admin, changes);
+    List<Item> topics =
+        new BackupGuard(state, client).excludeMissingTopicsWithBackup(admin, changes);
     compareInheritedConfigs(admin, changes, topicsNeedingMoreReplicas(admin)).compare(topics);
     compareUsers(admin, changes);
     new FeatureChanges(admin, changes).compare(state.mergedOptionsOfKind("feature"));

@@ -43,7 +43,8 @@ final class MinIsrCaps {
     this.log = log;
     for (DesiredState.Item topic : state.itemsOfKind("topic")) {
       declared.put(
-          topic.name(), topic.options().getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, NO_OVERRIDE_VALUE));
+          topic.name(),
+          topic.options().getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, NO_OVERRIDE_VALUE));
     }
   }
 
@@ -71,7 +72,8 @@ final class MinIsrCaps {
    * Lowers {@code min.insync.replicas}, if necessary, for each topic that is about to get new
    * replicas.
    */
-  void capTopicsInPlan(DynamicConfigs configs, ReassignmentPlan plan) throws ExecutionException, InterruptedException {
+  void capTopicsInPlan(DynamicConfigs configs, ReassignmentPlan plan)
+      throws ExecutionException, InterruptedException {
     Map<String, Integer> factors = new TreeMap<>();
     for (Partition partition : plan.moves().keySet()) {
       if (!plan.receivingBrokersOf(partition).isEmpty()) {
@@ -91,7 +93,8 @@ final class MinIsrCaps {
       return;
     }
     originals.putIfAbsent(
-        topic, minIsr.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG ? minIsr.value() : NO_OVERRIDE_VALUE);
+        topic,
+        minIsr.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG ? minIsr.value() : NO_OVERRIDE_VALUE);
     Map<String, String> overrides = new HashMap<>();
     overrides.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(replicas));
     // Never overwrite a throttle list that the user or another tool has set.

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
  * Plans the next batch of reassignments. Planning is deterministic and does no I/O.
  *
  * <p>Required moves come first: replicas leave draining and removed brokers, and partitions get
- * their declared replication factor. After that, {@link ReplicaBalancer} gives new brokers their share of
- * the replicas. No other partition changes, so manual placements are kept.
+ * their declared replication factor. After that, {@link ReplicaBalancer} gives new brokers their
+ * share of the replicas. No other partition changes, so manual placements are kept.
  *
  * <p>Kafka removes a replica only after its replacement is in sync, so a move never shrinks the
  * ISR. A replication factor is lowered only while all remaining replicas are in sync.
@@ -111,7 +111,8 @@ final class Planner {
    */
   private void removeSurplus(Partition partition, List<Integer> target, int factor) {
     int leaving = partition.replicas().size() - target.size();
-    while (target.size() > factor || (target.size() + leaving > factor && canImproveRackDiversity(target))) {
+    while (target.size() > factor
+        || (target.size() + leaving > factor && canImproveRackDiversity(target))) {
       target.remove(chooseReplicaToRemove(partition, target));
     }
   }
@@ -163,7 +164,8 @@ final class Planner {
    * Keeps the replicas on leaving brokers for which no replacement was found: adds those brokers to
    * the target list and returns them.
    */
-  private List<Integer> keepUnreplacedReplicas(Partition partition, List<Integer> target, int factor) {
+  private List<Integer> keepUnreplacedReplicas(
+      Partition partition, List<Integer> target, int factor) {
     List<Integer> leaving = new ArrayList<>(partition.replicas());
     leaving.removeIf(broker -> !goals.isLeaving(broker));
     boolean keepsAll = target.size() + leaving.size() <= factor;

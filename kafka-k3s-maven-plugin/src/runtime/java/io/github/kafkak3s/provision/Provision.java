@@ -155,10 +155,13 @@ public final class Provision {
     ReplicaMover mover = new ReplicaMover(state, goals, log);
     // If this container has restarted, restore the lowered min.insync.replicas values that the init
     // container had set for copying replicas.
-    ExitStatus exit = applyWithRetries(admin -> cluster.compareConfigs(admin, cluster.topicsNeedingMoreReplicas(admin)));
+    ExitStatus exit = applyWithRetries(
+        admin -> cluster.compareConfigs(admin, cluster.topicsNeedingMoreReplicas(admin)));
     exit = exit == ExitStatus.DONE ? moveReplicas(mover) : exit;
-    long end = System.nanoTime() + (goals.removedBrokers().isEmpty() ? 0 : WATCH_PERIOD_AFTER_REMOVAL.toNanos());
-    while (exit == ExitStatus.DONE && (!goals.drainingBrokers().isEmpty() || System.nanoTime() - end < 0)) {
+    long end = System.nanoTime()
+        + (goals.removedBrokers().isEmpty() ? 0 : WATCH_PERIOD_AFTER_REMOVAL.toNanos());
+    while (exit == ExitStatus.DONE
+        && (!goals.drainingBrokers().isEmpty() || System.nanoTime() - end < 0)) {
       boolean wasWatchingRemoval = System.nanoTime() - end < 0;
       Thread.sleep(WATCH_POLL_MILLIS);
       if (wasWatchingRemoval && System.nanoTime() - end >= 0) {
@@ -211,7 +214,8 @@ public final class Provision {
    * Repeats a comparison and applies its changes until all succeed, a failure is permanent, or the
    * retry timeout expires.
    */
-  private ExitStatus applyWithRetries(Comparison comparison) throws InterruptedException, IOException {
+  private ExitStatus applyWithRetries(Comparison comparison)
+      throws InterruptedException, IOException {
     Set<String> failedBefore = Set.of();
     OptionalLong firstFailureNanos = OptionalLong.empty();
     while (true) {
@@ -229,7 +233,8 @@ public final class Provision {
           changes.refusalMessages().forEach(log::printLine);
           return isPermanent ? ExitStatus.IMPOSSIBLE : ExitStatus.NOT_YET;
         }
-        failedBefore = failures.stream().map(Failure::changeDescription).collect(Collectors.toSet());
+        failedBefore =
+            failures.stream().map(Failure::changeDescription).collect(Collectors.toSet());
       } catch (ExecutionException | KafkaException e) {
         log.reportWaitingForCluster(e);
       }

@@ -58,8 +58,12 @@ final class QuorumScaleUp {
    * controllers that were not voters yet.
    */
   private Set<Integer> addVoters(Admin admin) throws ExecutionException, InterruptedException {
-    FinalizedVersionRange level =
-        admin.describeFeatures().featureMetadata().get().finalizedFeatures().get(KRAFT_VERSION_FEATURE);
+    FinalizedVersionRange level = admin
+        .describeFeatures()
+        .featureMetadata()
+        .get()
+        .finalizedFeatures()
+        .get(KRAFT_VERSION_FEATURE);
     if (level == null || level.maxVersionLevel() < DYNAMIC_QUORUM_LEVEL) {
       FeatureUpdate update = new FeatureUpdate(DYNAMIC_QUORUM_LEVEL, UpgradeType.UPGRADE);
       admin

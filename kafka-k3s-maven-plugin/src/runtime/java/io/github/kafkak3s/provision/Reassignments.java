@@ -27,7 +27,8 @@ final class Reassignments {
     this.log = log;
   }
 
-  void start(Admin admin, ReassignmentPlan plan, DiskUsage disks) throws ExecutionException, InterruptedException {
+  void start(Admin admin, ReassignmentPlan plan, DiskUsage disks)
+      throws ExecutionException, InterruptedException {
     Map<TopicPartition, Optional<NewPartitionReassignment>> request = new HashMap<>();
     plan.moves().forEach((partition, target) -> {
       request.put(partition.id(), Optional.of(new NewPartitionReassignment(target)));
@@ -42,7 +43,8 @@ final class Reassignments {
         .all()
         .get();
     plan.moves().forEach((partition, target) -> {
-      long bytes = disks.partitionBytes(partition) * plan.receivingBrokersOf(partition).size();
+      long bytes =
+          disks.partitionBytes(partition) * plan.receivingBrokersOf(partition).size();
       log.printLine("move " + partition.id() + " from " + partition.replicas() + " to " + target
           + ": " + bytes + " bytes");
     });
@@ -70,7 +72,10 @@ final class Reassignments {
    * receive replicas, and moves away from a broker whose drain was reverted.
    */
   void cancelObsolete(
-      Admin admin, ClusterLayout layout, Predicate<Integer> mustNotReceive, Set<Integer> underfilled)
+      Admin admin,
+      ClusterLayout layout,
+      Predicate<Integer> mustNotReceive,
+      Set<Integer> underfilled)
       throws ExecutionException, InterruptedException {
     for (Partition partition : layout.partitions()) {
       PartitionReassignment running = layout.reassignments().get(partition.id());

@@ -56,7 +56,11 @@ final class ReplicaBalancer {
    *
    * @param brokers the running brokers that are not leaving
    */
-  ReplicaBalancer(ClusterLayout layout, ReassignmentPlan plan, List<Integer> brokers, Set<Integer> underfilled) {
+  ReplicaBalancer(
+      ClusterLayout layout,
+      ReassignmentPlan plan,
+      List<Integer> brokers,
+      Set<Integer> underfilled) {
     this.layout = layout;
     this.plan = plan;
     this.brokers = brokers;
@@ -81,7 +85,8 @@ final class ReplicaBalancer {
     for (boolean withRemainders : List.of(false, true)) {
       for (String topic : topics.keySet()) {
         if (!plan.isFull()) {
-          balanceTopic(topic, load, transfer, buildBrokerPairs(topic, inBothDirections), withRemainders);
+          balanceTopic(
+              topic, load, transfer, buildBrokerPairs(topic, inBothDirections), withRemainders);
         }
       }
     }
@@ -101,7 +106,11 @@ final class ReplicaBalancer {
 
   /** Repeatedly transfers one partition between the two brokers whose loads differ most. */
   private void balanceTopic(
-      String topic, BrokerLoad load, Transfer transfer, List<BrokerPair> routes, boolean withRemainders) {
+      String topic,
+      BrokerLoad load,
+      Transfer transfer,
+      List<BrokerPair> routes,
+      boolean withRemainders) {
     Comparator<BrokerPair> byGap = Comparator.<BrokerPair>comparingInt(
             route -> topicLoadDifference(load, topic, route))
         .thenComparingInt(route -> totalLoadDifference(load, route));

@@ -78,8 +78,10 @@ final class ReplicaMover {
   Progress runRound(Admin admin) throws ExecutionException, InterruptedException {
     DynamicConfigs configs = new DynamicConfigs(admin);
     ClusterLayout layout = ClusterLayout.read(admin);
-    Map<ConfigResource, Map<String, String>> brokerConfigs = configs.fetchOverrides(
-        layout.runningBrokerIds().stream().map(DynamicConfigs::brokerResource).collect(Collectors.toList()));
+    Map<ConfigResource, Map<String, String>> brokerConfigs =
+        configs.fetchOverrides(layout.runningBrokerIds().stream()
+            .map(DynamicConfigs::brokerResource)
+            .collect(Collectors.toList()));
     adoptTopicConfigs(configs, layout);
     throttles.adoptBrokerThrottles(configs, brokerConfigs);
     unregistered.removeAll(layout.runningBrokerIds());
@@ -93,7 +95,8 @@ final class ReplicaMover {
       return Progress.BUSY;
     }
     DiskUsage disks = DiskUsage.read(admin, layout.runningBrokerIds());
-    ReassignmentPlan plan = Planner.planNextBatch(layout, disks, goals, underfilled.ids(), BATCH_LIMIT);
+    ReassignmentPlan plan =
+        Planner.planNextBatch(layout, disks, goals, underfilled.ids(), BATCH_LIMIT);
     boolean hasWork = !plan.moves().isEmpty()
         || !plan.obstacles().isEmpty()
         || !underfilled.ids().isEmpty()
@@ -179,7 +182,8 @@ final class ReplicaMover {
    * Reports the result once no more replicas can move, and unregisters removed brokers that hold no
    * replicas.
    */
-  private Progress reportResultAndUnregisterBrokers(Admin admin, ClusterLayout layout, ReassignmentPlan plan, Set<Integer> stopped)
+  private Progress reportResultAndUnregisterBrokers(
+      Admin admin, ClusterLayout layout, ReassignmentPlan plan, Set<Integer> stopped)
       throws ExecutionException, InterruptedException {
     Set<Integer> withReplicas = layout.replicaCounts().keySet();
     boolean isWaiting = plan.hasObstacleWithEffect(Effect.WAIT);

@@ -79,7 +79,8 @@ final class Throttles {
   }
 
   /** Throttles the new replicas of a batch, replacing the throttles of the previous batch. */
-  void throttleNewReplicas(DynamicConfigs configs, ReassignmentPlan plan) throws ExecutionException, InterruptedException {
+  void throttleNewReplicas(DynamicConfigs configs, ReassignmentPlan plan)
+      throws ExecutionException, InterruptedException {
     removeFromTopics(configs);
     Map<String, List<String>> copies = new TreeMap<>();
     for (Partition partition : plan.moves().keySet()) {

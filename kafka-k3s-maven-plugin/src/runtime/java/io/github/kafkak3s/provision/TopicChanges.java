@@ -171,7 +171,8 @@ final class TopicChanges {
       int actual = partition.replicas().size();
       if (actual > desired
           && actual - countReplicasBeingRemoved(topic.name(), partition.partition()) > desired) {
-        changes.recordRefusal("Topic " + topic.name() + " has the replication factor " + actual + ", but "
+        changes.recordRefusal("Topic " + topic.name() + " has the replication factor " + actual
+            + ", but "
             + desired + " is declared. Set replicationFactor: " + actual + ". To remove replicas,"
             + " lower it again in a later commit.");
         return;

@@ -32,7 +32,9 @@ final class UnderfilledBrokers {
    * if the broker is draining, or was added and is nearly empty.
    */
   void readAndSetMarkers(
-      DynamicConfigs configs, ClusterLayout layout, Map<ConfigResource, Map<String, String>> brokerConfigs)
+      DynamicConfigs configs,
+      ClusterLayout layout,
+      Map<ConfigResource, Map<String, String>> brokerConfigs)
       throws ExecutionException, InterruptedException {
     for (int id : layout.runningBrokerIds()) {
       if (seen.contains(id)) {
@@ -73,7 +75,10 @@ final class UnderfilledBrokers {
       // Delete the config only if it has the marker value, because any other value is a real limit
       // that the user has set.
       if (brokerConfigs.containsKey(broker)
-          && brokerConfigs.get(broker).getOrDefault(MARKER_CONFIG, MARKER_VALUE).equals(MARKER_VALUE)) {
+          && brokerConfigs
+              .get(broker)
+              .getOrDefault(MARKER_CONFIG, MARKER_VALUE)
+              .equals(MARKER_VALUE)) {
         configs.delete(broker, MARKER_CONFIG);
       }
     }

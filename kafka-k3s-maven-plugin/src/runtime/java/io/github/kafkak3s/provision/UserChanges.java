@@ -77,8 +77,9 @@ final class UserChanges {
       }
       String password = readPassword(passwords.resolve(name));
       if (!password.matches("[ -~]+")) {
-        changes.recordRefusal("The password of user " + name + " is empty or contains characters other"
-            + " than printable ASCII. Change the password in its Secret.");
+        changes.recordRefusal(
+            "The password of user " + name + " is empty or contains characters other"
+                + " than printable ASCII. Change the password in its Secret.");
       } else if (!known.containsKey(name)) {
         different.put(name, password);
       } else if (isReachable) {
@@ -91,7 +92,8 @@ final class UserChanges {
             throw e;
           }
           isReachable = false;
-          changes.recordFailure(ChangeSet.Stage.PASSWORDS, "users cannot connect to " + servers, e.getCause());
+          changes.recordFailure(
+              ChangeSet.Stage.PASSWORDS, "users cannot connect to " + servers, e.getCause());
         }
       }
     }

@@ -42,7 +42,8 @@ public final class BackupWorkload {
   /** The compacted topic, which is written with only a few distinct keys. */
   public static final String COMPACTED_TOPIC = "customers";
 
-  public static final List<String> TOPICS = List.of(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC);
+  public static final List<String> TOPICS =
+      List.of(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC);
   public static final String GROUP = "billing";
   public static final int PARTITIONS = 4;
 
@@ -74,7 +75,8 @@ public final class BackupWorkload {
     }
   }
 
-  private void produceUntilKilled(List<String> topics) throws ExecutionException, InterruptedException {
+  private void produceUntilKilled(List<String> topics)
+      throws ExecutionException, InterruptedException {
     Producer<String, String> plain = createProducer(Map.of("compression.type", "gzip"));
     Producer<String, String> transactional = null;
     if (topics.contains(TRANSACTIONAL_TOPIC)) {

@@ -15,10 +15,11 @@ import java.util.stream.Collectors;
  * @param acknowledgedRecords the number of records that were acknowledged before the backup started
  * @param matchingRecords the number of acknowledged records read back with the same offset, key and
  *     value
- * @param supersededRecords the number of acknowledged records that compaction replaced with a newer record
+ * @param supersededRecords the number of acknowledged records that compaction replaced with a newer
+ *     record
  * @param abortedRecords the number of records in aborted and open transactions before the backup
- * @param visibleAbortedRecords the number of records from aborted and open transactions that were read
- *     back
+ * @param visibleAbortedRecords the number of records from aborted and open transactions that were
+ *     read back
  * @param committedOffsets the number of partitions in which the group had committed an offset
  * @param matchingCommittedOffsets the number of partitions whose committed offset and metadata were
  *     restored
@@ -42,7 +43,8 @@ public record RestoreAudit(
     Set<List<String>> acknowledged = parseLines(complete, "acked", topics);
     Set<List<String>> records = parseLines(readerOutput, "read", topics);
     Map<List<String>, Long> newestOffsets = new HashMap<>();
-    records.forEach(record -> newestOffsets.merge(partitionAndKeyOf(record), offset(record), Math::max));
+    records.forEach(
+        record -> newestOffsets.merge(partitionAndKeyOf(record), offset(record), Math::max));
     Set<List<String>> positions = parseLines(complete, "position", topics);
     return new RestoreAudit(
         acknowledged.size(),

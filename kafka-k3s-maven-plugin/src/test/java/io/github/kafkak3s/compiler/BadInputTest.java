@@ -24,7 +24,8 @@ class BadInputTest {
   @TestFactory
   Stream<DynamicTest> reportsExpectedFindingsForInvalidInput() throws IOException {
     return CaseFiles.cases("bad-input").stream()
-        .map(directory -> dynamicTest(directory.getFileName().toString(), () -> assertExpectedFindings(directory)));
+        .map(directory -> dynamicTest(
+            directory.getFileName().toString(), () -> assertExpectedFindings(directory)));
   }
 
   private static void assertExpectedFindings(Path directory) throws IOException {
@@ -34,7 +35,8 @@ class BadInputTest {
         : directory;
     Optional<Compilation> compilation =
         KafkaCompiler.compile(base, base.resolve("kafka.yaml"), findings);
-    String said = findings.sorted().stream().map(BadInputTest::formatFinding).collect(Collectors.joining());
+    String said =
+        findings.sorted().stream().map(BadInputTest::formatFinding).collect(Collectors.joining());
     GoldenFiles.assertFileMatches(directory.resolve("expected.txt"), said);
     assertTrue(findings.hasErrors(), "a bad input gives an error");
     assertTrue(compilation.isEmpty(), "a bad input gives no bundle");

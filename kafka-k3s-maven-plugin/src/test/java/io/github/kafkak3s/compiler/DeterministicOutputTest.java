@@ -29,7 +29,9 @@ class DeterministicOutputTest {
   @TestFactory
   Stream<DynamicTest> equivalentInputsProduceIdenticalOutput() throws IOException {
     return CaseFiles.cases(GoldenBundles.GROUP).stream()
-        .map(directory -> dynamicTest(directory.getFileName().toString(), () -> assertOutputIgnoresInputFormatting(directory)));
+        .map(directory -> dynamicTest(
+            directory.getFileName().toString(),
+            () -> assertOutputIgnoresInputFormatting(directory)));
   }
 
   private static void assertOutputIgnoresInputFormatting(Path directory) throws IOException {
@@ -73,7 +75,8 @@ class DeterministicOutputTest {
       List<Map.Entry<?, ?>> entries = new ArrayList<>(map.entrySet());
       Collections.shuffle(entries, random);
       return entries.stream()
-          .map(entry -> toJsonWithShuffledKeys(entry.getKey(), random) + ": " + toJsonWithShuffledKeys(entry.getValue(), random))
+          .map(entry -> toJsonWithShuffledKeys(entry.getKey(), random) + ": "
+              + toJsonWithShuffledKeys(entry.getValue(), random))
           .collect(Collectors.joining(", ", "{", "}"));
     }
     if (tree instanceof List<?> list) {

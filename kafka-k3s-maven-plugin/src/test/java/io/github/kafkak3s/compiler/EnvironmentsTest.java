@@ -43,12 +43,12 @@ class EnvironmentsTest {
 
   @Test
   void inheritsClusterIdOnlyWithSameNameAndNamespace() throws IOException {
-    Map<String, String> configs =
-        compile("clusterId: " + CLUSTER_ID, "prod: {}, dev: {metadata: {namespace: dev}}")
-            .bundles()
-            .stream()
-            .collect(Collectors.toMap(
-                Bundle::directory, bundle -> bundle.files().get("kafka-configmap.yaml")));
+    Map<String, String> configs = compile(
+            "clusterId: " + CLUSTER_ID, "prod: {}, dev: {metadata: {namespace: dev}}")
+        .bundles()
+        .stream()
+        .collect(Collectors.toMap(
+            Bundle::directory, bundle -> bundle.files().get("kafka-configmap.yaml")));
     assertTrue(configs.get("prod").contains(CLUSTER_ID));
     assertFalse(configs.get("dev").contains(CLUSTER_ID));
   }
@@ -77,8 +77,9 @@ class EnvironmentsTest {
   @Test
   void reportsOverlapForSharedNodePort() throws IOException {
     String others = "prod: {}, dev: {metadata: {namespace: dev}";
-    String line =
-        compile(PORTS.formatted(31092), others + "}").environmentConflicts().get(List.of("prod", "dev"));
+    String line = compile(PORTS.formatted(31092), others + "}")
+        .environmentConflicts()
+        .get(List.of("prod", "dev"));
     assertTrue(line.startsWith("prod and dev both have node port 31092, node port 31093: "), line);
     assertEquals(
         Map.of(),

@@ -33,7 +33,8 @@ class GoldenBundlesTest {
           if (directory.endsWith(SMALLEST)) {
             GoldenFiles.assertDirectoryMatches(directory.resolve("deploy"), smallest);
           } else {
-            SortedMap<String, String> entries = splitConfigMapEntries(compileWithJarPlaceholders(directory));
+            SortedMap<String, String> entries =
+                splitConfigMapEntries(compileWithJarPlaceholders(directory));
             String patch = LinePatch.diff(splitConfigMapEntries(smallest), told, entries);
             entries.forEach((name, text) -> told.put(directory.getFileName() + "/" + name, text));
             GoldenFiles.assertFileMatches(directory.resolve("deploy.patch"), patch);

@@ -37,8 +37,8 @@ class PageExamplesTest {
             .filter(Matcher::find)
             .map(example -> dynamicTest(
                 rule.id(),
-                () ->
-                    assertReportsMessages(addRequiredFields(example.group(1)), example.group(2).lines()))));
+                () -> assertReportsMessages(
+                    addRequiredFields(example.group(1)), example.group(2).lines()))));
   }
 
   private void assertReportsMessages(String text, Stream<String> expected) throws Exception {

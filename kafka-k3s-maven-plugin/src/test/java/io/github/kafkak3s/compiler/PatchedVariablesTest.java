@@ -31,7 +31,8 @@ class PatchedVariablesTest {
         "{name: KAFKA_OPTS, valueFrom: {secretKeyRef: {name: a, key: b}}} | -Dzone=a $(KAFKA_OPTS)",
         "{name: CLASSPATH, value: /plugins/*} | CLASSPATH=/etc/kafka-k3s/node.jar:$(CLASSPATH)"
       })
-  void appendsPatchedVariableToValueInCommand(String variable, String expectedSuffix) throws IOException {
+  void appendsPatchedVariableToValueInCommand(String variable, String expectedSuffix)
+      throws IOException {
     String set = compileStatefulSetWithVariable("containers", variable);
     assertTrue(set.contains(expectedSuffix + "\n"), set);
     assertEquals(List.of(), findings.sorted());
@@ -43,8 +44,8 @@ class PatchedVariablesTest {
    */
   @Test
   void doesNotDuplicateOptionAlreadyInJvmOptions() throws IOException {
-    assertFalse(
-        compileStatefulSetWithVariable("containers", "{name: KAFKA_OPTS, value: -Dzone=a}").contains("$(KAFKA_OPTS)"));
+    assertFalse(compileStatefulSetWithVariable("containers", "{name: KAFKA_OPTS, value: -Dzone=a}")
+        .contains("$(KAFKA_OPTS)"));
     assertEquals(List.of(), findings.sorted());
   }
 

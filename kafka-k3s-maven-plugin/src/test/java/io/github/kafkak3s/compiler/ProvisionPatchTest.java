@@ -27,7 +27,8 @@ class ProvisionPatchTest {
       "{op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 512Mi}";
   private static final String ANNOTATIONS_PATCH =
       "{op: add, path: /spec/template/metadata/annotations, value: {team: shop}}";
-  private static final String BACKOFF_LIMIT_PATCH = "{op: replace, path: /spec/backoffLimit, value: 3}";
+  private static final String BACKOFF_LIMIT_PATCH =
+      "{op: replace, path: /spec/backoffLimit, value: 3}";
 
   @TempDir
   private Path base;
@@ -80,7 +81,8 @@ class ProvisionPatchTest {
 
   @Test
   void appliesJobPatchToDeploymentOfNewCluster() throws IOException {
-    String deployment = compile("Job", "a: {partitions: 3}", TOLERATION_PATCH, MEMORY_LIMIT_PATCH, ANNOTATIONS_PATCH)
+    String deployment = compile(
+            "Job", "a: {partitions: 3}", TOLERATION_PATCH, MEMORY_LIMIT_PATCH, ANNOTATIONS_PATCH)
         .get("jp-provision-deployment.yaml");
     assertTrue(deployment.contains("key: dedicated"), deployment);
     assertTrue(deployment.contains("memory: 512Mi"), deployment);
@@ -102,8 +104,8 @@ class ProvisionPatchTest {
   @Test
   void replacesCommittedJobWithDeploymentOnNextChange() throws IOException {
     commitBundleWithJob();
-    Map<String, String> files =
-        compile("Job", "a: {partitions: 3}, b: {partitions: 1}", TOLERATION_PATCH, BACKOFF_LIMIT_PATCH);
+    Map<String, String> files = compile(
+        "Job", "a: {partitions: 3}, b: {partitions: 1}", TOLERATION_PATCH, BACKOFF_LIMIT_PATCH);
     assertFalse(files.containsKey("jp-provision-job.yaml"));
     assertTrue(files.get("jp-provision-deployment.yaml").contains("key: dedicated"));
   }

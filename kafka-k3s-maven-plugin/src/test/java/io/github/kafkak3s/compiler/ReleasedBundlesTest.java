@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.legacy.DowngradeChain;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
 import io.github.kafkak3s.compiler.transition.CommittedBundles;
@@ -163,7 +163,8 @@ class ReleasedBundlesTest {
                   .replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
           Compilation next = compileProject(copy);
           Findings breaking = new Findings();
-          Transitions.compareBundles(readCommittedBundles(copy), next.bundles(), Set.of(), breaking);
+          Transitions.compareBundles(
+              readCommittedBundles(copy), next.bundles(), Set.of(), breaking);
           assertFalse(breaking.hasErrors(), () -> breaking.sorted().toString());
           SortedMap<String, String> moved = GoldenBundles.outputFiles(next);
           String notes = moved.remove(NOTES_FILE);
@@ -176,8 +177,10 @@ class ReleasedBundlesTest {
           assertEquals(countStatefulSets(moved), countWithDefaultsVersion(moved, reached));
           // The readiness script must be kept, because pods that have not restarted yet still run
           // it.
-          released.forEach((name, text) ->
-              assertTrue(!text.contains(READINESS_SCRIPT_KEY) || moved.get(name).contains(READINESS_SCRIPT_KEY), name));
+          released.forEach((name, text) -> assertTrue(
+              !text.contains(READINESS_SCRIPT_KEY)
+                  || moved.get(name).contains(READINESS_SCRIPT_KEY),
+              name));
           CaseFiles.replaceContents(copy.resolve("deploy"), moved);
           SortedMap<String, String> again = compileToFiles(copy);
           again.remove(NOTES_FILE);
@@ -248,9 +251,12 @@ class ReleasedBundlesTest {
     assertEquals(2, countWithNewestDefaults(after));
     assertFalse(after.get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
     CaseFiles.replaceContents(project.resolve("deploy"), Map.of());
-    assertTrue(compileToFiles(project).get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
-    editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  bootstrap: false\n"));
-    assertFalse(compileToFiles(project).get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
+    assertTrue(
+        compileToFiles(project).get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
+    editKafkaYaml(
+        project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  bootstrap: false\n"));
+    assertFalse(
+        compileToFiles(project).get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
   }
 
   /**
@@ -259,11 +265,14 @@ class ReleasedBundlesTest {
    */
   @Test
   void topicChangeUpgradesProvisionerWithoutRestart() throws IOException {
-    SortedMap<String, String> before =
-        writeReleasedProject(new ReleasedBundle("topics-and-users", Defaults.Level.SAFER_STARTUP), project);
+    SortedMap<String, String> before = writeReleasedProject(
+        new ReleasedBundle("topics-and-users", Defaults.Level.SAFER_STARTUP), project);
     editKafkaYaml(project, text -> text.replace("partitions: 12", "partitions: 24"));
     String deletion = Transitions.compareBundles(
-            readCommittedBundles(project), compileProject(project).bundles(), Set.of(), new Findings())
+            readCommittedBundles(project),
+            compileProject(project).bundles(),
+            Set.of(),
+            new Findings())
         .deleteCommands()
         .get("orders");
     assertTrue(deletion.startsWith("kubectl -n orders delete "), deletion);
@@ -296,8 +305,8 @@ class ReleasedBundlesTest {
    */
   @Test
   void statefulSetChangeUpgradesAdmissionPolicy() throws IOException {
-    SortedMap<String, String> before =
-        writeReleasedProject(new ReleasedBundle(ADMISSION_POLICY_CASE, Defaults.Level.IN_SYNC_READINESS), project);
+    SortedMap<String, String> before = writeReleasedProject(
+        new ReleasedBundle(ADMISSION_POLICY_CASE, Defaults.Level.IN_SYNC_READINESS), project);
     String policy = "kafka/kafka-validatingadmissionpolicy.yaml";
     assertFalse(before.get(policy).contains("finalizers"));
     editKafkaYaml(
@@ -331,7 +340,8 @@ class ReleasedBundlesTest {
 
   @Test
   void reportsPatchedVariableOnlyWithOlderDefaults() throws IOException {
-    writeReleasedProject(new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
+    writeReleasedProject(
+        new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
     assertEquals(List.of(OVERRIDDEN_VARIABLE_MESSAGE), compileAndGetMessages(project));
     editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
     assertEquals(List.of(), compileAndGetMessages(project));
@@ -345,7 +355,8 @@ class ReleasedBundlesTest {
    */
   @Test
   void keepsDefaultsWhenPatchReplacesFormatScript() throws IOException {
-    writeReleasedProject(new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
+    writeReleasedProject(
+        new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
     String patch = """
             - target: {kind: ConfigMap, name: kafka-config}
               patch: [{op: replace, path: /data/format.sh, value: "true"}]
@@ -366,9 +377,11 @@ class ReleasedBundlesTest {
         .get(file);
     for (String damage : List.of(".jar: UEsE", ".jar: !!", ".jar: ")) {
       Files.writeString(project.resolve("deploy/" + file), released.replace(".jar: UEsD", damage));
-      BundledProgram program = file.contains("provision") ? BundledProgram.PROVISION : BundledProgram.NODE;
+      BundledProgram program =
+          file.contains("provision") ? BundledProgram.PROVISION : BundledProgram.NODE;
       assertTrue(
-          compileToFiles(project).get(file).endsWith(".jar: " + program.jar().base64() + "\n"), damage);
+          compileToFiles(project).get(file).endsWith(".jar: " + program.jar().base64() + "\n"),
+          damage);
     }
   }
 
@@ -387,13 +400,14 @@ class ReleasedBundlesTest {
         released.replace(
             ReleasedProvisioners.nodeJarBinaryData(Defaults.Level.CERTIFICATE_RELOAD),
             ReleasedProvisioners.nodeJarBinaryData(Defaults.Level.READINESS_AGENT)));
-    assertTrue(compileToFiles(project).get(file).contains(BundledProgram.NODE.jar().base64()));
+    assertTrue(
+        compileToFiles(project).get(file).contains(BundledProgram.NODE.jar().base64()));
   }
 
   @Test
   void topicChangeReplacesOnlyTheReleasedProvisioner() throws IOException {
-    SortedMap<String, String> before =
-        writeReleasedProject(new ReleasedBundle(END_TO_END_CASE, Defaults.Level.CERTIFICATE_RELOAD), project);
+    SortedMap<String, String> before = writeReleasedProject(
+        new ReleasedBundle(END_TO_END_CASE, Defaults.Level.CERTIFICATE_RELOAD), project);
     editKafkaYaml(project, text -> text.replace("partitions: 3", "partitions: 6"));
     SortedMap<String, String> after = compileToFiles(project);
     after.remove(NOTES_FILE);
@@ -413,8 +427,9 @@ class ReleasedBundlesTest {
     writeReleasedProject(new ReleasedBundle("drill", Defaults.Level.READINESS_AGENT), project);
     editKafkaYaml(project, text -> text + "  restart: first\n");
     SortedMap<String, String> first = compileToFiles(project);
-    assertTrue(
-        first.get("kafka/kafka-configmap.yaml").contains(BundledProgram.NODE.jar().base64()));
+    assertTrue(first
+        .get("kafka/kafka-configmap.yaml")
+        .contains(BundledProgram.NODE.jar().base64()));
     CaseFiles.replaceContents(project.resolve("deploy"), first);
     editKafkaYaml(project, text -> text.replace("restart: first", "restart: second"));
     SortedMap<String, String> second = compileToFiles(project);
@@ -454,8 +469,8 @@ class ReleasedBundlesTest {
    * Writes a project with the bundle that the released plugin generated, and returns the files in
    * its deploy/ directory.
    */
-  private static SortedMap<String, String> writeReleasedProject(ReleasedBundle released, Path directory)
-      throws IOException {
+  private static SortedMap<String, String> writeReleasedProject(
+      ReleasedBundle released, Path directory) throws IOException {
     CaseFiles.replaceContents(directory, CaseFiles.readFiles(released.directory()));
     if (Files.exists(released.checksumFile())) {
       String expected = Files.readString(released.checksumFile());
@@ -484,19 +499,21 @@ class ReleasedBundlesTest {
    * defaults version 1 have no annotation.
    */
   private static Map<String, String> stubStatefulSets(String checksums, Defaults.Level level) {
-    String annotation = level == Defaults.Level.INITIAL ? "" : DEFAULTS_ANNOTATION_PREFIX + level.number() + "\"\n";
+    String annotation =
+        level == Defaults.Level.INITIAL ? "" : DEFAULTS_ANNOTATION_PREFIX + level.number() + "\"\n";
     return checksums
         .lines()
         .map(line -> line.substring(line.lastIndexOf(' ') + 1))
         .filter(file -> file.endsWith("-statefulset.yaml"))
-        .collect(Collectors.toMap(file -> file, file -> GeneratedFileMarkers.HEADER + "\n" + annotation));
+        .collect(Collectors.toMap(
+            file -> file, file -> GeneratedFileMarkers.HEADER + "\n" + annotation));
   }
 
   /** Returns stub ConfigMaps with only a format policy and the released {@code node.jar}. */
   private static Map<String, String> stubConfigMaps(String checksums, Defaults.Level level)
       throws IOException {
-    String stub =
-        GeneratedFileMarkers.HEADER + "\ndata:\n  format.policy: |\n" + ReleasedProvisioners.nodeJarBinaryData(level);
+    String stub = GeneratedFileMarkers.HEADER + "\ndata:\n  format.policy: |\n"
+        + ReleasedProvisioners.nodeJarBinaryData(level);
     return checksums
         .lines()
         .map(line -> line.substring(line.lastIndexOf(' ') + 1))
@@ -504,7 +521,8 @@ class ReleasedBundlesTest {
         .collect(Collectors.toMap(file -> file, file -> stub));
   }
 
-  private static void editKafkaYaml(Path directory, UnaryOperator<String> change) throws IOException {
+  private static void editKafkaYaml(Path directory, UnaryOperator<String> change)
+      throws IOException {
     Path file = directory.resolve("kafka.yaml");
     String text = Files.readString(file);
     String changed = change.apply(text);

@@ -1,10 +1,10 @@
 package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Defaults.Level;
 import io.github.kafkak3s.compiler.cluster.Defaults.ProvisionerVersion;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -25,15 +25,19 @@ final class ReleasedProvisioners {
     Defaults defaults = new Defaults(level, level);
     defaults = defaults.withProvisionerAndJars(
         defaults.hasProvisionJob() ? ProvisionerVersion.JOB : ProvisionerVersion.INIT_CONTAINER,
-        Map.of(BundledProgram.PROVISION, BundledProgram.Jar.of(Base64.getDecoder().decode(provisionJar(level)))));
+        Map.of(
+            BundledProgram.PROVISION,
+            BundledProgram.Jar.of(Base64.getDecoder().decode(provisionJar(level)))));
     Map<String, String> files = new TreeMap<>();
     for (KafkaFile file :
         KafkaFileReader.read("kafka.yaml", kafkaYaml, new Findings()).orElseThrow()) {
-      RenderedCluster.render(file, defaults, "", new OptionCatalogues()).texts().forEach((name, text) -> {
-        if (name.startsWith(file.name() + "-provision")) {
-          files.put(file.directory() + "/" + name, GeneratedFileMarkers.HEADER + "\n" + text);
-        }
-      });
+      RenderedCluster.render(file, defaults, "", new OptionCatalogues())
+          .texts()
+          .forEach((name, text) -> {
+            if (name.startsWith(file.name() + "-provision")) {
+              files.put(file.directory() + "/" + name, GeneratedFileMarkers.HEADER + "\n" + text);
+            }
+          });
     }
     return files;
   }
@@ -45,7 +49,8 @@ final class ReleasedProvisioners {
   static String nodeJarBinaryData(Level level) throws IOException {
     return switch (level) {
       case READINESS_AGENT -> "binaryData:\n  node.jar: " + readBase64Jar("drill", "kafka") + "\n";
-      case CERTIFICATE_RELOAD -> "binaryData:\n  node.jar: " + readBase64Jar("end-to-end", "kafka") + "\n";
+      case CERTIFICATE_RELOAD ->
+        "binaryData:\n  node.jar: " + readBase64Jar("end-to-end", "kafka") + "\n";
       default -> "";
     };
   }

@@ -43,7 +43,8 @@ class ReplicaMovesTest {
     assertFalse(files.containsKey(STATE_CONFIG_MAP_FILE));
     String kafkaPods = files.get("kafka-statefulset.yaml");
     assertEquals(List.of("added 100", "added 101"), commitAndGetMoveLines(brokerPoolYaml(2)));
-    assertEquals(List.of("added 100", "drain 101"), commitAndGetMoveLines(brokerPoolYaml(2) + drainYaml(1)));
+    assertEquals(
+        List.of("added 100", "drain 101"), commitAndGetMoveLines(brokerPoolYaml(2) + drainYaml(1)));
     assertEquals(List.of("added 100", "removed 101"), commitAndGetMoveLines(brokerPoolYaml(1)));
     assertEquals(List.of("added 100", "added 101"), commitAndGetMoveLines(brokerPoolYaml(2)));
     assertEquals(List.of("removed 100", "removed 101"), commitAndGetMoveLines(""));
@@ -54,14 +55,17 @@ class ReplicaMovesTest {
   void unrelatedCommitKeepsPendingReplicaMove() throws IOException {
     commitAndGetMoveLines(brokerPoolYaml(1));
     commitAndGetMoveLines(brokerPoolYaml(2));
-    assertEquals(List.of("added 101"), commitAndGetMoveLines(brokerPoolYaml(2) + "  topics: {orders: {}}\n"));
+    assertEquals(
+        List.of("added 101"),
+        commitAndGetMoveLines(brokerPoolYaml(2) + "  topics: {orders: {}}\n"));
   }
 
   @Test
   void brokerRemovedFromDrainListCountsAsAdded() throws IOException {
     assertEquals(
         List.of("drain 100", "throttle 20971520"),
-        commitAndGetMoveLines(brokerPoolYaml(1) + drainYaml(0) + "  rebalance: {throttle: 20Mi}\n"));
+        commitAndGetMoveLines(
+            brokerPoolYaml(1) + drainYaml(0) + "  rebalance: {throttle: 20Mi}\n"));
     assertEquals(List.of("added 100"), commitAndGetMoveLines(brokerPoolYaml(1)));
   }
 

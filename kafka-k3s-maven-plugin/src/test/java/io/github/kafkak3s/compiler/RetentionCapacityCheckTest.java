@@ -43,11 +43,13 @@ class RetentionCapacityCheckTest {
 
   @Test
   void suggestedLimitsFitOnDisk() throws IOException {
-    String help = compileAndGetFindings("{}", "{a: {partitions: 5, config: {retention.bytes: 2147483648}}}")
+    String help = compileAndGetFindings(
+            "{}", "{a: {partitions: 5, config: {retention.bytes: 2147483648}}}")
         .get(0)
         .help();
     String limits = help.replaceFirst("set (\\S+)=(\\d+) and (\\S+)=(\\d+) .*", "$1: $2, $3: $4");
-    assertEquals(List.of(), compileAndGetFindings("{}", "{a: {partitions: 5, config: {" + limits + "}}}"));
+    assertEquals(
+        List.of(), compileAndGetFindings("{}", "{a: {partitions: 5, config: {" + limits + "}}}"));
   }
 
   @Test

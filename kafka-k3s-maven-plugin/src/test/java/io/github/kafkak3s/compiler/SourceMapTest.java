@@ -102,7 +102,8 @@ class SourceMapTest {
     String name = "kafka-provision-0123abcdef";
     assertEquals(
         "topics: {orders: {}}",
-        sourceTextOf(text, "", "", new SourceMap.GeneratedValue("Job", name, "/spec/backoffLimit", "10")));
+        sourceTextOf(
+            text, "", "", new SourceMap.GeneratedValue("Job", name, "/spec/backoffLimit", "10")));
     assertEquals(
         "topics: {orders: {}}",
         sourceTextOf(
@@ -113,7 +114,10 @@ class SourceMapTest {
     assertEquals(
         "{op: add, path: /spec/template/spec/hostNetwork, value: true}",
         sourceTextOf(
-            text, "", "", new SourceMap.GeneratedValue("Job", name, "/spec/template/spec/hostNetwork", "")));
+            text,
+            "",
+            "",
+            new SourceMap.GeneratedValue("Job", name, "/spec/template/spec/hostNetwork", "")));
   }
 
   @ParameterizedTest
@@ -175,7 +179,10 @@ class SourceMapTest {
       """)
   void mapsStatefulSetValues(String pointer, String expected) {
     String found = sourceTextOf(
-        FULL_KAFKA_YAML, "", "", new SourceMap.GeneratedValue("StatefulSet", "shop-brokers", pointer, ""));
+        FULL_KAFKA_YAML,
+        "",
+        "",
+        new SourceMap.GeneratedValue("StatefulSet", "shop-brokers", pointer, ""));
     assertEquals(expected, found.substring(0, Math.min(expected.length(), found.length())));
   }
 
@@ -188,7 +195,10 @@ class SourceMapTest {
   void mapsCommandArguments(String text, String expected) {
     String pointer = "/spec/template/spec/containers/0/command/3";
     String found = sourceTextOf(
-        FULL_KAFKA_YAML, "", "", new SourceMap.GeneratedValue("StatefulSet", "shop-brokers", pointer, text));
+        FULL_KAFKA_YAML,
+        "",
+        "",
+        new SourceMap.GeneratedValue("StatefulSet", "shop-brokers", pointer, text));
     assertEquals(expected, found.substring(0, expected.length()));
   }
 
@@ -207,16 +217,16 @@ class SourceMapTest {
       auto.create.topics.enable=false | config:
       """)
   void mapsKafkaProperties(String line, String expected) {
-    SourceMap.GeneratedValue value =
-        new SourceMap.GeneratedValue("ConfigMap", "shop-brokers-config", "/data/a.properties", line);
+    SourceMap.GeneratedValue value = new SourceMap.GeneratedValue(
+        "ConfigMap", "shop-brokers-config", "/data/a.properties", line);
     assertEquals(
         expected, sourceTextOf(FULL_KAFKA_YAML, "", "", value).substring(0, expected.length()));
   }
 
   @Test
   void mapsOmittedPropertyToEnclosingSection() {
-    SourceMap.GeneratedValue value =
-        new SourceMap.GeneratedValue("ConfigMap", "kafka-config", "/data/a.properties", "process.roles=x");
+    SourceMap.GeneratedValue value = new SourceMap.GeneratedValue(
+        "ConfigMap", "kafka-config", "/data/a.properties", "process.roles=x");
     assertEquals(
         "kafka: {replicas: 3, storage: {size: 10Gi}}",
         sourceTextOf(MINIMAL_KAFKA_YAML, "", "", value));
@@ -240,7 +250,10 @@ class SourceMapTest {
           FULL_KAFKA_YAML, "", "", new SourceMap.GeneratedValue(each.get(0), "shop", "/spec", ""));
       assertEquals(each.get(1), found.substring(0, each.get(1).length()));
       String small = sourceTextOf(
-          MINIMAL_KAFKA_YAML, "", "", new SourceMap.GeneratedValue(each.get(0), "kafka", "/spec", ""));
+          MINIMAL_KAFKA_YAML,
+          "",
+          "",
+          new SourceMap.GeneratedValue(each.get(0), "kafka", "/spec", ""));
       assertEquals("spec:", small);
     }
   }

@@ -33,7 +33,9 @@ class BackupE2E {
       site.runKafkaTopics("--delete --topic " + TRANSACTIONAL_TOPIC);
       String writtenEarlier = site.podLog(otherWriter);
 
-      testCluster.project().addSpecFields("restore: {before: %s, topics: {payments: {}}}".formatted(before));
+      testCluster
+          .project()
+          .addSpecFields("restore: {before: %s, topics: {payments: {}}}".formatted(before));
       testCluster.deploy();
       site.awaitProvisioner();
 

@@ -103,7 +103,8 @@ final class BackupFixture {
    * fields.
    */
   void deploy(String fields) {
-    String script = CaseFiles.repositoryRoot().resolve("tools/lab/backup-images").toString();
+    String script =
+        CaseFiles.repositoryRoot().resolve("tools/lab/backup-images").toString();
     Command.Result images = project().start(List.of(script)).awaitExit();
     assumeTrue(images.status() != IMAGES_UNAVAILABLE_EXIT_CODE, images::toString);
     images.outputOrFail();
@@ -175,7 +176,8 @@ final class BackupFixture {
    */
   String startWriter(List<String> topics) {
     String pod = startWorkload("write", topics);
-    Wait.until(pod + " writes", () -> podLog(pod).lines().anyMatch(BackupWorkload.READY_MESSAGE::equals));
+    Wait.until(
+        pod + " writes", () -> podLog(pod).lines().anyMatch(BackupWorkload.READY_MESSAGE::equals));
     return pod;
   }
 

@@ -123,7 +123,8 @@ final class CertManagerCluster {
     String before = kubectlInCertManagerNamespace(revision);
     kubectlInCertManagerNamespace(
         "patch certificate " + issuerName() + " --type=merge -p '{\"spec\": " + patch + "}'");
-    Wait.until("the CA is renewed", () -> !kubectlInCertManagerNamespace(revision).equals(before));
+    Wait.until(
+        "the CA is renewed", () -> !kubectlInCertManagerNamespace(revision).equals(before));
     String state = certificateState();
     testCluster.namespace().kubectl("delete", "secret", "kafka-tls");
     Wait.until("the broker uses the new certificate", () -> {
@@ -142,7 +143,8 @@ final class CertManagerCluster {
   /** Asserts that the client reaches the client port, but not the inter-broker port. */
   void assertNetworkPoliciesAreEnforced() {
     assertEquals(0, tryConnectToBroker(9095).status());
-    assertNotEquals(0, tryConnectToBroker(9094).status(), "the cluster does not enforce NetworkPolicies");
+    assertNotEquals(
+        0, tryConnectToBroker(9094).status(), "the cluster does not enforce NetworkPolicies");
   }
 
   private Command.Result tryConnectToBroker(int port) {

@@ -45,11 +45,12 @@ class CertManagerE2E {
   @Test
   @Order(2)
   void newClientWithOldSecretConnectsAfterCaIsRenewed() {
-    testCluster.runScenario("cert-manager, SCRAM: CA renewed with its key", ExpectedRestarts.none(), () -> {
-      cluster.renewCa("{\"duration\": \"87601h\"}");
-      testCluster.stopClient(client);
-      client = cluster.startClient();
-    });
+    testCluster.runScenario(
+        "cert-manager, SCRAM: CA renewed with its key", ExpectedRestarts.none(), () -> {
+          cluster.renewCa("{\"duration\": \"87601h\"}");
+          testCluster.stopClient(client);
+          client = cluster.startClient();
+        });
     String status = testCluster.awaitHealthyStatus();
     assertFalse(status.contains("The CA "), status);
   }

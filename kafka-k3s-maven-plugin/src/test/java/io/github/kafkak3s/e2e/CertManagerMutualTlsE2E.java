@@ -33,28 +33,30 @@ class CertManagerMutualTlsE2E {
   @Test
   @Order(1)
   void clientInAnotherNamespaceNeedsOnlyItsSecret() {
-    testCluster.runScenario("cert-manager, mutual-tls: first start", ExpectedRestarts.none(), () -> {
-      cluster.createIssuers();
-      cluster.deploy("mutual-tls");
-      applyUserManifests();
-      client = cluster.startClient();
-    });
+    testCluster.runScenario(
+        "cert-manager, mutual-tls: first start", ExpectedRestarts.none(), () -> {
+          cluster.createIssuers();
+          cluster.deploy("mutual-tls");
+          applyUserManifests();
+          client = cluster.startClient();
+        });
     cluster.assertNetworkPoliciesAreEnforced();
   }
 
   @Test
   @Order(2)
   void reapplyingManifestsRestoresDeletedSecret() {
-    testCluster.runScenario("cert-manager, mutual-tls: Secret deleted", ExpectedRestarts.none(), () -> {
-      testCluster.stopClient(client);
-      TestNamespace web = cluster.clientNamespace();
-      web.kubectl("delete", "secret", CertManagerCluster.SECRET);
-      Wait.until(
-          "cert-manager has created the Secret again",
-          () -> !web.kubectl("get", "secret", CertManagerCluster.SECRET).isEmpty());
-      applyUserManifests();
-      client = cluster.startClient();
-    });
+    testCluster.runScenario(
+        "cert-manager, mutual-tls: Secret deleted", ExpectedRestarts.none(), () -> {
+          testCluster.stopClient(client);
+          TestNamespace web = cluster.clientNamespace();
+          web.kubectl("delete", "secret", CertManagerCluster.SECRET);
+          Wait.until(
+              "cert-manager has created the Secret again",
+              () -> !web.kubectl("get", "secret", CertManagerCluster.SECRET).isEmpty());
+          applyUserManifests();
+          client = cluster.startClient();
+        });
   }
 
   @Test

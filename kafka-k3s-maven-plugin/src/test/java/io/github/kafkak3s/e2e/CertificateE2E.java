@@ -15,6 +15,7 @@ class CertificateE2E {
   @Test
   void renewsCertificatesOnCombinedNodes() {
     String pools = "{kafka: {replicas: 3, %s}}".formatted(TestCluster.SMALL_POOL_FIELDS);
-    new CertificateRenewalScenarios(testCluster).runScenarios("combined", pools, id -> "kafka-" + id);
+    new CertificateRenewalScenarios(testCluster)
+        .runScenarios("combined", pools, id -> "kafka-" + id);
   }
 }

@@ -44,11 +44,15 @@ final class CertificateRenewalScenarios {
   void runScenarios(String description, String pools, IntFunction<String> controller) {
     try {
       testCluster.runScenario(
-          description + ": first apply with a certificate of minutes", ExpectedRestarts.none(), () -> {
+          description + ": first apply with a certificate of minutes",
+          ExpectedRestarts.none(),
+          () -> {
             deployCluster(pools);
           });
       testCluster.runScenario(
-          description + ": another authority in three steps", ExpectedRestarts.none(), this::rotateCa);
+          description + ": another authority in three steps",
+          ExpectedRestarts.none(),
+          this::rotateCa);
       testCluster.runScenario(
           description + ": renewals until the first certificate has expired",
           ExpectedRestarts.none(),
@@ -57,8 +61,8 @@ final class CertificateRenewalScenarios {
                 "the first certificate has expired",
                 () -> Instant.now().isAfter(first.getNotAfter().toInstant()));
             awaitCertificateInUse();
-            System.out.println(
-                issuer.serialNumbers().size() + " certificates of " + SimulatedIssuer.LIFETIME + " so far");
+            System.out.println(issuer.serialNumbers().size() + " certificates of "
+                + SimulatedIssuer.LIFETIME + " so far");
           });
       testCluster.runScenario(
           description + ": a key of another certificate",
@@ -160,7 +164,10 @@ final class CertificateRenewalScenarios {
     for (String pod : listKafkaPods()) {
       assertEquals(
           1,
-          podLog(pod).lines().filter(line -> line.contains(KEY_MISMATCH_MESSAGE)).count(),
+          podLog(pod)
+              .lines()
+              .filter(line -> line.contains(KEY_MISMATCH_MESSAGE))
+              .count(),
           pod);
     }
     issuer.issue(authority, Duration.ofDays(1), trusted);

@@ -65,7 +65,8 @@ final class ClientDeployment {
    * Starts a client that uses the client.properties from a Secret. Does not wait for it to be
    * ready.
    */
-  static ClientDeployment start(TestProject project, TestNamespace namespace, String name, String secret) {
+  static ClientDeployment start(
+      TestProject project, TestNamespace namespace, String name, String secret) {
     String type = ClientProgram.class.getName();
     String path = type.replace('.', '/') + ".class";
     try (InputStream bytes = ClientProgram.class.getResourceAsStream("/" + path)) {

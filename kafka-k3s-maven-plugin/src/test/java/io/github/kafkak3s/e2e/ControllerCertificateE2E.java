@@ -18,6 +18,7 @@ class ControllerCertificateE2E {
         {quorum: {roles: [controller], replicas: 3, firstNodeId: 0, %1$s},
            broker: {roles: [broker], replicas: 1, firstNodeId: 10, %1$s}}\
         """.formatted(TestCluster.SMALL_POOL_FIELDS);
-    new CertificateRenewalScenarios(testCluster).runScenarios("dedicated", pools, id -> "kafka-quorum-" + id);
+    new CertificateRenewalScenarios(testCluster)
+        .runScenarios("dedicated", pools, id -> "kafka-quorum-" + id);
   }
 }

@@ -22,16 +22,18 @@ class DedicatedE2E {
   @Test
   @Order(10)
   void deploysClusterWithDedicatedControllers() {
-    testCluster.runScenario("first apply with dedicated controllers", ExpectedRestarts.none(), () -> {
-      testCluster.writeKafkaYaml("""
+    testCluster.runScenario(
+        "first apply with dedicated controllers", ExpectedRestarts.none(), () -> {
+          testCluster.writeKafkaYaml(
+              """
           version: %1$s
           nodePools:
             controllers: {roles: [controller], replicas: 3, firstNodeId: 0, %2$s}
             kafka: {roles: [broker], replicas: 1, firstNodeId: 100, %2$s}
           """.formatted(TestCluster.KAFKA_VERSION, TestCluster.SMALL_POOL_FIELDS));
-      testCluster.deploy();
-      client = testCluster.startPlaintextClient();
-    });
+          testCluster.deploy();
+          client = testCluster.startPlaintextClient();
+        });
   }
 
   @Test
@@ -39,7 +41,9 @@ class DedicatedE2E {
   void recoversWhenActiveControllerLosesDisk() {
     String pod = CONTROLLER_POD_PREFIX + testCluster.activeControllerId(CONTROLLER_POD_PREFIX + 0);
     testCluster.runScenario(
-        "lost disk of a dedicated controller, the active one", ExpectedRestarts.onceEach(pod), () -> {
+        "lost disk of a dedicated controller, the active one",
+        ExpectedRestarts.onceEach(pod),
+        () -> {
           testCluster.crashPodAndDeleteDisk(pod);
           testCluster.awaitHealthyStatus();
           // Also check the metadata log, because a controller pod is ready once its port is open,
@@ -48,7 +52,10 @@ class DedicatedE2E {
               pod + " has copied the metadata of the topic",
               () -> !testCluster
                   .namespace()
-                  .exec(pod, "kafka", "grep -l drill " + TestCluster.METADATA_LOG_DIRECTORY + "/*.log")
+                  .exec(
+                      pod,
+                      "kafka",
+                      "grep -l drill " + TestCluster.METADATA_LOG_DIRECTORY + "/*.log")
                   .isEmpty());
         });
   }

@@ -91,6 +91,8 @@ class DisasterRecoveryE2E {
   }
 
   private static String restoreLog() {
-    return testCluster.namespace().kubectl("logs", RESTORE_POD_SELECTOR, "-c", "restore", "--tail=-1");
+    return testCluster
+        .namespace()
+        .kubectl("logs", RESTORE_POD_SELECTOR, "-c", "restore", "--tail=-1");
   }
 }

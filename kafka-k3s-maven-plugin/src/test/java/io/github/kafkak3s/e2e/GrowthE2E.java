@@ -30,7 +30,8 @@ class GrowthE2E {
   @Order(10)
   void scalesFromOneNodeToThree() {
     testCluster.runScenario("first apply of one node", ExpectedRestarts.none(), () -> {
-      testCluster.writeKafkaYaml("""
+      testCluster.writeKafkaYaml(
+          """
           version: %s
           validatingAdmissionPolicy: true
           nodePools:
@@ -70,8 +71,9 @@ class GrowthE2E {
   void transactionsWorkThroughForwardGoal() {
     testCluster.runScenario(
         "a Java producer with transactions through forward", ExpectedRestarts.none(), () -> {
-          try (Command forward =
-              testCluster.project().startMvn("forward", "-Dkafka-k3s.forward.port=" + findFreePortRange())) {
+          try (Command forward = testCluster
+              .project()
+              .startMvn("forward", "-Dkafka-k3s.forward.port=" + findFreePortRange())) {
             Wait.until(
                 "forward is ready",
                 () -> forward.output().contains("For clients: ") || !forward.isAlive());
@@ -93,8 +95,8 @@ class GrowthE2E {
                 .awaitExit()
                 .outputOrFail();
             assertTrue(
-                read.contains(
-                    "Kafka " + TestCluster.KAFKA_VERSION + " read [committed-0, committed-1, committed-2]"),
+                read.contains("Kafka " + TestCluster.KAFKA_VERSION
+                    + " read [committed-0, committed-1, committed-2]"),
                 read);
           }
         });
@@ -131,7 +133,9 @@ class GrowthE2E {
           assertTrue(state.matches("(?s).*\"leaderId\":(-1|" + leader + "),.*"), state);
           runRunbookCommands(page.findBlock("touch ", "kafka-1", "kafka-0"));
           String ask = page.findBlock("sent a voter key", "kafka-1", "kafka-0");
-          Wait.until("the log of kafka-0 names its lost disk", () -> !runRunbookCommands(ask).isEmpty());
+          Wait.until(
+              "the log of kafka-0 names its lost disk",
+              () -> !runRunbookCommands(ask).isEmpty());
           String id = runRunbookCommands(ask).replaceAll("(?s).*directoryId=([^)]+).*", "$1");
           runRunbookCommands(page.findBlock("sed -i", "kafka-1", "kafka-0", "DIRECTORY_ID", id));
           testCluster.awaitHealthyStatus();

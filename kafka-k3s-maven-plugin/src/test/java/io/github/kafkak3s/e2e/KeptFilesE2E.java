@@ -41,19 +41,21 @@ class KeptFilesE2E {
   @Test
   @Order(20)
   void rollingUpdateAppliesNewerDefaults() {
-    testCluster.runScenario("rolling update from defaults 6 to 7", ExpectedRestarts.rolling(), () -> {
-      testCluster.project().addSpecFields("restart: drill");
-      String log = testCluster.deploy();
-      assertTrue(log.contains("newer defaults are applied"), log);
-      testCluster.awaitRollout();
-      assertTrue(usesPatchedJvmOption());
-    });
+    testCluster.runScenario(
+        "rolling update from defaults 6 to 7", ExpectedRestarts.rolling(), () -> {
+          testCluster.project().addSpecFields("restart: drill");
+          String log = testCluster.deploy();
+          assertTrue(log.contains("newer defaults are applied"), log);
+          testCluster.awaitRollout();
+          assertTrue(usesPatchedJvmOption());
+        });
   }
 
   @Test
   @Order(30)
   void containerRestartKeepsOldConfigWhileEnablingTls() {
-    ExpectedRestarts restarts = ExpectedRestarts.onceEach("kafka-1", "kafka-2").ignoringRestartsOf("kafka-0");
+    ExpectedRestarts restarts =
+        ExpectedRestarts.onceEach("kafka-1", "kafka-2").ignoringRestartsOf("kafka-0");
     testCluster.runScenario(
         "adding TLS, step 1: a container ends before its turn", restarts, () -> {
           testCluster.project().addSpecFields("tls: {secret: kafka-tls, plaintext: used}");
@@ -91,12 +93,13 @@ class KeptFilesE2E {
   @Test
   @Order(50)
   void closesPlaintextListeners() {
-    testCluster.runScenario("adding TLS, step 3: plaintext is closed", ExpectedRestarts.rolling(), () -> {
-      testCluster.stopClient(plaintext);
-      testCluster.project().replaceInKafkaYaml(", plaintext: open", "");
-      testCluster.deploy();
-      testCluster.awaitHealthyStatus();
-    });
+    testCluster.runScenario(
+        "adding TLS, step 3: plaintext is closed", ExpectedRestarts.rolling(), () -> {
+          testCluster.stopClient(plaintext);
+          testCluster.project().replaceInKafkaYaml(", plaintext: open", "");
+          testCluster.deploy();
+          testCluster.awaitHealthyStatus();
+        });
   }
 
   private static boolean usesPatchedJvmOption() {

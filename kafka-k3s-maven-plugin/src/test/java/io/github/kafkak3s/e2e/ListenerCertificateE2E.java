@@ -31,8 +31,7 @@ class ListenerCertificateE2E {
   void externalListenerServesItsOwnCertificate() {
     testCluster.runScenario(
         "first apply with a certificate for an external listener", ExpectedRestarts.none(), () -> {
-          testCluster.writeKafkaYaml(
-              """
+          testCluster.writeKafkaYaml("""
           version: %s
           nodePools:
             kafka: {replicas: 1, %s}
@@ -46,7 +45,8 @@ class ListenerCertificateE2E {
               expose: {type: NodePort, host: %s, port: 31970}
           users:
             shop: {writes: [drill], reads: [drill]}
-          """.formatted(TestCluster.KAFKA_VERSION, TestCluster.SMALL_POOL_FIELDS, EXTERNAL_PORT, HOST));
+          """.formatted(
+                  TestCluster.KAFKA_VERSION, TestCluster.SMALL_POOL_FIELDS, EXTERNAL_PORT, HOST));
           testCluster.deploy();
           testCluster.applySecrets();
           String issued = issueCertificate();

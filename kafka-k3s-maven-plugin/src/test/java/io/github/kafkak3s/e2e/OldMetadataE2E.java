@@ -17,7 +17,8 @@ class OldMetadataE2E {
   @Order(10)
   void deploysClusterWithOldMetadataVersion() {
     testCluster.runScenario("first apply with metadataVersion 3.6", ExpectedRestarts.none(), () -> {
-      testCluster.writeKafkaYaml("""
+      testCluster.writeKafkaYaml(
+          """
           version: %s
           metadataVersion: "3.6"
           nodePools:
@@ -38,6 +39,8 @@ class OldMetadataE2E {
   void recoversWhenNodeLosesDisk() {
     String pod = "kafka-" + (testCluster.activeControllerId("kafka-0") + 1) % 3;
     testCluster.runScenario(
-        "metadataVersion 3.6: lost disk", ExpectedRestarts.onceEach(pod), () -> testCluster.loseDisks(pod));
+        "metadataVersion 3.6: lost disk",
+        ExpectedRestarts.onceEach(pod),
+        () -> testCluster.loseDisks(pod));
   }
 }

@@ -61,7 +61,9 @@ final class ReplicaCopyMeter {
 
   private List<Segment> listSegments(String pod) {
     String listing = namespace.exec(
-        pod, "kafka", "cd " + TestCluster.METADATA_LOG_DIRECTORY + "/.. && stat -c '%i %s %n' */*.log");
+        pod,
+        "kafka",
+        "cd " + TestCluster.METADATA_LOG_DIRECTORY + "/.. && stat -c '%i %s %n' */*.log");
     List<Segment> segments = new ArrayList<>();
     for (String line : listing.lines().toList()) {
       String[] fields = line.split(" ", 3);

@@ -32,7 +32,11 @@ class RestartsTest {
             "restarts of kafka-2: 0, promised: 1",
             "restarts of kafka-3: 1, promised: 0"),
         ExpectedRestarts.rolling().violations(seen));
-    assertEquals(Set.of(), ExpectedRestarts.onceEach("kafka-1").ignoringRestartsOf("kafka-0", "kafka-3").violations(seen));
+    assertEquals(
+        Set.of(),
+        ExpectedRestarts.onceEach("kafka-1")
+            .ignoringRestartsOf("kafka-0", "kafka-3")
+            .violations(seen));
   }
 
   private void observe(String name, String uid, int restartCount) {

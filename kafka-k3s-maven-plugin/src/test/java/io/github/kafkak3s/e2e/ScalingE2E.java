@@ -64,30 +64,31 @@ class ScalingE2E {
   @Order(20)
   void drainsBrokerWithSingleReplicaTopic() {
     String pod = "kafka-brokers-1";
-    testCluster.runScenario("node with a single-replica topic retired", ExpectedRestarts.onceEach(pod), () -> {
-      long onlyHere = files.liveBytes(pod, "cache");
-      assertTrue(onlyHere > 0);
-      testCluster.project().addSpecFields(drainField(pod));
-      testCluster.deploy();
-      awaitMoverLog(STATE_MATCHES_MESSAGE);
-      assertCopiedBytesNearMinimum("node retired", onlyHere);
-      String node = kubernetesNodeOf(pod);
-      testCluster.namespace().kubectl("cordon", node);
-      try {
-        testCluster.loseDisks(pod);
-        testCluster.awaitRollout();
-      } finally {
-        testCluster.namespace().kubectl("uncordon", node);
-      }
-      assertNotEquals(node, kubernetesNodeOf(pod));
-      testCluster.project().replaceInKafkaYaml(drainField(pod), "");
-      testCluster.deploy();
-      awaitMoverLog(STATE_MATCHES_MESSAGE);
-      assertTrue(files.liveBytes(pod, "cache") > 0);
-      assertEquals(CACHE_RECORDS, countCacheTopicRecords());
-      files.forgetPodFiles(pod);
-      files.takeCopiedBytes();
-    });
+    testCluster.runScenario(
+        "node with a single-replica topic retired", ExpectedRestarts.onceEach(pod), () -> {
+          long onlyHere = files.liveBytes(pod, "cache");
+          assertTrue(onlyHere > 0);
+          testCluster.project().addSpecFields(drainField(pod));
+          testCluster.deploy();
+          awaitMoverLog(STATE_MATCHES_MESSAGE);
+          assertCopiedBytesNearMinimum("node retired", onlyHere);
+          String node = kubernetesNodeOf(pod);
+          testCluster.namespace().kubectl("cordon", node);
+          try {
+            testCluster.loseDisks(pod);
+            testCluster.awaitRollout();
+          } finally {
+            testCluster.namespace().kubectl("uncordon", node);
+          }
+          assertNotEquals(node, kubernetesNodeOf(pod));
+          testCluster.project().replaceInKafkaYaml(drainField(pod), "");
+          testCluster.deploy();
+          awaitMoverLog(STATE_MATCHES_MESSAGE);
+          assertTrue(files.liveBytes(pod, "cache") > 0);
+          assertEquals(CACHE_RECORDS, countCacheTopicRecords());
+          files.forgetPodFiles(pod);
+          files.takeCopiedBytes();
+        });
   }
 
   /**
@@ -97,25 +98,28 @@ class ScalingE2E {
   @Test
   @Order(30)
   void completesMoveWhenProvisionerIsKilled() {
-    testCluster.runScenario("provisioner killed during a move", ExpectedRestarts.onceEach(FOURTH_BROKER), () -> {
-      long share = bytesOnFirstBrokers() / 4;
-      testCluster.project().replaceInKafkaYaml(THREE_BROKERS, FOUR_BROKERS);
-      testCluster.project().addSpecFields("rebalance: {throttle: 300Ki}");
-      testCluster.deploy();
-      testCluster.awaitRollout();
-      Wait.until("the mover copies", () -> moverLog().contains("move ballast"));
-      assertTrue(files.liveBytes(FOURTH_BROKER, "") < share * 0.9, "the move is already complete");
-      assertStatusShows(" or more at 300.0 KiB/s per broker");
-      // Expect a finished rollout, or Argo CD and Flux would report a replica move as unhealthy.
-      testCluster
-          .namespace()
-          .kubectl("rollout", "status", "deployment/kafka-provision", "--timeout=10s");
-      testCluster
-          .namespace()
-          .kubectl("delete", "pod", "-l", "kafka-k3s/provision", "--grace-period=1");
-      awaitMoverLog(STATE_MATCHES_MESSAGE);
-      assertCopiedBytesNearMinimum("provisioner killed", share);
-    });
+    testCluster.runScenario(
+        "provisioner killed during a move", ExpectedRestarts.onceEach(FOURTH_BROKER), () -> {
+          long share = bytesOnFirstBrokers() / 4;
+          testCluster.project().replaceInKafkaYaml(THREE_BROKERS, FOUR_BROKERS);
+          testCluster.project().addSpecFields("rebalance: {throttle: 300Ki}");
+          testCluster.deploy();
+          testCluster.awaitRollout();
+          Wait.until("the mover copies", () -> moverLog().contains("move ballast"));
+          assertTrue(
+              files.liveBytes(FOURTH_BROKER, "") < share * 0.9, "the move is already complete");
+          assertStatusShows(" or more at 300.0 KiB/s per broker");
+          // Expect a finished rollout, or Argo CD and Flux would report a replica move as
+          // unhealthy.
+          testCluster
+              .namespace()
+              .kubectl("rollout", "status", "deployment/kafka-provision", "--timeout=10s");
+          testCluster
+              .namespace()
+              .kubectl("delete", "pod", "-l", "kafka-k3s/provision", "--grace-period=1");
+          awaitMoverLog(STATE_MATCHES_MESSAGE);
+          assertCopiedBytesNearMinimum("provisioner killed", share);
+        });
   }
 
   /**
@@ -152,8 +156,12 @@ class ScalingE2E {
     testCluster.runScenario("lower replication factor", ExpectedRestarts.none(), () -> {
       long before = bytesOnFirstBrokers() + files.liveBytes(FOURTH_BROKER, "");
       String lower = "replicationFactor: 2, config: {min.insync.replicas: 1}}";
-      testCluster.project().replaceInKafkaYaml("drill: {partitions: 3}", "drill: {partitions: 3, " + lower);
-      testCluster.project().replaceInKafkaYaml("ballast: {partitions: 4}", "ballast: {partitions: 4, " + lower);
+      testCluster
+          .project()
+          .replaceInKafkaYaml("drill: {partitions: 3}", "drill: {partitions: 3, " + lower);
+      testCluster
+          .project()
+          .replaceInKafkaYaml("ballast: {partitions: 4}", "ballast: {partitions: 4, " + lower);
       testCluster.deploy();
       awaitMoverLog(STATE_MATCHES_MESSAGE);
       assertCopiedBytesNearMinimum("lower replication factor", 0);
@@ -164,7 +172,8 @@ class ScalingE2E {
   }
 
   private static void createCluster() {
-    testCluster.writeKafkaYaml("""
+    testCluster.writeKafkaYaml(
+        """
         version: %1$s
         validatingAdmissionPolicy: true
         podDisruptionBudget: 1

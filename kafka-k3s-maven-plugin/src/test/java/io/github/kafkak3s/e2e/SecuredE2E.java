@@ -21,7 +21,8 @@ class SecuredE2E {
   @Order(10)
   void deploysClusterWithTlsAndUsers() {
     testCluster.runScenario("first apply with TLS and users", ExpectedRestarts.none(), () -> {
-      testCluster.writeKafkaYaml("""
+      testCluster.writeKafkaYaml(
+          """
           version: %s
           validatingAdmissionPolicy: true
           nodePools:
@@ -75,10 +76,11 @@ class SecuredE2E {
   @Order(50)
   void recoversWhenActiveControllerLosesDisk() {
     String pod = "kafka-" + testCluster.activeControllerId("kafka-0");
-    testCluster.runScenario("lost disk of the active controller", ExpectedRestarts.onceEach(pod), () -> {
-      testCluster.crashPodAndDeleteDisk(pod);
-      testCluster.awaitHealthyStatus();
-    });
+    testCluster.runScenario(
+        "lost disk of the active controller", ExpectedRestarts.onceEach(pod), () -> {
+          testCluster.crashPodAndDeleteDisk(pod);
+          testCluster.awaitHealthyStatus();
+        });
   }
 
   @Test

@@ -24,7 +24,8 @@ final class SimulatedIssuer {
   private Instant renewal;
 
   /** Creates an issuer that uses the same host names as the given certificate. */
-  SimulatedIssuer(TestCluster testCluster, X509Certificate template) throws GeneralSecurityException {
+  SimulatedIssuer(TestCluster testCluster, X509Certificate template)
+      throws GeneralSecurityException {
     this.testCluster = testCluster;
     template.getSubjectAlternativeNames().forEach(name -> names.add(name.get(1).toString()));
   }
@@ -41,7 +42,8 @@ final class SimulatedIssuer {
   }
 
   /** Writes a new certificate to the Secret, with the given CAs in {@code ca.crt}. */
-  synchronized X509Certificate issue(CertificateAuthority authority, Duration lifetime, String trustedCasPem)
+  synchronized X509Certificate issue(
+      CertificateAuthority authority, Duration lifetime, String trustedCasPem)
       throws GeneralSecurityException {
     TlsIdentity current =
         authority.withLifetime(lifetime).issue(new X500Principal("CN=kafka"), names, List.of());

@@ -141,7 +141,9 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     try {
       actions.execute();
       awaitRollout();
-      RecordCounts count = clients.stream().map(ClientDeployment::takeRecordCounts).reduce(stoppedClientsCount, RecordCounts::plus);
+      RecordCounts count = clients.stream()
+          .map(ClientDeployment::takeRecordCounts)
+          .reduce(stoppedClientsCount, RecordCounts::plus);
       stoppedClientsCount = RecordCounts.NONE;
       row = ResultTable.formatRow(name, Duration.between(start, Instant.now()), count);
       assertTrue(count.acknowledged() > 0, "no client has written");
@@ -227,7 +229,8 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   /** Starts a client with the Secret of a user that may read and write the topic {@code drill}. */
   ClientDeployment startClient(TestNamespace namespace, String secret) {
     startedClients++;
-    ClientDeployment client = ClientDeployment.start(project, namespace, "client-" + startedClients, secret);
+    ClientDeployment client =
+        ClientDeployment.start(project, namespace, "client-" + startedClients, secret);
     clients.add(client);
     return client;
   }
@@ -288,8 +291,8 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     skipAfterFailure();
     StringBuilder id = new StringBuilder();
     Wait.until(pod + " knows the active controller", () -> {
-      Matcher leader =
-          LEADER.matcher(namespace().exec(pod, "kafka", "cat " + METADATA_LOG_DIRECTORY + "/quorum-state"));
+      Matcher leader = LEADER.matcher(
+          namespace().exec(pod, "kafka", "cat " + METADATA_LOG_DIRECTORY + "/quorum-state"));
       return leader.find() && !id.append(leader.group(1)).isEmpty();
     });
     return Integer.parseInt(id.toString());

@@ -9,7 +9,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class TestNamespace {
   private static final JsonMapper JSON = new JsonMapper();
 
-  private static final String ADMISSION_POLICY_KINDS = "validatingadmissionpolicybinding,validatingadmissionpolicy";
+  private static final String ADMISSION_POLICY_KINDS =
+      "validatingadmissionpolicybinding,validatingadmissionpolicy";
 
   private final TestProject project;
   private final String name;

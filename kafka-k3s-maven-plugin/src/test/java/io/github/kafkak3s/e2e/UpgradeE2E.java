@@ -44,11 +44,14 @@ class UpgradeE2E {
   @Test
   @Order(30)
   void upgradesKafkaWithRollingRestart() {
-    testCluster.runScenario("Kafka 4.2 to 4.3, and defaults 7 to 8", ExpectedRestarts.rolling(), () -> {
-      testCluster.project().replaceInKafkaYaml("version: 4.2.2", "version: " + TestCluster.KAFKA_VERSION);
-      String log = testCluster.deploy();
-      assertTrue(log.contains("node.jar has a ConfigMap of its own"), log);
-    });
+    testCluster.runScenario(
+        "Kafka 4.2 to 4.3, and defaults 7 to 8", ExpectedRestarts.rolling(), () -> {
+          testCluster
+              .project()
+              .replaceInKafkaYaml("version: 4.2.2", "version: " + TestCluster.KAFKA_VERSION);
+          String log = testCluster.deploy();
+          assertTrue(log.contains("node.jar has a ConfigMap of its own"), log);
+        });
   }
 
   @Test

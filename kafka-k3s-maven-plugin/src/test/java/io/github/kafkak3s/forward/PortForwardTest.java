@@ -35,8 +35,8 @@ class PortForwardTest {
 
   private boolean restartsAfter(String line) throws Exception {
     Files.writeString(directory.resolve("said"), line + "\n");
-    PortForward forward =
-        new PortForward(List.of("sh", "-c", FAKE_KUBECTL_SCRIPT, directory.toString()), "kafka-0", 9092);
+    PortForward forward = new PortForward(
+        List.of("sh", "-c", FAKE_KUBECTL_SCRIPT, directory.toString()), "kafka-0", 9092);
     forward.start();
     try {
       long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);

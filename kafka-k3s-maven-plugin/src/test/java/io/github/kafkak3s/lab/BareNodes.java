@@ -86,7 +86,8 @@ public final class BareNodes implements AutoCloseable {
 
   /** Returns the config of a dedicated controller. */
   public PropertiesLines controllerConfig(int id, int... voters) {
-    return commonConfig(id, "controller", voters).with("listeners", formatListener("CONTROLLER", id));
+    return commonConfig(id, "controller", voters)
+        .with("listeners", formatListener("CONTROLLER", id));
   }
 
   /** Returns the config of a dedicated broker. */

@@ -292,7 +292,9 @@ public final class GeneratedCluster implements AutoCloseable {
   private void mountSecrets(Security security) throws Exception {
     Path committed = machine.directory().resolve("ca.crt");
     SecretDirectory directory = new SecretDirectory(
-        localSecretsDirectory(), cluster, new CommittedCaState(committed, Files.exists(committed), false));
+        localSecretsDirectory(),
+        cluster,
+        new CommittedCaState(committed, Files.exists(committed), false));
     if (directory.mustFetchExistingSecrets()) {
       assertThrows(GeneralSecurityException.class, directory::generateMissingSecrets);
       Path log = newLogFile("fetch");
@@ -308,7 +310,8 @@ public final class GeneratedCluster implements AutoCloseable {
       YamlNode asked = objectsOfKind("Certificate").get(0).at("spec");
       List<String> names =
           asked.scalarsAt("dnsNames").stream().map(YamlScalar::text).toList();
-      TlsIdentity identity = clusterCa().issue(subjectWithCommonName(asked.textAt("commonName")), names, List.of());
+      TlsIdentity identity =
+          clusterCa().issue(subjectWithCommonName(asked.textAt("commonName")), names, List.of());
       Map<String, String> data = Map.of(
           "tls.crt", identity.chainPem(),
           "tls.key", identity.keyPem(Optional.empty()),
@@ -333,7 +336,8 @@ public final class GeneratedCluster implements AutoCloseable {
    */
   public void simulateFreshClone() throws IOException {
     Files.createDirectory(clusterSecretsDirectory());
-    for (File file : localSecretsDirectory().toFile().listFiles((directory, name) -> name.endsWith(".yaml"))) {
+    for (File file :
+        localSecretsDirectory().toFile().listFiles((directory, name) -> name.endsWith(".yaml"))) {
       YamlNode secret = parseManifest(Files.readString(file.toPath()));
       Map<String, String> data = new LinkedHashMap<>();
       for (YamlMap.Entry entry : ((YamlMap) secret.at("stringData")).entries()) {
@@ -385,14 +389,17 @@ public final class GeneratedCluster implements AutoCloseable {
    * Installs a certificate for the Kafka nodes that is signed by {@code signer}, and makes the
    * nodes trust the given CAs.
    */
-  public void installCertificate(CertificateAuthority signer, CertificateAuthority... trustedCas) throws Exception {
-    TlsIdentity identity = signer.issue(subjectWithCommonName(cluster.name()), cluster.hostNames(), List.of());
+  public void installCertificate(CertificateAuthority signer, CertificateAuthority... trustedCas)
+      throws Exception {
+    TlsIdentity identity =
+        signer.issue(subjectWithCommonName(cluster.name()), cluster.hostNames(), List.of());
     writeMountedFile("k3s-tls/tls.crt", identity.chainPem());
     writeMountedFile("k3s-tls/tls.key", identity.keyPem(Optional.empty()));
     writeMountedFile("k3s-tls/ca.crt", toPemCertificates(trustedCas));
   }
 
-  private static String toPemCertificates(CertificateAuthority... authorities) throws GeneralSecurityException {
+  private static String toPemCertificates(CertificateAuthority... authorities)
+      throws GeneralSecurityException {
     StringBuilder text = new StringBuilder();
     for (CertificateAuthority each : authorities) {
       text.append(TlsIdentity.toPem(each.certificate()));
@@ -407,12 +414,14 @@ public final class GeneratedCluster implements AutoCloseable {
   public CertificateAuthority clusterCa() throws IOException, GeneralSecurityException {
     String name = cluster.name() + "-ca";
     if (!Files.exists(localSecretFile(name))) {
-      TlsIdentity identity = CertificateAuthority.createForCluster(cluster.name()).identity();
+      TlsIdentity identity =
+          CertificateAuthority.createForCluster(cluster.name()).identity();
       Map<String, String> data =
           Map.of("tls.crt", identity.chainPem(), "tls.key", identity.keyPem(Optional.empty()));
       Files.writeString(localSecretFile(name), YamlWriter.write(Map.of("stringData", data)));
     }
-    return CertificateAuthority.fromPem(readSecretValue(name, "tls.crt"), readSecretValue(name, "tls.key"));
+    return CertificateAuthority.fromPem(
+        readSecretValue(name, "tls.crt"), readSecretValue(name, "tls.key"));
   }
 
   private static X500Principal subjectWithCommonName(String name) {
@@ -517,7 +526,9 @@ public final class GeneratedCluster implements AutoCloseable {
       List<String> command =
           machine.buildCommandLine("-Xmx64m", "io.github.kafkak3s.provision.Provision", arguments);
       BareNode.ProcessResult ended = runProvisionerOnce(command, newLogFile("provision"));
-      for (int run = 1; !FINAL_EXIT_CODES.contains(ended.exitCode()) && run < MAX_PROVISIONER_RUNS; run++) {
+      for (int run = 1;
+          !FINAL_EXIT_CODES.contains(ended.exitCode()) && run < MAX_PROVISIONER_RUNS;
+          run++) {
         ended = runProvisionerOnce(command, newLogFile("provision"));
       }
       assertEquals(0, ended.exitCode(), ended::toString);
@@ -548,7 +559,8 @@ public final class GeneratedCluster implements AutoCloseable {
    */
   public Process launchProgram(List<Path> jars, String mainClass, List<String> arguments, Path log)
       throws IOException {
-    List<String> command = new ArrayList<>(machine.buildCommandLine("-Xmx256m", mainClass, arguments));
+    List<String> command =
+        new ArrayList<>(machine.buildCommandLine("-Xmx256m", mainClass, arguments));
     String path = Stream.concat(jars.stream(), Stream.of(Classpath.locationOf(ParentWatch.class)))
         .map(Path::toString)
         .collect(Collectors.joining(File.pathSeparator));
@@ -586,7 +598,8 @@ public final class GeneratedCluster implements AutoCloseable {
   /** Returns a Secret's client config with the password replaced by a wrong password. */
   public Path clientConfigWithWrongPassword(String secret) throws IOException {
     String right = readSecretValue(secret, "client.properties");
-    return writeMountedFile("client/wrong", right.replace(readSecretValue(secret, "password"), "wrong"));
+    return writeMountedFile(
+        "client/wrong", right.replace(readSecretValue(secret, "password"), "wrong"));
   }
 
   /** Returns a client config that authenticates with the given OAuth token. */
@@ -600,7 +613,8 @@ public final class GeneratedCluster implements AutoCloseable {
         "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;");
     Map<String, String> texts = new LinkedHashMap<>();
     options.forEach((key, value) -> texts.put((String) key, (String) value));
-    return writeMountedFile("client/with-token-" + token.hashCode(), PropertiesText.serialize(texts));
+    return writeMountedFile(
+        "client/with-token-" + token.hashCode(), PropertiesText.serialize(texts));
   }
 
   /** Returns a plaintext client config for a port of the bootstrap host. */
@@ -632,7 +646,8 @@ public final class GeneratedCluster implements AutoCloseable {
   public Path clientConfigWithCertificate(String name, int port, boolean isFromOtherCa)
       throws IOException, GeneralSecurityException {
     CertificateAuthority authority = clusterCa();
-    CertificateAuthority signer = isFromOtherCa ? authority.createUnrelatedCaWithSameName() : authority;
+    CertificateAuthority signer =
+        isFromOtherCa ? authority.createUnrelatedCaWithSameName() : authority;
     TlsIdentity identity = signer.issue(subjectWithCommonName(name), List.of(), List.of());
     Map<String, String> options = new LinkedHashMap<>();
     options.put("bootstrap.servers", nodes().get(nodes().size() - 1).host() + ":" + port);
@@ -642,7 +657,8 @@ public final class GeneratedCluster implements AutoCloseable {
     options.put("ssl.keystore.type", "PEM");
     options.put("ssl.keystore.certificate.chain", identity.chainPem());
     options.put("ssl.keystore.key", identity.keyPem(Optional.empty()));
-    return writeMountedFile("client/" + name + port + isFromOtherCa, PropertiesText.serialize(options));
+    return writeMountedFile(
+        "client/" + name + port + isFromOtherCa, PropertiesText.serialize(options));
   }
 
   /**
@@ -679,8 +695,8 @@ public final class GeneratedCluster implements AutoCloseable {
     if (client == null) {
       Path log = newLogFile("client");
       String main = LabClientMain.class.getName();
-      List<String> command =
-          new ArrayList<>(List.of("/usr/bin/env", "OAUTH_CLIENT_SECRET=" + TokenIssuer.CLIENT_SECRET));
+      List<String> command = new ArrayList<>(
+          List.of("/usr/bin/env", "OAUTH_CLIENT_SECRET=" + TokenIssuer.CLIENT_SECRET));
       command.addAll(machine.buildCommandLine("-Xmx96m", main, List.of("", "")));
       client = new LabClient(machine.startChild(command, log), log);
     }

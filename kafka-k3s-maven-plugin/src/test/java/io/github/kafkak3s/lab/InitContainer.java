@@ -46,7 +46,8 @@ public final class InitContainer {
     List<String> run = machine.buildCommandLine("-Xmx64m", "", List.of());
     writeToolScript("kafka-run-class.sh", run.subList(0, run.size() - 1));
     writeToolScript(
-        "kafka-storage.sh", machine.buildCommandLine("-Xmx96m", "kafka.tools.StorageTool", List.of()));
+        "kafka-storage.sh",
+        machine.buildCommandLine("-Xmx96m", "kafka.tools.StorageTool", List.of()));
     Path script = writeFile(
         "format.sh",
         configMap

@@ -57,7 +57,8 @@ public final class Kustomize {
   }
 
   /** Asserts that a bundle builds with no warnings and yields exactly the objects in its files. */
-  public static void assertBuildOutputMatchesFiles(Path bundle) throws IOException, InterruptedException {
+  public static void assertBuildOutputMatchesFiles(Path bundle)
+      throws IOException, InterruptedException {
     Output output = build(bundle);
     assertEquals("", output.err());
     assertEquals(0, output.exitCode());

@@ -77,7 +77,8 @@ public final class LabBundles {
     for (Path golden : CaseFiles.cases(GoldenBundles.GROUP)) {
       String name = golden.getFileName().toString();
       Path deploy = CaseFiles.forkDirectory("lab-bundles").resolve("golden").resolve(name);
-      CaseFiles.replaceContents(deploy, CaseFiles.readFiles(GoldenBundles.compileToDirectory(name)));
+      CaseFiles.replaceContents(
+          deploy, CaseFiles.readFiles(GoldenBundles.compileToDirectory(name)));
       directories.addAll(directoriesIn(deploy));
     }
     directories.addAll(directoriesIn(CaseFiles.repositoryRoot().resolve("example-project/deploy")));
@@ -87,7 +88,8 @@ public final class LabBundles {
 
   public static Path ecosystemToolsBundle() throws IOException {
     return compileBundle(
-        CaseFiles.forkDirectory("lab-bundles").resolve("companions"), DocumentationExamples.readEcosystemExamples());
+        CaseFiles.forkDirectory("lab-bundles").resolve("companions"),
+        DocumentationExamples.readEcosystemExamples());
   }
 
   private static List<Path> directoriesIn(Path deploy) {

@@ -153,7 +153,8 @@ public final class LabClient implements AutoCloseable {
   }
 
   /** Sets a cluster-wide broker config, which also applies to brokers that are down. */
-  void setClusterWideBrokerConfig(String option, String value) throws IOException, InterruptedException {
+  void setClusterWideBrokerConfig(String option, String value)
+      throws IOException, InterruptedException {
     sendRequest("alter-broker", "", option, value);
   }
 
@@ -167,7 +168,8 @@ public final class LabClient implements AutoCloseable {
   }
 
   /** Creates an ACL that restricts a topic to one principal, such as {@code User:alice}. */
-  public void restrictTopicToPrincipal(String topic, String principal) throws IOException, InterruptedException {
+  public void restrictTopicToPrincipal(String topic, String principal)
+      throws IOException, InterruptedException {
     sendRequest("restrict", topic, principal);
   }
 
@@ -203,18 +205,21 @@ public final class LabClient implements AutoCloseable {
    * Returns the effective config of a dedicated controller, queried through the controller
    * listener.
    */
-  public Map<String, ConfigValue> controllerConfigs(int id) throws IOException, InterruptedException {
+  public Map<String, ConfigValue> controllerConfigs(int id)
+      throws IOException, InterruptedException {
     return requestConfigs("controller", Integer.toString(id));
   }
 
-  public Map<String, ConfigValue> topicConfigs(String name) throws IOException, InterruptedException {
+  public Map<String, ConfigValue> topicConfigs(String name)
+      throws IOException, InterruptedException {
     return requestConfigs("topic-options", name);
   }
 
   public Map<Integer, Broker> brokersById() throws IOException, InterruptedException {
     Map<Integer, Broker> nodes = new TreeMap<>();
     for (String[] line : sendRequest("nodes")) {
-      Broker node = new Broker(Integer.parseInt(line[0]), line[1], Integer.parseInt(line[2]), line[3]);
+      Broker node =
+          new Broker(Integer.parseInt(line[0]), line[1], Integer.parseInt(line[2]), line[3]);
       nodes.put(node.id(), node);
     }
     return nodes;

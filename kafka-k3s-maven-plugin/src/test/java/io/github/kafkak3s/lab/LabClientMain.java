@@ -144,7 +144,10 @@ public final class LabClientMain {
             && quorum.voters().size() == voters
             && quorum.voters().stream().allMatch(voter -> voter.logEndOffset() > 0);
         if (together && nodes.size() == brokers) {
-          printResponseLine(quorum.leaderId(), formatReplicaIds(quorum.voters()), formatReplicaIds(quorum.observers()));
+          printResponseLine(
+              quorum.leaderId(),
+              formatReplicaIds(quorum.voters()),
+              formatReplicaIds(quorum.observers()));
           return;
         }
         if (System.nanoTime() > end) {
@@ -296,7 +299,8 @@ public final class LabClientMain {
     }
   }
 
-  private static int sendAndAwaitAcks(KafkaProducer<String, String> producer, String topic, int records)
+  private static int sendAndAwaitAcks(
+      KafkaProducer<String, String> producer, String topic, int records)
       throws InterruptedException, ExecutionException {
     List<Future<RecordMetadata>> sent = new ArrayList<>();
     for (int i = 0; i < records; i++) {

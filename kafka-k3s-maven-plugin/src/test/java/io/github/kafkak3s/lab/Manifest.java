@@ -46,7 +46,8 @@ public record Manifest(Path path, String text, YamlNode root) {
 
   private static YamlNode parseDocument(Path path, String text) {
     Findings findings = new Findings();
-    return YamlReader.readSingleDocument(path.getFileName().toString(), text, YamlLimits.MANIFESTS, findings)
+    return YamlReader.readSingleDocument(
+            path.getFileName().toString(), text, YamlLimits.MANIFESTS, findings)
         .orElseThrow(() -> new IllegalArgumentException(findings.sorted().toString()));
   }
 

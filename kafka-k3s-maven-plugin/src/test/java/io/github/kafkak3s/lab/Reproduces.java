@@ -30,7 +30,8 @@ public @interface Reproduces {
   String from() default "3.9";
 
   /** Provides the affected releases, filtered by {@code kafka-k3s.lab}. */
-  final class AffectedReleasesProvider implements ArgumentsProvider, AnnotationConsumer<Reproduces> {
+  final class AffectedReleasesProvider
+      implements ArgumentsProvider, AnnotationConsumer<Reproduces> {
     private String from;
 
     @Override

@@ -45,7 +45,8 @@ public final class RollingUpdateCluster implements AutoCloseable {
   }
 
   /** Starts every pod of a bundle and waits until all are ready. */
-  public static RollingUpdateCluster startFromBundle(ManifestModel bundle, String release) throws Exception {
+  public static RollingUpdateCluster startFromBundle(ManifestModel bundle, String release)
+      throws Exception {
     Path runs = Files.createDirectories(Path.of("target", "lab-runs").toAbsolutePath());
     Path directory = Files.createTempDirectory(runs, "updated-" + release + "-");
     LocalCluster cluster = LocalCluster.prepare(
@@ -83,7 +84,8 @@ public final class RollingUpdateCluster implements AutoCloseable {
     Path log = directory.resolve("traffic.log");
     List<String> arguments =
         List.of(clientConfigFile().toString(), Long.toString(System.currentTimeMillis()));
-    return LiveTraffic.start(cluster.startChild(LiveTraffic.CLIENT_MAIN_CLASS, "96m", arguments, log), log, topic);
+    return LiveTraffic.start(
+        cluster.startChild(LiveTraffic.CLIENT_MAIN_CLASS, "96m", arguments, log), log, topic);
   }
 
   /** Writes the given number of megabytes to a topic. */
@@ -161,8 +163,8 @@ public final class RollingUpdateCluster implements AutoCloseable {
    * Restarts pods from last to first, as a StatefulSet does. After each restart, waits until the
    * pod is ready and {@code minReadyMillis} have passed.
    */
-  public static void runRollingUpdate(List<LocalPod> pods, long minReadyMillis, PodDownAction whileDown)
-      throws Exception {
+  public static void runRollingUpdate(
+      List<LocalPod> pods, long minReadyMillis, PodDownAction whileDown) throws Exception {
     List<LocalPod> all = new ArrayList<>(pods);
     Collections.reverse(all);
     for (LocalPod pod : all) {

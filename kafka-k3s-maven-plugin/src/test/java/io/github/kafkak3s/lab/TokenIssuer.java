@@ -36,7 +36,8 @@ public final class TokenIssuer implements AutoCloseable {
   private static final int TOKEN_LIFETIME_SECONDS = 600;
 
   private final KeyPair key;
-  private final CertificateAuthority authority = CertificateAuthority.createForTests(CertificateAuthority.KeyType.RSA);
+  private final CertificateAuthority authority =
+      CertificateAuthority.createForTests(CertificateAuthority.KeyType.RSA);
   private final HttpsServer server;
 
   public TokenIssuer() throws GeneralSecurityException, IOException {
@@ -48,7 +49,8 @@ public final class TokenIssuer implements AutoCloseable {
         new X500Principal("CN=issuer"), List.of(), List.of(loopback.getHostAddress()));
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(
-        new ByteArrayInputStream(identity.toPkcs12Keystore(KEY_STORE_PASSWORD)), KEY_STORE_PASSWORD.toCharArray());
+        new ByteArrayInputStream(identity.toPkcs12Keystore(KEY_STORE_PASSWORD)),
+        KEY_STORE_PASSWORD.toCharArray());
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, KEY_STORE_PASSWORD.toCharArray());
     SSLContext context = SSLContext.getInstance("TLS");
@@ -79,7 +81,11 @@ public final class TokenIssuer implements AutoCloseable {
     String claims =
         "{\"iss\":\"%s\",\"aud\":[\"account\",\"%s\"],\"sub\":\"0b1e\",\"azp\":\"%s\",\"iat\":%s,\"exp\":%s}"
             .formatted(
-                url(), audience, user, Long.toString(now - TOKEN_LIFETIME_SECONDS), Long.toString(now + seconds));
+                url(),
+                audience,
+                user,
+                Long.toString(now - TOKEN_LIFETIME_SECONDS),
+                Long.toString(now + seconds));
     String signed = base64("{\"alg\":\"RS256\",\"kid\":\"test\"}") + "." + base64(claims);
     try {
       Signature signature = Signature.getInstance("SHA256withRSA");
@@ -111,7 +117,9 @@ public final class TokenIssuer implements AutoCloseable {
         isKnown ? 200 : 401,
         isKnown
             ? "{\"access_token\":\"%s\",\"token_type\":\"Bearer\",\"expires_in\":%s}"
-                .formatted(createToken(client[0], "kafka", TOKEN_LIFETIME_SECONDS), Integer.toString(TOKEN_LIFETIME_SECONDS))
+                .formatted(
+                    createToken(client[0], "kafka", TOKEN_LIFETIME_SECONDS),
+                    Integer.toString(TOKEN_LIFETIME_SECONDS))
             : "{\"error\":\"invalid_client\"}");
   }
 

@@ -9,8 +9,8 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,9 @@ class AppliedObjectsTest {
     return IntStream.range(1, cases.length).mapToObj(i -> {
       String[] parts = cases[i].split("\n", 2);
       return dynamicTest(
-          parts[0], () -> assertFindingsMatchMarkers(root.resolve("tree-" + i), parts[0], cases[0] + parts[1]));
+          parts[0],
+          () ->
+              assertFindingsMatchMarkers(root.resolve("tree-" + i), parts[0], cases[0] + parts[1]));
     });
   }
 
@@ -58,7 +60,8 @@ class AppliedObjectsTest {
     return found.finding();
   }
 
-  private static void assertFindingsMatchMarkers(Path directory, String heading, String files) throws IOException {
+  private static void assertFindingsMatchMarkers(Path directory, String heading, String files)
+      throws IOException {
     SortedMap<String, String> texts = new TreeMap<>();
     Stream.of(files.split("(?m)^@ "))
         .skip(1)

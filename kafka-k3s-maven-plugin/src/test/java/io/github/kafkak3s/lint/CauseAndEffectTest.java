@@ -43,7 +43,12 @@ class CauseAndEffectTest {
 
   private static final List<CauseFix> FIXES = List.of(
       new CauseFix("KK1001", List.of("KK1002"), "kafka-secrets.yaml", "\ndata:", "\nstringData:"),
-      new CauseFix("KK2101", List.of("KK2102", "KK3006"), STATEFUL_SET_FILE, ENV_KEY_LINE, """
+      new CauseFix(
+          "KK2101",
+          List.of("KK2102", "KK3006"),
+          STATEFUL_SET_FILE,
+          ENV_KEY_LINE,
+          """
                   command:
                   - sh
                   - -c
@@ -78,7 +83,8 @@ class CauseAndEffectTest {
 
   @TestFactory
   Stream<DynamicTest> fixingCauseRemovesItsEffects() {
-    return FIXES.stream().map(mend -> dynamicTest(mend.cause(), () -> assertFixRemovesEffects(mend)));
+    return FIXES.stream()
+        .map(mend -> dynamicTest(mend.cause(), () -> assertFixRemovesEffects(mend)));
   }
 
   private static void assertFixRemovesEffects(CauseFix fix) throws IOException {
@@ -138,7 +144,9 @@ class CauseAndEffectTest {
   void summaryCountsRootCauses() throws IOException {
     LintRun run = newLintRun();
     Bundles.lint(
-        run, Bundles.parse(SeedCase.read().texts(), SeedCase.read().context()), LintSettings.DEFAULT);
+        run,
+        Bundles.parse(SeedCase.read().texts(), SeedCase.read().context()),
+        LintSettings.DEFAULT);
     LintReport report = run.finish(LintSettings.DEFAULT);
     assertEquals("20 errors (12 causes), 29 warnings, 14 infos in 5 files", report.summary());
     assertEquals(

@@ -62,7 +62,8 @@ final class EditableObject {
   /** Parses a YAML value from a help text. */
   static Object parseValue(String text) {
     return mutableCopy(YamlTrees.toOrderedTree(
-        YamlReader.readSingleDocument("help", text, YamlLimits.MANIFESTS, new Findings()).orElseThrow()));
+        YamlReader.readSingleDocument("help", text, YamlLimits.MANIFESTS, new Findings())
+            .orElseThrow()));
   }
 
   /** Returns the text of the file, including the edits. */

@@ -48,8 +48,8 @@ final class FieldHelpApplier {
     EDITS.put("^set failureThreshold: (\\d+) in the startupProbe$", (object, help) -> {
       object.containers().stream()
           .filter(each -> each.containsKey("startupProbe"))
-          .forEach(each ->
-              getOrCreateNestedMap(each, "startupProbe").put("failureThreshold", parseValue(help.group(1))));
+          .forEach(each -> getOrCreateNestedMap(each, "startupProbe")
+              .put("failureThreshold", parseValue(help.group(1))));
       return true;
     });
     EDITS.put(
@@ -76,15 +76,18 @@ final class FieldHelpApplier {
     EDITS.put(
         "^remove ([A-Z][A-Z_]+)$",
         (object, help) -> object.containers().stream()
-            .anyMatch(each -> envListOf(each).removeIf(entry -> help.group(1).equals(nameOf(entry)))));
-    EDITS.put("^remove (?:one of them|it)" + CLAUSE_END_REGEX, (object, help) -> object.removeValue());
+            .anyMatch(
+                each -> envListOf(each).removeIf(entry -> help.group(1).equals(nameOf(entry)))));
+    EDITS.put(
+        "^remove (?:one of them|it)" + CLAUSE_END_REGEX, (object, help) -> object.removeValue());
     EDITS.put(
         "^write (\\w+): (\\S+)$",
         (object, help) -> object
             .mapWithField(help.group(1))
             .map(each -> each.put(help.group(1), parseValue(help.group(2))) != help)
             .orElse(false));
-    EDITS.put("^write ([\\w./]+)$", (object, help) -> object.replaceValue(parseValue(help.group(1))));
+    EDITS.put(
+        "^write ([\\w./]+)$", (object, help) -> object.replaceValue(parseValue(help.group(1))));
     EDITS.put("^add (\\S+) to spec\\.(\\w+)" + CLAUSE_END_REGEX, (object, help) -> {
       Map<String, Object> spec = getOrCreateNestedMap(object.object(), "spec");
       return getOrCreateList(spec, help.group(2)).add(help.group(1));
@@ -95,9 +98,11 @@ final class FieldHelpApplier {
         FieldHelpApplier::addStartupProbe);
     EDITS.put("^add podAntiAffinity", FieldHelpApplier::addAntiAffinity);
     EDITS.put(
-        "^add one PodDisruptionBudget with maxUnavailable: 1", FieldHelpApplier::addDisruptionBudget);
+        "^add one PodDisruptionBudget with maxUnavailable: 1",
+        FieldHelpApplier::addDisruptionBudget);
     EDITS.put("^add tolerations for (\\S+) and (\\S+) with the effect (\\w+)", (object, help) -> {
-      List<Object> tolerations = getOrCreateList(getOrCreateNestedMap(object.podTemplate(), "spec"), "tolerations");
+      List<Object> tolerations =
+          getOrCreateList(getOrCreateNestedMap(object.podTemplate(), "spec"), "tolerations");
       for (int i = 1; i <= 2; i++) {
         tolerations.add(parseValue(
             "{key: %s, operator: Exists, effect: %s}".formatted(help.group(i), help.group(3))));
@@ -176,7 +181,8 @@ final class FieldHelpApplier {
           names.length > 1 || !object.object().containsKey("spec")
               ? Optional.of(object.object())
               : object.mapWithField(names[0]);
-      Map<String, Object> map = holder.orElseGet(() -> getOrCreateNestedMap(object.object(), "spec"));
+      Map<String, Object> map =
+          holder.orElseGet(() -> getOrCreateNestedMap(object.object(), "spec"));
       for (int j = 0; j < names.length - 1; j++) {
         map = getOrCreateNestedMap(map, names[j]);
       }
@@ -218,12 +224,15 @@ final class FieldHelpApplier {
                     "topologyKey",
                     "kubernetes.io/hostname",
                     "labelSelector",
-                    Map.of("matchLabels", getOrCreateNestedMap(object.podTemplate(), "metadata", "labels"))))));
+                    Map.of(
+                        "matchLabels",
+                        getOrCreateNestedMap(object.podTemplate(), "metadata", "labels"))))));
     return true;
   }
 
   private static boolean addDisruptionBudget(EditableObject object, MatchResult help) {
-    Map<String, Object> metadata = new LinkedHashMap<>(getOrCreateNestedMap(object.object(), "metadata"));
+    Map<String, Object> metadata =
+        new LinkedHashMap<>(getOrCreateNestedMap(object.object(), "metadata"));
     metadata.keySet().retainAll(List.of("name", "namespace"));
     object.addDocument(Map.of(
         "apiVersion",
@@ -237,7 +246,8 @@ final class FieldHelpApplier {
             "maxUnavailable",
             1,
             "selector",
-            Map.of("matchLabels", getOrCreateNestedMap(object.podTemplate(), "metadata", "labels")))));
+            Map.of(
+                "matchLabels", getOrCreateNestedMap(object.podTemplate(), "metadata", "labels")))));
     return true;
   }
 }

@@ -57,7 +57,8 @@ class FindingWordingTest {
     MutationBase base = MutationBase.read("pod-index");
     SortedMap<String, String> texts = new TreeMap<>(base.texts());
     texts.replaceAll((file, text) -> text.replace(from, to.replace("\\n", "\n")));
-    LintRun run = new LintRun(RegisteredRule.all(), LocalDate.of(2027, 1, 1), Baseline.empty(), false);
+    LintRun run =
+        new LintRun(RegisteredRule.all(), LocalDate.of(2027, 1, 1), Baseline.empty(), false);
     Bundles.lint(run, Bundles.parse(texts, base.context()), LintSettings.DEFAULT);
     String last =
         ProofText.lines(run.finish(LintSettings.DEFAULT).proofs().get(0)).get(0);

@@ -29,14 +29,16 @@ final class HelpApplier {
       editForHelpPattern(
           "^set KAFKA_HEAP_OPTS: (-Xms\\w+ -Xmx\\w+)(?:, and a memory limit of (\\w+))?",
           HelpApplier::setHeap),
-      editForHelpPattern("set enableServiceLinks: false in the pod template$", HelpApplier::disableServiceLinks),
+      editForHelpPattern(
+          "set enableServiceLinks: false in the pod template$", HelpApplier::disableServiceLinks),
       editForHelpPattern("^did you mean \"([\\w.]+)\"\\?$", HelpApplier::renameSetting),
       editForHelpPattern("^rename it to ([\\w.]+)(?:[:,]|$)", HelpApplier::renameSetting),
       editForHelpPattern("^remove (?:it|one of them)(?:$|:)", HelpApplier::removeSetting),
       editForHelpPattern("^remove (-[^ ,]+)(?:$|, and put exec)", HelpApplier::removeArgument),
       editForHelpPattern("^remove \"(.+)\";", HelpApplier::removeCommand),
       editForHelpPattern("^remove the flag", HelpApplier::removeVoterFlag),
-      editForHelpPattern("^add --ignore-formatted to the command$", HelpApplier::addIgnoreFormattedFlag),
+      editForHelpPattern(
+          "^add --ignore-formatted to the command$", HelpApplier::addIgnoreFormattedFlag),
       editForHelpPattern("^set ([\\w.]+=\\d+(?: and [\\w.]+=\\d+)*)$", HelpApplier::setProperties));
 
   private HelpApplier() {}

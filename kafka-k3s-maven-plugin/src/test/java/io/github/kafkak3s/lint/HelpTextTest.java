@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Tests help texts by following their advice in each rule's test cases, if {@link HelpApplier} or
- * {@link FieldHelpApplier} supports the edit. Afterwards the finding must be gone, with no new error or
- * warning and no new security exposure.
+ * {@link FieldHelpApplier} supports the edit. Afterwards the finding must be gone, with no new
+ * error or warning and no new security exposure.
  *
  * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK7010}.
  */
@@ -93,7 +93,8 @@ class HelpTextTest {
     return all;
   }
 
-  private static void addAppliedHelp(String id, String name, RuleCase ruleCase, Map<String, AppliedHelp> all) {
+  private static void addAppliedHelp(
+      String id, String name, RuleCase ruleCase, Map<String, AppliedHelp> all) {
     if (name.startsWith("good-")) {
       return;
     }

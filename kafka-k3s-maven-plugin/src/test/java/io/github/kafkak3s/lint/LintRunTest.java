@@ -16,8 +16,8 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +132,8 @@ class LintRunTest {
   @Test
   void baselineIsUnaffectedByOverlayRenames(@TempDir Path directory) throws IOException {
     Map<String, String> texts = Map.of(
-        "base/kafka.yaml", BROKER_MANIFEST.replace("  replicas", "  serviceName: kafka\n  replicas"),
+        "base/kafka.yaml",
+            BROKER_MANIFEST.replace("  replicas", "  serviceName: kafka\n  replicas"),
         "base/service.yaml", "{apiVersion: v1, kind: Service, metadata: {name: kafka}}\n",
         "base/kustomization.yaml", "resources: [kafka.yaml, service.yaml]\n");
     String overlay = "resources: [../base]\nimages: [{name: busybox, newTag: 1.0}]\n";
@@ -147,9 +148,12 @@ class LintRunTest {
     Map<String, String> all = new HashMap<>(texts);
     all.put("overlay/kustomization.yaml", overlay);
     LintRun run = new LintRun(
-        Bundles.rulesWithIds("KK7004", "KK9001", "KK9008", "KK1004"), TODAY, Baseline.empty(), true);
-    ManifestModel bundle =
-        ManifestModel.of(writeAndReadManifests(directory, all).get(0), LintContext.NONE, new OptionCatalogues());
+        Bundles.rulesWithIds("KK7004", "KK9001", "KK9008", "KK1004"),
+        TODAY,
+        Baseline.empty(),
+        true);
+    ManifestModel bundle = ManifestModel.of(
+        writeAndReadManifests(directory, all).get(0), LintContext.NONE, new OptionCatalogues());
     Bundles.lint(run, new LintInput(bundle, List.of()), LintSettings.DEFAULT);
     return run.baselineText("", "./");
   }
@@ -288,24 +292,34 @@ class LintRunTest {
         formatFindings(lint(BROKER_MANIFEST, settings, Baseline.empty())));
     assertEquals(
         List.of("a/kafka.yaml:11 KK9001 error"),
-        formatFindings(
-            lint(BROKER_MANIFEST, settingsWithOverride("short-grace", Optional.empty(), "no data"), Baseline.empty())));
+        formatFindings(lint(
+            BROKER_MANIFEST,
+            settingsWithOverride("short-grace", Optional.empty(), "no data"),
+            Baseline.empty())));
     String calm = BROKER_MANIFEST.replace(
         "      containers", "      terminationGracePeriodSeconds: 90\n      containers");
     assertEquals(
         List.of("a/kafka.yaml:12 KK9001 error", "kafka.yaml:9 KK0009 warning"),
-        formatFindings(
-            lint(calm, settingsWithOverride("KK7004", Optional.empty(), "no data"), Baseline.empty())));
+        formatFindings(lint(
+            calm, settingsWithOverride("KK7004", Optional.empty(), "no data"), Baseline.empty())));
     assertEquals(
         3,
-        lint(BROKER_MANIFEST, settingsWithOverride("KK7004", Optional.empty(), " "), Baseline.empty()).totalFindings());
+        lint(
+                BROKER_MANIFEST,
+                settingsWithOverride("KK7004", Optional.empty(), " "),
+                Baseline.empty())
+            .totalFindings());
     assertEquals(
         3,
-        lint(BROKER_MANIFEST, settingsWithOverride("short-grance", Optional.empty(), "x"), Baseline.empty())
+        lint(
+                BROKER_MANIFEST,
+                settingsWithOverride("short-grance", Optional.empty(), "x"),
+                Baseline.empty())
             .totalFindings());
   }
 
-  private static LintSettings settingsWithOverride(String rule, Optional<Severity> severity, String reason) {
+  private static LintSettings settingsWithOverride(
+      String rule, Optional<Severity> severity, String reason) {
     return new LintSettings(
         Map.of(rule, new LintSettings.SeverityOverride(severity, reason, OVERRIDE_LOCATION)),
         Optional.of(ERROR));
@@ -391,7 +405,8 @@ class LintRunTest {
         LintSettings.DEFAULT);
     String text = first.baselineText("", "./");
     assertEquals(3, text.lines().count(), text);
-    String moved = "# a comment\n\n" + BROKER_MANIFEST.replace("  replicas: 2", "  # two\n  replicas: 2");
+    String moved =
+        "# a comment\n\n" + BROKER_MANIFEST.replace("  replicas: 2", "  # two\n  replicas: 2");
     assertEquals(BROKER_MANIFEST.lines().count() + 3, moved.lines().count());
     LintReport same = lint(moved, LintSettings.DEFAULT, Baseline.parse("baseline.txt", text, "./"));
     assertEquals(List.of(), formatFindings(same));
@@ -408,11 +423,15 @@ class LintRunTest {
   void baselineMatchesAfterSeverityChange() {
     LintRun before = newLintRun(Baseline.empty(), true);
     Bundles.lint(
-        before, Bundles.parse("a", Map.of("kafka.yaml", BROKER_MANIFEST), GENERATED_CONTEXT), LintSettings.DEFAULT);
+        before,
+        Bundles.parse("a", Map.of("kafka.yaml", BROKER_MANIFEST), GENERATED_CONTEXT),
+        LintSettings.DEFAULT);
     Baseline baseline = Baseline.parse("baseline.txt", before.baselineText("", "./"), "./");
     LintRun now = newLintRun(baseline, false);
     Bundles.lint(
-        now, Bundles.parse("a", Map.of("kafka.yaml", BROKER_MANIFEST), LintContext.NONE), LintSettings.DEFAULT);
+        now,
+        Bundles.parse("a", Map.of("kafka.yaml", BROKER_MANIFEST), LintContext.NONE),
+        LintSettings.DEFAULT);
     assertEquals(List.of(), formatFindings(now.finish(LintSettings.DEFAULT)));
   }
 
@@ -420,7 +439,9 @@ class LintRunTest {
   void severalDirectoriesShareOneBaselineFile() {
     LintRun run = newLintRun(Baseline.empty(), true);
     Bundles.lint(
-        run, Bundles.parse("a", Map.of("kafka.yaml", BROKER_MANIFEST), LintContext.NONE), LintSettings.DEFAULT);
+        run,
+        Bundles.parse("a", Map.of("kafka.yaml", BROKER_MANIFEST), LintContext.NONE),
+        LintSettings.DEFAULT);
     String orders = run.baselineText("", "orders/");
     String both = run.baselineText(orders, "billing/");
     assertEquals(5, both.lines().count(), both);
@@ -439,13 +460,15 @@ class LintRunTest {
   void readsBaselineInOlderFormat() {
     LintRun run = newLintRun(Baseline.empty(), true);
     Bundles.lint(
-        run, Bundles.parse("a", Map.of("kafka.yaml", BROKER_MANIFEST), LintContext.NONE), LintSettings.DEFAULT);
+        run,
+        Bundles.parse("a", Map.of("kafka.yaml", BROKER_MANIFEST), LintContext.NONE),
+        LintSettings.DEFAULT);
     String now = run.baselineText("", "./");
     String before = now.replace(" ./ ", " ");
     assertEquals(
         List.of(),
-        formatFindings(
-            lint(BROKER_MANIFEST, LintSettings.DEFAULT, Baseline.parse("baseline.txt", before, "./"))));
+        formatFindings(lint(
+            BROKER_MANIFEST, LintSettings.DEFAULT, Baseline.parse("baseline.txt", before, "./"))));
     assertEquals(now, run.baselineText(before, "./"));
   }
 
@@ -462,7 +485,9 @@ class LintRunTest {
     LintRun run = newLintRun(Baseline.empty(), false);
     for (int i = 0; i < LintRun.MAX_FINDINGS + 10; i++) {
       Bundles.lint(
-          run, Bundles.parse("b" + i, Map.of("kafka.yaml", BROKER_MANIFEST), GENERATED_CONTEXT), LintSettings.DEFAULT);
+          run,
+          Bundles.parse("b" + i, Map.of("kafka.yaml", BROKER_MANIFEST), GENERATED_CONTEXT),
+          LintSettings.DEFAULT);
     }
     LintReport report = run.finish(LintSettings.DEFAULT);
     assertEquals(2 * (LintRun.MAX_FINDINGS + 10), report.totalFindings());
@@ -495,7 +520,8 @@ class LintRunTest {
             + "        args: [3] # kafka-k3s:ignore KK9013 it is replaced by KK1004\n        image");
     LintSettings settings = new LintSettings(
         Map.of(
-            "KK6013", new LintSettings.SeverityOverride(Optional.empty(), "a test bed", OVERRIDE_LOCATION)),
+            "KK6013",
+            new LintSettings.SeverityOverride(Optional.empty(), "a test bed", OVERRIDE_LOCATION)),
         Optional.empty());
     Baseline baseline = Baseline.parse("b.txt", "0".repeat(32) + " ./ KK3512 a.yaml\n", "./");
     LintRun run = new LintRun(Bundles.rulesWithIds("KK1004"), TODAY, baseline, false);

@@ -72,8 +72,8 @@ class MutationsTest {
             () -> assertAddsMarkedFindings(each, bases.get(each.base()), givens.get(each.base()))));
   }
 
-  private static void assertAddsMarkedFindings(Mutation mutation, MutationBase baseBundle, List<ObjectFinding> before)
-      throws IOException {
+  private static void assertAddsMarkedFindings(
+      Mutation mutation, MutationBase baseBundle, List<ObjectFinding> before) throws IOException {
     MutationBase base = mutation.withContext(baseBundle);
     RuleCase spoilt = mutation.applyTo(base);
     assertTrue(
@@ -87,7 +87,9 @@ class MutationsTest {
     // Remove the findings that existed before the mutation. Insertions shift later JSON pointers,
     // so match by exact location first, and then by rule, severity and object alone.
     removeMatchingPairs(
-        given, come, hit -> ruleAndObjectKey(hit) + Fingerprint.relativePointerOf(hit) + hit.valueName());
+        given,
+        come,
+        hit -> ruleAndObjectKey(hit) + Fingerprint.relativePointerOf(hit) + hit.valueName());
     removeMatchingPairs(given, come, MutationsTest::ruleAndObjectKey);
     assertEquals(
         String.join("\n", spoilt.expected()),

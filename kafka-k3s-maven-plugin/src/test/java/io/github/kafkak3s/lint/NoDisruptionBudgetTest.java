@@ -51,10 +51,12 @@ class NoDisruptionBudgetTest {
       texts.replaceAll((file, text) -> text.replace(from, with));
     }
     List<String> found =
-        Bundles.runRules(Bundles.rulesWithIds("KK7005"), Bundles.parse(texts, LintContext.NONE)).stream()
+        Bundles.runRules(Bundles.rulesWithIds("KK7005"), Bundles.parse(texts, LintContext.NONE))
+            .stream()
             .map(ObjectFinding::finding)
             .map(Finding::consequence)
             .toList();
-    assertEquals(List.of(EVICTION_TEXT_BY_PLACEMENT.get(evicted) + OUTAGE_TEXT_BY_ROLE.get(lost)), found);
+    assertEquals(
+        List.of(EVICTION_TEXT_BY_PLACEMENT.get(evicted) + OUTAGE_TEXT_BY_ROLE.get(lost)), found);
   }
 }

@@ -8,8 +8,8 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -221,9 +221,11 @@ class OverlayFindingLocationTest {
 
   @Test
   void treatsYesAndOffAsStrings() throws IOException {
-    String base = BASE_MANIFESTS.replace("value: -Xmx512m", "value: off")
+    String base = BASE_MANIFESTS
+        .replace("value: -Xmx512m", "value: off")
         .replace("terminationGracePeriodSeconds: 120", "hostNetwork: yes");
-    Map<String, String> texts = Map.of("base/kafka.yaml", base, LIVE_KUSTOMIZATION, "resources: [../../base]\n");
+    Map<String, String> texts =
+        Map.of("base/kafka.yaml", base, LIVE_KUSTOMIZATION, "resources: [../../base]\n");
     assertEquals(List.of("base/kafka.yaml:12:20 KK1004"), formatFindings(lint(texts, "KK1004")));
   }
 
@@ -242,7 +244,8 @@ class OverlayFindingLocationTest {
   @Test
   void reportsEachObjectThatOnePatchChanges() throws IOException {
     String second = BASE_MANIFESTS.replace("name: kafka\nspec", "name: other\nspec");
-    Map<String, String> texts = Map.of("base/kafka.yaml", BASE_MANIFESTS + "---\n" + second, LIVE_KUSTOMIZATION, """
+    Map<String, String> texts =
+        Map.of("base/kafka.yaml", BASE_MANIFESTS + "---\n" + second, LIVE_KUSTOMIZATION, """
         resources: [../../base]
         patches:
         - target: {kind: StatefulSet}

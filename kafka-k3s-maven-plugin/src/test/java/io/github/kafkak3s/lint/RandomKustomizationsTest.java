@@ -12,8 +12,8 @@ import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.lab.Kustomize;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -146,16 +146,17 @@ class RandomKustomizationsTest {
       new RandomOverlay(seed, new Random(seed)).write(directory);
       Kustomize.Output real = Kustomize.build(directory.resolve("prod"));
       rejected += real.exitCode() == 0 ? 0 : 1;
-      ManifestSet set =
-          ManifestReader.readBundles(directory.resolve("prod"), "prod", new Findings()).get(0);
+      ManifestSet set = ManifestReader.readBundles(
+              directory.resolve("prod"), "prod", new Findings())
+          .get(0);
       ManifestModel bundle = ManifestModel.of(set, LintContext.NONE, Bundles.CATALOGUES);
-      List<String> errors =
-          Bundles.runRules(Bundles.rulesWithIds("KK9005", "KK1005"), new LintInput(bundle, List.of()))
-              .stream()
-              .map(ObjectFinding::finding)
-              .filter(finding -> finding.severity() == Severity.ERROR)
-              .map(finding -> finding.message())
-              .toList();
+      List<String> errors = Bundles.runRules(
+              Bundles.rulesWithIds("KK9005", "KK1005"), new LintInput(bundle, List.of()))
+          .stream()
+          .map(ObjectFinding::finding)
+          .filter(finding -> finding.severity() == Severity.ERROR)
+          .map(finding -> finding.message())
+          .toList();
       String input = seed + ": " + Files.readString(directory.resolve("prod/kustomization.yaml"))
           + Files.readString(directory.resolve("prod/more.yaml"))
           + Files.readString(directory.resolve("base/kustomization.yaml"));

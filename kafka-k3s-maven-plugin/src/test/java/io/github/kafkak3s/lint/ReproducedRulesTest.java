@@ -41,7 +41,8 @@ class ReproducedRulesTest {
       TlsConsequences.class,
       ImageConsequences.class);
 
-  private static final String KUBERNETES_BEHAVIOUR_REASON = "the behaviour comes from Kubernetes, not Kafka";
+  private static final String KUBERNETES_BEHAVIOUR_REASON =
+      "the behaviour comes from Kubernetes, not Kafka";
   private static final String ADVICE_ONLY_REASON = "advice only; nothing fails";
 
   /** The reason why a rule category has no test, keyed by the first two digits of the rule ID. */
@@ -92,7 +93,8 @@ class ReproducedRulesTest {
     StringBuilder without = new StringBuilder();
     for (RuleTable.Row row : RuleIndex.activeRuleRows()) {
       String id = row.rule().id();
-      String start = "| " + RuleIndex.markdownLinkTo(row.rule()) + " | " + row.rule().slug() + " | ";
+      String start =
+          "| " + RuleIndex.markdownLinkTo(row.rule()) + " | " + row.rule().slug() + " | ";
       List<Method> methods = cases.getOrDefault(id, List.of());
       if (!methods.isEmpty()) {
         with.append(start)
@@ -156,6 +158,7 @@ class ReproducedRulesTest {
 
   @Test
   void reproducedRulesPageIsUpToDate() throws Exception {
-    GoldenFiles.assertFileMatches(CaseFiles.repositoryRoot().resolve("docs/rules/reproduced.md"), renderPage());
+    GoldenFiles.assertFileMatches(
+        CaseFiles.repositoryRoot().resolve("docs/rules/reproduced.md"), renderPage());
   }
 }

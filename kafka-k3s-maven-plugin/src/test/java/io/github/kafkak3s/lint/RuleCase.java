@@ -128,7 +128,9 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
       if (words[0].equals("guarantee")) {
         guarantees.add(new Guarantee(
             Guarantee.Capability.valueOf(words[1].toUpperCase(Locale.ROOT)),
-            words[2].equals("nodeFailures") ? Guarantee.FailureDomain.NODE : Guarantee.FailureDomain.ZONE,
+            words[2].equals("nodeFailures")
+                ? Guarantee.FailureDomain.NODE
+                : Guarantee.FailureDomain.ZONE,
             Integer.parseInt(words[3]),
             new Place(CONTEXT_FILE, i + 1, 1, "/" + words[1] + "/" + words[2])));
       }
@@ -142,7 +144,8 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
     for (String line : text.split("(?<=\n)")) {
       int at = line.indexOf(LineEdits.EXPECTATION_MARKER);
       if (at >= 0) {
-        for (String mark : line.substring(at + LineEdits.EXPECTATION_MARKER.length()).split(",")) {
+        for (String mark :
+            line.substring(at + LineEdits.EXPECTATION_MARKER.length()).split(",")) {
           expected.add(appendDefaultSeverity(file + ":" + number + " " + mark.strip()));
         }
         line = LineEdits.withoutExpectation(line) + "\n";

@@ -30,8 +30,8 @@ class RuleCasesTest {
     for (String id : RuleCases.ruleIds()) {
       if (RULE_FILTER.isEmpty() || RULE_FILTER.equals(id)) {
         RuleCases.forRule(id)
-            .forEach((name, each) ->
-                tests.add(dynamicTest(id + " " + name, () -> assertFindingsMatchMarkers(id, name, each))));
+            .forEach((name, each) -> tests.add(
+                dynamicTest(id + " " + name, () -> assertFindingsMatchMarkers(id, name, each))));
       }
     }
     return tests.build();

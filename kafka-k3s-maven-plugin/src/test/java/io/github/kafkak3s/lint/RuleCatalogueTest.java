@@ -99,7 +99,8 @@ class RuleCatalogueTest {
   @TestFactory
   Stream<DynamicTest> everyRuleHasAPageAndCases() {
     return RuleTable.rows().stream()
-        .map(row -> dynamicTest(row.rule().id(), () -> assertEquals(List.of(), missingDocumentationAndCases(row))));
+        .map(row -> dynamicTest(
+            row.rule().id(), () -> assertEquals(List.of(), missingDocumentationAndCases(row))));
   }
 
   private static List<String> missingDocumentationAndCases(RuleTable.Row row) throws IOException {

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.lint;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.core.diagnostics.RuleCategory;
 import io.github.kafkak3s.core.diagnostics.Rule;
+import io.github.kafkak3s.core.diagnostics.RuleCategory;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import java.io.IOException;
@@ -67,8 +67,8 @@ public final class RuleIndex {
     for (RuleTable.Row row : activeRuleRows()) {
       if (isErrorInHandWrittenManifests(row)) {
         Rule rule = row.rule();
-        text.append(
-            "| %s | %s | %s |\n".formatted(markdownLinkTo(rule), rule.slug(), firstConsequence(rule)));
+        text.append("| %s | %s | %s |\n"
+            .formatted(markdownLinkTo(rule), rule.slug(), firstConsequence(rule)));
       }
     }
     text.append(
@@ -77,7 +77,8 @@ public final class RuleIndex {
     for (RuleTable.Row row : RuleTable.rows()) {
       if (row.isRetired()) {
         String what = row.rule().summary();
-        text.append("| %s | %s | %s |\n".formatted(markdownLinkTo(row.rule()), row.rule().slug(), what));
+        text.append("| %s | %s | %s |\n"
+            .formatted(markdownLinkTo(row.rule()), row.rule().slug(), what));
       }
     }
     return text.toString();
@@ -95,8 +96,8 @@ public final class RuleIndex {
 
   /** Returns the first sentence of the "What happens" section of a rule's page. */
   static String firstConsequence(Rule rule) throws IOException {
-    String page =
-        Files.readString(CaseFiles.repositoryRoot().resolve("docs/rules").resolve(rule.pageFileName()));
+    String page = Files.readString(
+        CaseFiles.repositoryRoot().resolve("docs/rules").resolve(rule.pageFileName()));
     String text =
         page.substring(page.indexOf("## What happens\n\n") + "## What happens\n\n".length());
     return text.substring(0, text.indexOf("\n\n")).replace('\n', ' ').split("[.:]( |$)", 2)[0];

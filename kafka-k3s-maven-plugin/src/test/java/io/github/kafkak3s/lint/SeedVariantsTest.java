@@ -77,14 +77,15 @@ class SeedVariantsTest {
       Function<YamlNode, String> formatter, String extension) throws IOException {
     Map<String, String> texts = new TreeMap<>();
     readSeedManifests()
-        .forEach((file, text) ->
-            texts.put(file.replace(".yaml", extension), formatter.apply(parseDocument(file, text))));
+        .forEach((file, text) -> texts.put(
+            file.replace(".yaml", extension), formatter.apply(parseDocument(file, text))));
     return texts;
   }
 
   private static YamlNode parseDocument(String file, String text) {
     Findings faults = new Findings();
-    YamlNode node = YamlReader.readSingleDocument(file, text, YamlLimits.MANIFESTS, faults).orElseThrow();
+    YamlNode node =
+        YamlReader.readSingleDocument(file, text, YamlLimits.MANIFESTS, faults).orElseThrow();
     assertEquals(List.of(), faults.sorted());
     return node;
   }
@@ -96,17 +97,20 @@ class SeedVariantsTest {
 
   @Test
   void sameFindingsInFlowStyle() throws IOException {
-    assertSameFindingsAsSeed(reformatSeedFiles(node -> YamlStyles.toFlowStyle(node) + "\n", ".yml"));
+    assertSameFindingsAsSeed(
+        reformatSeedFiles(node -> YamlStyles.toFlowStyle(node) + "\n", ".yml"));
   }
 
   @Test
   void sameFindingsInCanonicalForm() throws IOException {
-    assertSameFindingsAsSeed(reformatSeedFiles(node -> YamlWriter.write(YamlStyles.toTree(node)), ".yaml"));
+    assertSameFindingsAsSeed(
+        reformatSeedFiles(node -> YamlWriter.write(YamlStyles.toTree(node)), ".yaml"));
   }
 
   @Test
   void sameFindingsInJson() throws IOException {
-    assertSameFindingsAsSeed(reformatSeedFiles(node -> JsonWriter.write(YamlStyles.toTree(node)), ".json"));
+    assertSameFindingsAsSeed(
+        reformatSeedFiles(node -> JsonWriter.write(YamlStyles.toTree(node)), ".json"));
   }
 
   @Test
@@ -140,7 +144,8 @@ class SeedVariantsTest {
 
   @Test
   void sameFindingsInSingleFile() throws IOException {
-    assertSameFindingsAsSeed(Map.of("kafka.yaml", String.join("---\n", readSeedManifests().values())));
+    assertSameFindingsAsSeed(
+        Map.of("kafka.yaml", String.join("---\n", readSeedManifests().values())));
   }
 
   @Test
@@ -159,7 +164,8 @@ class SeedVariantsTest {
     list.put("apiVersion", "v1");
     list.put("kind", "List");
     List<Object> items = new ArrayList<>();
-    readSeedManifests().forEach((file, text) -> items.add(YamlStyles.toTree(parseDocument(file, text))));
+    readSeedManifests()
+        .forEach((file, text) -> items.add(YamlStyles.toTree(parseDocument(file, text))));
     list.put("items", items);
     assertSameFindingsAsSeed(Map.of("kafka.yaml", YamlWriter.write(list)));
     assertSameFindingsAsSeed(Map.of("kafka.json", JsonWriter.write(list)));
@@ -356,7 +362,13 @@ class SeedVariantsTest {
           "KK7003"),
       new DefectFix("no liveness", STATEFUL_SET, LIVENESS, "", "KK7001", "KK7002"),
       new DefectFix("a startup probe", STATEFUL_SET, LIVENESS, LIVENESS + STARTUP, "KK7001"),
-      new DefectFix("unique ids", STATEFUL_SET, CONSTANT_NODE_ID_ENV, POD_INDEX_NODE_ID_ENV, "KK2101", "KK3006"),
+      new DefectFix(
+          "unique ids",
+          STATEFUL_SET,
+          CONSTANT_NODE_ID_ENV,
+          POD_INDEX_NODE_ID_ENV,
+          "KK2101",
+          "KK3006"),
       new DefectFix(
           "unique ids that match the voter list",
           List.of(
@@ -453,7 +465,8 @@ class SeedVariantsTest {
 
   @TestFactory
   Stream<DynamicTest> fixingDefectRemovesItsFindings() {
-    return FIXES.stream().map(mend -> dynamicTest(mend.name(), () -> assertFixRemovesFindings(mend)));
+    return FIXES.stream()
+        .map(mend -> dynamicTest(mend.name(), () -> assertFixRemovesFindings(mend)));
   }
 
   private static void assertFixRemovesFindings(DefectFix fix) throws IOException {

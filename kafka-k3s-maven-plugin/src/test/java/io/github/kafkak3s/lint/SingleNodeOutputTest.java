@@ -36,7 +36,8 @@ class SingleNodeOutputTest {
         ? new MutationBase(new TreeMap<>(), LintContext.NONE)
         : MutationBase.read(mutation.base());
     RuleCase made = mutation.applyTo(mutation.withContext(base));
-    LintRun run = new LintRun(RegisteredRule.all(), LocalDate.of(2027, 1, 1), Baseline.empty(), false);
+    LintRun run =
+        new LintRun(RegisteredRule.all(), LocalDate.of(2027, 1, 1), Baseline.empty(), false);
     Bundles.lint(run, Bundles.parse(made.texts(), made.context()), LintSettings.DEFAULT);
     LintReport report = run.finish(LintSettings.DEFAULT);
     LintConsole console = new LintConsole(report, "", name -> Optional.empty(), false, "");
@@ -45,7 +46,8 @@ class SingleNodeOutputTest {
         .filter(line -> line.startsWith("kafka.yaml"))
         .toList();
     if (made.expected().isEmpty()) {
-      assertTrue(!report.isFailure() && shown.size() <= MAX_SHOWN_FINDINGS, String.join("\n", shown));
+      assertTrue(
+          !report.isFailure() && shown.size() <= MAX_SHOWN_FINDINGS, String.join("\n", shown));
     } else {
       assertEquals(
           made.expected(),

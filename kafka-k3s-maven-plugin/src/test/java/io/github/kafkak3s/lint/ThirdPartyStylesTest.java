@@ -8,8 +8,8 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +31,8 @@ class ThirdPartyStylesTest {
   @TestFactory
   Stream<DynamicTest> findingsMatchGoldenFile() throws IOException {
     return CaseFiles.cases(CASES_DIRECTORY).stream()
-        .map(directory -> dynamicTest(directory.getFileName().toString(), () -> assertMatchesGoldenFile(directory)));
+        .map(directory -> dynamicTest(
+            directory.getFileName().toString(), () -> assertMatchesGoldenFile(directory)));
   }
 
   private static void assertMatchesGoldenFile(Path directory) throws IOException {

@@ -8,8 +8,8 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -59,8 +59,12 @@ class GeneratedManifestsModelTest {
           node.propertiesFileInUse().orElseThrow().path().endsWith(node.podName() + ".properties"));
       assertEquals(List.of(), node.unreadFiles());
       assertEquals(
-          node.declaredConfig().allProperties().stream().map(NodeProperty::value).toList(),
-          node.effectiveConfig().allProperties().stream().map(NodeProperty::value).toList());
+          node.declaredConfig().allProperties().stream()
+              .map(NodeProperty::value)
+              .toList(),
+          node.effectiveConfig().allProperties().stream()
+              .map(NodeProperty::value)
+              .toList());
       assertTrue(node.environment().knownValue("KAFKA_HEAP_OPTS").orElseThrow().startsWith("-Xms"));
       assertFalse(node.listeners().isEmpty());
       assertEquals(node.voters().orElseThrow().ids(), idsOf(cluster.controllers()));
@@ -84,7 +88,8 @@ class GeneratedManifestsModelTest {
     ManifestModel bundle = TestModels.fromDirectory("bundles/smallest/deploy");
     for (KafkaNode node : bundle.nodes()) {
       assertEquals(FormatCommand.Formatter.SCRIPT, node.formatCommand().formatter());
-      assertEquals(FormatCommand.EmptyDiskGuard.CONTROLLERS, node.formatCommand().guard());
+      assertEquals(
+          FormatCommand.EmptyDiskGuard.CONTROLLERS, node.formatCommand().guard());
       assertEquals(22, node.formatCommand().clusterId().orElseThrow().length());
       assertFalse(node.formatCommand().hasRandomClusterId());
       assertEquals("kafka/kafka-configmap.yaml", node.formatCommand().place().file());

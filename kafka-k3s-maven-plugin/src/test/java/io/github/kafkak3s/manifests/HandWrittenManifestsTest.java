@@ -77,7 +77,8 @@ class HandWrittenManifestsTest {
     assertFalse(node.logDirectories().get(0).isVolumeRoot());
     // Kafka's default applies, because the image ignores its own default properties file once
     // properties are set through environment variables.
-    assertEquals(Optional.of(3L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
+    assertEquals(
+        Optional.of(3L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
   }
 
   @Test
@@ -85,7 +86,8 @@ class HandWrittenManifestsTest {
     KafkaNode node =
         assertSingleNode(TestModels.fromYaml(TestModels.podYaml("apache/kafka:3.9.1", "")));
     assertEquals(Optional.of(1), node.nodeId());
-    assertEquals(Optional.of(1L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
+    assertEquals(
+        Optional.of(1L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
     assertEquals(
         PropertyOrigin.IMAGE,
         node.effectiveConfig().findOrDefault("log.dirs").orElseThrow().origin());
@@ -146,7 +148,8 @@ class HandWrittenManifestsTest {
     assertEquals(Optional.of(0), node.nodeId());
     assertEquals(Set.of(Role.BROKER, Role.CONTROLLER), node.roles());
     assertEquals(Optional.of("1"), node.effectiveConfig().value("min.insync.replicas"));
-    assertEquals(Optional.of(1L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
+    assertEquals(
+        Optional.of(1L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
     assertEquals(Optional.of("/bitnami/kafka/data"), node.effectiveConfig().value("log.dirs"));
     assertTrue(node.formatCommand().hasRandomClusterId());
     assertEquals(Optional.empty(), node.formatCommand().clusterId());
@@ -173,7 +176,8 @@ class HandWrittenManifestsTest {
     assertEquals("3.9.2", node.release().version());
     assertFalse(node.isReleaseKnown());
     assertEquals(Optional.of("abcdefghijklmnopqrstuv"), node.formatCommand().clusterId());
-    assertEquals(Optional.of(3L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
+    assertEquals(
+        Optional.of(3L), node.effectiveConfig().longValue("offsets.topic.replication.factor"));
   }
 
   @Test
@@ -307,7 +311,8 @@ class HandWrittenManifestsTest {
     assertEquals(Optional.of(3), node.nodeId());
     assertEquals(Set.of(Role.BROKER), node.roles());
     assertEquals("3.9.2", node.release().version());
-    assertEquals(Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effectiveConfig().value("listeners"));
+    assertEquals(
+        Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effectiveConfig().value("listeners"));
   }
 
   @Test

@@ -169,7 +169,8 @@ class HostNamesTest {
   void mapsServicePortToPodPort(String host, int port, Integer expected) {
     Workload brokers = BUNDLE.kafkaWorkloads().get(0);
     assertEquals(
-        Optional.ofNullable(expected), BUNDLE.dns().resolve(host, "kafka").findTargetPort(brokers, port));
+        Optional.ofNullable(expected),
+        BUNDLE.dns().resolve(host, "kafka").findTargetPort(brokers, port));
   }
 
   @Test

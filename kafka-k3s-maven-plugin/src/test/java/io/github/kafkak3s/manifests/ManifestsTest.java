@@ -8,8 +8,8 @@ import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -115,7 +115,8 @@ class ManifestsTest {
     writeFile("common/Kustomization", "resources: [other.yaml, ../base]\n");
     writeFile("common/other.yaml", NAMESPACE);
     writeFile("plain/ns.yaml", NAMESPACE);
-    writeFile("overlays/dev/kustomization.yaml", "resources: [../../base, ../../plain, \"a\\0\"]\n");
+    writeFile(
+        "overlays/dev/kustomization.yaml", "resources: [../../base, ../../plain, \"a\\0\"]\n");
     List<ManifestSet> sets =
         ManifestReader.readBundles(root.resolve("overlays/dev"), "deploy/overlays/dev", findings);
     assertEquals(1, sets.size());
@@ -187,7 +188,8 @@ class ManifestsTest {
 
   @Test
   void reportsMissingDirectory() {
-    assertEquals(List.of(), ManifestReader.readBundles(root.resolve("nowhere"), "nowhere", findings));
+    assertEquals(
+        List.of(), ManifestReader.readBundles(root.resolve("nowhere"), "nowhere", findings));
     assertEquals(
         List.of("nowhere: error KK1008 not-a-manifest: the directory cannot be read: "
             + "there is no such file"),
@@ -201,7 +203,8 @@ class ManifestsTest {
     assertEquals(List.of(), readBundles());
     assertEquals("KK1015", findings.sorted().get(0).rule().id());
     Findings below = new Findings();
-    assertEquals(List.of(), ManifestReader.readBundles(root.resolve("chart/templates"), "templates", below));
+    assertEquals(
+        List.of(), ManifestReader.readBundles(root.resolve("chart/templates"), "templates", below));
     assertEquals(
         List.of("KK1015"), below.sorted().stream().map(each -> each.rule().id()).toList());
   }
@@ -209,7 +212,8 @@ class ManifestsTest {
   @Test
   void readsSingleFileAsBundle() throws IOException {
     writeFile("a.yaml", NAMESPACE);
-    List<ManifestSet> sets = ManifestReader.readBundles(root.resolve("a.yaml"), "k8s/a.yaml", findings);
+    List<ManifestSet> sets =
+        ManifestReader.readBundles(root.resolve("a.yaml"), "k8s/a.yaml", findings);
     assertEquals("k8s", sets.get(0).directory());
     assertEquals("k8s/a.yaml:1:1", sets.get(0).objects().get(0).place().toString());
   }

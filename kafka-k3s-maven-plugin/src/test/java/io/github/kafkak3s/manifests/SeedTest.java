@@ -98,16 +98,22 @@ class SeedTest {
     assertEquals(Optional.of("1"), node.effectiveConfig().value("default.replication.factor"));
     assertEquals(Optional.of("2"), node.declaredConfig().value("min.insync.replicas"));
     assertEquals(Optional.of("1"), node.effectiveConfig().value("min.insync.replicas"));
-    assertEquals(Optional.of(true), node.effectiveConfig().booleanValue("auto.create.topics.enable"));
     assertEquals(
-        Optional.of("PLAINTEXT://kafka-2:9092"), node.declaredConfig().value("advertised.listeners"));
-    NodeProperty advertised = node.declaredConfig().findExplicit("advertised.listeners").orElseThrow();
+        Optional.of(true), node.effectiveConfig().booleanValue("auto.create.topics.enable"));
+    assertEquals(
+        Optional.of("PLAINTEXT://kafka-2:9092"),
+        node.declaredConfig().value("advertised.listeners"));
+    NodeProperty advertised =
+        node.declaredConfig().findExplicit("advertised.listeners").orElseThrow();
     assertEquals("kafka-configmap.yaml:10", formatLocation(advertised.keyPlace()));
     assertEquals("PLAINTEXT://${HOSTNAME}:9092", advertised.rawValue());
     assertTrue(node.declaredConfig().isDefinitelyUnset("process.roles"));
     assertTrue(node.effectiveConfig().isDefinitelyUnset("listeners"));
-    assertEquals("kafka-configmap.yaml:8", formatLocation(node.declaredConfig().placeForMissingProperty()));
-    assertEquals("kafka-statefulset.yaml:43", formatLocation(node.effectiveConfig().placeForMissingProperty()));
+    assertEquals(
+        "kafka-configmap.yaml:8", formatLocation(node.declaredConfig().placeForMissingProperty()));
+    assertEquals(
+        "kafka-statefulset.yaml:43",
+        formatLocation(node.effectiveConfig().placeForMissingProperty()));
   }
 
   @Test

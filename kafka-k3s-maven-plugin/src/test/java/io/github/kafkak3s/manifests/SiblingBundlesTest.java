@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -136,17 +136,23 @@ class SiblingBundlesTest {
   void appliesParentDirectoryPolicyToSubdirectories() throws IOException {
     writeFile("policy.yaml", NETWORK_POLICY_YAML);
     writeFile("web.yaml", WORKLOAD_YAML.replace("kafka", "web").replace("env}", "web}"));
-    writeFile("kafka/a.yaml", WORKLOAD_YAML + "---\n" + CONFIG_MAP_YAML + "---\n" + objectYaml("Service", "kafka"));
+    writeFile(
+        "kafka/a.yaml",
+        WORKLOAD_YAML + "---\n" + CONFIG_MAP_YAML + "---\n" + objectYaml("Service", "kafka"));
     assertEquals(Map.of("k8s", "", "k8s/kafka", "k8s/policy.yaml"), importedFilesByDirectory());
   }
 
   @Test
   void importsOnlyMatchingObjectsThatBundleLacks() throws IOException {
-    String whole = WORKLOAD_YAML + "---\n" + CONFIG_MAP_YAML + "---\n" + objectYaml("Service", "kafka");
+    String whole =
+        WORKLOAD_YAML + "---\n" + CONFIG_MAP_YAML + "---\n" + objectYaml("Service", "kafka");
     writeFile("one/a.yaml", whole);
     writeFile("two/a.yaml", whole.replace("{name: kafka}", "{name: kafka, namespace: two}"));
-    writeFile("policies/a.yaml", NETWORK_POLICY_YAML.replace("{name: all}", "{name: all, namespace: two}"));
-    writeFile("policies/one.yaml", NETWORK_POLICY_YAML.replace("{}}", "{matchLabels: {app: web}}}"));
+    writeFile(
+        "policies/a.yaml",
+        NETWORK_POLICY_YAML.replace("{name: all}", "{name: all, namespace: two}"));
+    writeFile(
+        "policies/one.yaml", NETWORK_POLICY_YAML.replace("{}}", "{matchLabels: {app: web}}}"));
     assertEquals("k8s/policies/a.yaml", importedFilesByDirectory().get("k8s/two"));
     assertEquals(2, importedFilesByDirectory().size());
   }

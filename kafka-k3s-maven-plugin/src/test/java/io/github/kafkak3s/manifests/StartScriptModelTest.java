@@ -54,7 +54,8 @@ class StartScriptModelTest {
     assertEquals(KafkaStartMethod.Mechanism.IMAGE, node.startMethod().mechanism());
     assertEquals(PropertyOrigin.SCRIPT, node.nodeIdProperty().orElseThrow().origin());
     assertEquals(16, node.nodeIdProperty().orElseThrow().definitionPlace().line());
-    assertEquals(Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effectiveConfig().value("listeners"));
+    assertEquals(
+        Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effectiveConfig().value("listeners"));
     assertEquals(FormatCommand.Formatter.IMAGE, node.formatCommand().formatter());
     assertEquals(Optional.of("q1Sh-9_ISia_zwGINzRvyQ"), node.formatCommand().clusterId());
   }
@@ -105,7 +106,12 @@ class StartScriptModelTest {
         PropertyOrigin.SCRIPT,
         node.effectiveConfig().findOrDefault("log.dirs").orElseThrow().origin());
     assertEquals(
-        13, node.effectiveConfig().findOrDefault("log.dirs").orElseThrow().keyPlace().line());
+        13,
+        node.effectiveConfig()
+            .findOrDefault("log.dirs")
+            .orElseThrow()
+            .keyPlace()
+            .line());
     assertEquals(FormatCommand.Formatter.SCRIPT, node.formatCommand().formatter());
     assertTrue(node.formatCommand().hasRandomClusterId());
     assertEquals(FormatCommand.EmptyDiskGuard.NONE, node.formatCommand().guard());
@@ -175,7 +181,8 @@ class StartScriptModelTest {
         """);
     KafkaNode node = bundle.nodes().get(0);
     assertEquals(Optional.of(7), node.nodeId());
-    assertTrue(node.effectiveConfig().findExplicitOrImageDefault("min.insync.replicas").isPresent());
+    assertTrue(
+        node.effectiveConfig().findExplicitOrImageDefault("min.insync.replicas").isPresent());
     assertEquals(Optional.empty(), node.effectiveConfig().value("min.insync.replicas"));
   }
 
@@ -197,7 +204,8 @@ class StartScriptModelTest {
               volumes: [{name: s, configMap: {name: elsewhere}}]
         """);
     assertEquals(3, bundle.nodes().size());
-    assertEquals(KafkaStartMethod.Mechanism.UNKNOWN, bundle.nodes().get(0).startMethod().mechanism());
+    assertEquals(
+        KafkaStartMethod.Mechanism.UNKNOWN, bundle.nodes().get(0).startMethod().mechanism());
     assertFalse(bundle.nodes().get(0).declaredConfig().isComplete());
     assertEquals(1, bundle.unresolvedConstructs().size());
     assertEquals(

@@ -3,8 +3,8 @@ package io.github.kafkak3s.manifests;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +16,8 @@ final class TestModels {
   /** Builds the model of the single bundle in a test resource directory. */
   static ManifestModel fromDirectory(String resource) {
     Findings findings = new Findings();
-    List<ManifestSet> sets = ManifestReader.readBundles(CaseFiles.groupDirectory(resource), "", findings);
+    List<ManifestSet> sets =
+        ManifestReader.readBundles(CaseFiles.groupDirectory(resource), "", findings);
     if (sets.size() != 1 || findings.hasErrors()) {
       throw new AssertionError(sets.size() + " bundles, " + findings.sorted());
     }
@@ -26,7 +27,8 @@ final class TestModels {
   /** Builds the model of a single YAML file. */
   static ManifestModel fromYaml(String text) {
     Findings findings = new Findings();
-    ManifestSet set = ManifestReader.parse("", new TreeMap<>(Map.of("manifests.yaml", text)), findings);
+    ManifestSet set =
+        ManifestReader.parse("", new TreeMap<>(Map.of("manifests.yaml", text)), findings);
     if (findings.hasErrors()) {
       throw new AssertionError(findings.sorted());
     }

@@ -54,7 +54,8 @@ class CheckInCiTest {
       git checkout -q --detach "$COMMIT"
       """;
 
-  private static final String GITHUB_SHALLOW = GITHUB_CLONE_SCRIPT.formatted("--depth=1 origin $COMMIT");
+  private static final String GITHUB_SHALLOW =
+      GITHUB_CLONE_SCRIPT.formatted("--depth=1 origin $COMMIT");
   private static final String GITHUB_FULL =
       GITHUB_CLONE_SCRIPT.formatted("origin +refs/heads/*:refs/remotes/origin/* $COMMIT");
 
@@ -62,8 +63,8 @@ class CheckInCiTest {
    * A script that clones a single branch with depth 20, as the GitLab runner does by default. The
    * Jenkins branch build case uses it too.
    */
-  private static final String SINGLE_BRANCH_CLONE_SCRIPT =
-      GITHUB_CLONE_SCRIPT.formatted("--depth=20 origin +refs/heads/feature:refs/remotes/origin/feature");
+  private static final String SINGLE_BRANCH_CLONE_SCRIPT = GITHUB_CLONE_SCRIPT.formatted(
+      "--depth=20 origin +refs/heads/feature:refs/remotes/origin/feature");
 
   private static final String GIT_AUTHOR_VARIABLES =
       "GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@example.org GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@example.org";
@@ -93,9 +94,12 @@ class CheckInCiTest {
     commit(generate, work, KAFKA_YAML);
     commit(generate, work, KAFKA_YAML.replace("replicas: 1", "replicas: 3"));
     before = runShellScript(work, "git rev-parse HEAD");
-    runShellScript(work, "git checkout -q -b feature && " + GIT_AUTHOR_VARIABLES + " git revert --no-edit HEAD");
+    runShellScript(
+        work,
+        "git checkout -q -b feature && " + GIT_AUTHOR_VARIABLES + " git revert --no-edit HEAD");
     commit = runShellScript(work, "git rev-parse HEAD");
-    Path event = Files.writeString(directory.resolve("event.json"), GITHUB_EVENT_JSON.formatted(before));
+    Path event =
+        Files.writeString(directory.resolve("event.json"), GITHUB_EVENT_JSON.formatted(before));
     Map<String, String> github =
         Map.of("CI", "true", "GITHUB_ACTIONS", "true", "GITHUB_EVENT_PATH", event.toString());
     Map<String, String> gitlab =
@@ -139,12 +143,16 @@ class CheckInCiTest {
         "GitLab, scheduled pipeline of the default branch",
         SINGLE_BRANCH_CLONE_SCRIPT,
         withVariables(gitlab, "CI_COMMIT_BRANCH", "main", "CI_COMMIT_BEFORE_SHA", "0".repeat(40)));
-    cloneAndRecordCheckOutput("Jenkins, pull request", GITHUB_FULL, withVariables(jenkins, "CHANGE_TARGET", "main"));
+    cloneAndRecordCheckOutput(
+        "Jenkins, pull request", GITHUB_FULL, withVariables(jenkins, "CHANGE_TARGET", "main"));
     cloneAndRecordCheckOutput(
         "Jenkins, pull request, only its own branch",
         SINGLE_BRANCH_CLONE_SCRIPT,
         withVariables(jenkins, "CHANGE_TARGET", "main"));
-    cloneAndRecordCheckOutput("Jenkins, branch", SINGLE_BRANCH_CLONE_SCRIPT, withVariables(jenkins, "BRANCH_NAME", "feature"));
+    cloneAndRecordCheckOutput(
+        "Jenkins, branch",
+        SINGLE_BRANCH_CLONE_SCRIPT,
+        withVariables(jenkins, "BRANCH_NAME", "feature"));
     cloneAndRecordCheckOutput(
         "Bitbucket, pull request",
         SINGLE_BRANCH_CLONE_SCRIPT,
@@ -162,7 +170,8 @@ class CheckInCiTest {
     cloneAndRecordCheckOutput("a developer's computer", GITHUB_FULL, Map.of());
     MojoExtension.setVariableValueToObject(check, "base", "origin/main");
     cloneAndRecordCheckOutput("-Dkafka-k3s.base=origin/main", GITHUB_FULL, Map.of());
-    cloneAndRecordCheckOutput("-Dkafka-k3s.base=origin/main, not in the clone", SINGLE_BRANCH_CLONE_SCRIPT, jenkins);
+    cloneAndRecordCheckOutput(
+        "-Dkafka-k3s.base=origin/main, not in the clone", SINGLE_BRANCH_CLONE_SCRIPT, jenkins);
     MojoExtension.setVariableValueToObject(check, "base", "HEAD");
     cloneAndRecordCheckOutput("-Dkafka-k3s.base=HEAD", SINGLE_BRANCH_CLONE_SCRIPT, jenkins);
 
@@ -189,7 +198,8 @@ class CheckInCiTest {
     return all;
   }
 
-  private void cloneAndRecordCheckOutput(String name, String clone, Map<String, String> environment) throws Exception {
+  private void cloneAndRecordCheckOutput(String name, String clone, Map<String, String> environment)
+      throws Exception {
     Path work = Files.createDirectory(directory.resolve("clone" + outputs.size()));
     runShellScript(work, clone);
     MojoExtension.setVariableValueToObject(check, "variables", environment);

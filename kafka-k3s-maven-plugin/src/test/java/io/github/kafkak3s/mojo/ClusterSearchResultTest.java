@@ -24,7 +24,8 @@ class ClusterSearchResultTest {
   Path root;
 
   private ClusterSearchResult findClusters() {
-    return ClusterSearchResult.search(new ProjectPaths(root, root), root.resolve("k8s"), Optional.empty());
+    return ClusterSearchResult.search(
+        new ProjectPaths(root, root), root.resolve("k8s"), Optional.empty());
   }
 
   private void writeManifest(String name, String... lines) throws IOException {
@@ -119,7 +120,8 @@ class ClusterSearchResultTest {
         "metadata: {name: kafka}",
         "spec: {ports: [{port: 9092}]}");
     assertEquals(
-        "k8s has no pod that runs Kafka, in 1 file without any workload" + NO_CLUSTER_MESSAGE_SUFFIX,
+        "k8s has no pod that runs Kafka, in 1 file without any workload"
+            + NO_CLUSTER_MESSAGE_SUFFIX,
         findClusters().noClusterMessage());
   }
 }

@@ -42,7 +42,8 @@ class CompilerAdviceTest {
     assertFalse(proposals.isEmpty());
     return proposals.entrySet().stream()
         .map(each -> dynamicTest(
-            each.getKey(), () -> assertCausesNoNewErrors(Path.of(each.getKey().split(" ")[0]), each.getValue())));
+            each.getKey(),
+            () -> assertCausesNoNewErrors(Path.of(each.getKey().split(" ")[0]), each.getValue())));
   }
 
   private static void assertCausesNoNewErrors(Path directory, String proposal) throws IOException {

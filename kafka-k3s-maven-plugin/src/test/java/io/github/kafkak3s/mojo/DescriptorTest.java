@@ -33,7 +33,8 @@ import org.w3c.dom.NodeList;
 class DescriptorTest {
   private static final Map<String, MojoDescriptor> GOALS = new TreeMap<>();
 
-  private static final Pattern GOAL_NAME_PREFIX = Pattern.compile("^(rehearse|local|forward)([A-Z])");
+  private static final Pattern GOAL_NAME_PREFIX =
+      Pattern.compile("^(rehearse|local|forward)([A-Z])");
 
   /** The properties that Maven and Failsafe use to skip tests. */
   private static final Map<String, String> STANDARD_SKIP_PROPERTIES =
@@ -66,7 +67,8 @@ class DescriptorTest {
    */
   @Test
   void pluginPomHasNoParent() throws Exception {
-    String pom = Files.readString(CaseFiles.repositoryRoot().resolve("kafka-k3s-maven-plugin/pom.xml"));
+    String pom =
+        Files.readString(CaseFiles.repositoryRoot().resolve("kafka-k3s-maven-plugin/pom.xml"));
     assertFalse(pom.contains("<parent>"));
   }
 

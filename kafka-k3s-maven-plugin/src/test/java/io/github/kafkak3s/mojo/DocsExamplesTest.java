@@ -115,7 +115,8 @@ class DocsExamplesTest {
 
   @Test
   void migrationExampleHasNoWarningsOrErrors() throws IOException {
-    Map<String, String> files = DocumentationExamples.readExampleFiles(ROOT.resolve("docs/migrating.md"));
+    Map<String, String> files =
+        DocumentationExamples.readExampleFiles(ROOT.resolve("docs/migrating.md"));
     assertEquals(Set.of("kafka.yaml", "apps/mirror.yaml"), files.keySet());
     assertNoWarningsOrErrors(files);
   }

@@ -40,7 +40,10 @@ class EnvironmentAdviceTest {
   }
 
   private static String buildKafkaYaml(String config, String topic, String dev) {
-    return KAFKA_YAML_TEMPLATE.replace("CONFIG", config).replace("TOPIC", topic).replace("DEV", dev);
+    return KAFKA_YAML_TEMPLATE
+        .replace("CONFIG", config)
+        .replace("TOPIC", topic)
+        .replace("DEV", dev);
   }
 
   private String helpTextOfRule(String id, String text) {

@@ -63,7 +63,8 @@ class ExposedLocalhostTest {
   }
 
   /** Returns the findings about host names and external access. */
-  private static List<String> externalAccessFindings(Path directory, String text) throws IOException {
+  private static List<String> externalAccessFindings(Path directory, String text)
+      throws IOException {
     Path file = Files.writeString(directory.resolve("kafka.yaml"), text);
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(directory, file, findings).orElseThrow();

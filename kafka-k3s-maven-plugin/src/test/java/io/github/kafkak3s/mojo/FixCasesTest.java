@@ -64,7 +64,8 @@ class FixCasesTest {
     assertEquals(fixed.text().replace("\n", "\r\n"), fix(directory, windows).text());
   }
 
-  private static void assertFixedFindingsAreGone(LintOutcome outcome, KafkaYamlFixer.FixResult fixed) {
+  private static void assertFixedFindingsAreGone(
+      LintOutcome outcome, KafkaYamlFixer.FixResult fixed) {
     assertTrue(outcome.isCompiled(), outcome.toString());
     List<String> said = outcome.findings().stream()
         .map(finding -> finding.rule().id() + finding.message())

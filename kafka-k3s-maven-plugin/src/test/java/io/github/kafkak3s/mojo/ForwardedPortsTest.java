@@ -149,7 +149,8 @@ class ForwardedPortsTest {
     Compilation compilation = KafkaCompiler.compile(
             project, project.resolve("kafka.yaml"), findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
-    return LocalSecrets.resolveCluster(compilation.files().values().iterator().next()).orElseThrow();
+    return LocalSecrets.resolveCluster(compilation.files().values().iterator().next())
+        .orElseThrow();
   }
 
   /**
@@ -165,12 +166,13 @@ class ForwardedPortsTest {
     String servers = "127.0.0.1:" + port;
     Optional<String> user =
         cluster.security().map(each -> each.presentUsers().get(0).name());
-    PortForwardClientConfig.of(cluster, user, servers, name -> secret).writeClientFiles(directory.resolve("client"));
+    PortForwardClientConfig.of(cluster, user, servers, name -> secret)
+        .writeClientFiles(directory.resolve("client"));
     return directory.resolve("client/client.properties");
   }
 
-  private PortForwardProcess startPortForwarding(LocalCluster local, Cluster cluster, String release, int port)
-      throws IOException {
+  private PortForwardProcess startPortForwarding(
+      LocalCluster local, Cluster cluster, String release, int port) throws IOException {
     Properties pods = new Properties();
     for (LocalPod pod : local.pods()) {
       pod.endpoints().values().stream().findFirst().ifPresent(at -> pods.put(pod.name(), at));

@@ -59,8 +59,9 @@ class GitOpsPageTest {
 
   @Test
   void generatesObjectsForEachCluster() {
-    List<YamlNode> objects =
-        documentsWithPlaceholdersFilled().stream().map(GitOpsPageTest::parseYaml).toList();
+    List<YamlNode> objects = documentsWithPlaceholdersFilled().stream()
+        .map(GitOpsPageTest::parseYaml)
+        .toList();
     assertEquals(
         List.of(
             "Application orders-prod infra/deploy/prod orders",
@@ -87,8 +88,9 @@ class GitOpsPageTest {
    */
   @Test
   void addsDecryptionForSopsSecrets() {
-    List<YamlNode> objects =
-        documentsWithPlaceholdersFilled().stream().map(GitOpsPageTest::parseYaml).toList();
+    List<YamlNode> objects = documentsWithPlaceholdersFilled().stream()
+        .map(GitOpsPageTest::parseYaml)
+        .toList();
     assertEquals("sops-age", objects.get(3).textAt("spec", "decryption", "secretRef", "name"));
     assertEquals("", objects.get(4).textAt("spec", "decryption", "provider"));
     Map.of(

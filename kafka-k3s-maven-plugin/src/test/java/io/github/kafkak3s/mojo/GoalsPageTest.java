@@ -30,7 +30,8 @@ class GoalsPageTest {
 
   @Test
   void pageIsUpToDate() throws Exception {
-    GoldenFiles.assertFileMatches(CaseFiles.repositoryRoot().resolve("docs/goals.md"), renderPage(loadGoalDescriptors()));
+    GoldenFiles.assertFileMatches(
+        CaseFiles.repositoryRoot().resolve("docs/goals.md"), renderPage(loadGoalDescriptors()));
   }
 
   private static List<MojoDescriptor> loadGoalDescriptors() throws Exception {

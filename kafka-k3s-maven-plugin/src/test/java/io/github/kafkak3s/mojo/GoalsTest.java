@@ -43,7 +43,8 @@ class GoalsTest {
   @Test
   void manualStepsHeadingStatesThatRejectedChangeWasNotWritten() {
     assertEquals(
-        "Manual steps for deploy/kafka:", GenerateResultPrinter.manualStepsHeading("deploy/kafka", true));
+        "Manual steps for deploy/kafka:",
+        GenerateResultPrinter.manualStepsHeading("deploy/kafka", true));
     String refused = GenerateResultPrinter.manualStepsHeading("deploy/kafka", false);
     assertTrue(refused.startsWith("Nothing was written."), refused);
     assertTrue(refused.contains("only after"), refused);

@@ -52,7 +52,8 @@ class GoldenBundleLintTest {
   @TestFactory
   Stream<DynamicTest> goldenBundlesHaveNoLintErrors() throws IOException {
     return CaseFiles.cases("bundles").stream()
-        .map(directory -> dynamicTest(directory.getFileName().toString(), () -> assertFindingsMatchGoldenFile(directory)));
+        .map(directory -> dynamicTest(
+            directory.getFileName().toString(), () -> assertFindingsMatchGoldenFile(directory)));
   }
 
   private static void assertFindingsMatchGoldenFile(Path directory) throws IOException {
@@ -147,7 +148,8 @@ class GoldenBundleLintTest {
   }
 
   static LintReport lint(Compilation compilation, Findings findings) {
-    LintRun run = new LintRun(RegisteredRule.all(), LocalDate.of(2026, 11, 24), Baseline.empty(), false);
+    LintRun run =
+        new LintRun(RegisteredRule.all(), LocalDate.of(2026, 11, 24), Baseline.empty(), false);
     for (Bundle bundle : compilation.bundles()) {
       KafkaFile file = compilation.files().get(bundle.directory());
       ManifestSet set = ManifestSet.of(bundle, "deploy/" + bundle.directory(), findings);

@@ -30,7 +30,8 @@ class GoldenBundleProofTest {
   @TestFactory
   Stream<DynamicTest> proofsMatchGoldenFiles() throws IOException {
     return CaseFiles.cases("bundles").stream()
-        .map(directory -> dynamicTest(directory.getFileName().toString(), () -> assertProofMatchesGoldenFile(directory)));
+        .map(directory -> dynamicTest(
+            directory.getFileName().toString(), () -> assertProofMatchesGoldenFile(directory)));
   }
 
   private static void assertProofMatchesGoldenFile(Path directory) throws IOException {

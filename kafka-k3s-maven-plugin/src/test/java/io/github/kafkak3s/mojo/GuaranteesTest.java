@@ -42,7 +42,8 @@ class GuaranteesTest {
     Compilation compilation = KafkaCompiler.compile(directory, yaml, findings).orElseThrow();
     Bundle bundle = compilation.bundles().get(0);
     KafkaFile file = compilation.files().get(bundle.directory());
-    LintRun run = new LintRun(RegisteredRule.all(), LocalDate.of(2026, 11, 24), Baseline.empty(), false);
+    LintRun run =
+        new LintRun(RegisteredRule.all(), LocalDate.of(2026, 11, 24), Baseline.empty(), false);
     ManifestSet set = ManifestSet.of(bundle, "deploy/kafka", findings);
     Bundles.lint(
         run,

@@ -40,7 +40,8 @@ class ImportOmissionsTest {
         "kafka.yaml",
         oneNodeManifests()
             + objectYaml("v1", "Service", name, "spec: {selector: {app: events}, " + spec + "}"));
-    assertImportContains("has no Service for " + address + ". Point clients to events-bootstrap:9092.");
+    assertImportContains(
+        "has no Service for " + address + ". Point clients to events-bootstrap:9092.");
   }
 
   @Test
@@ -121,13 +122,16 @@ class ImportOmissionsTest {
       rpk           | rpk topic create tolls -p 5
       """)
   void reportsCommandsThatChangeTopicsOrSettings(String tool, String command) throws Exception {
-    writeManifest("kafka.yaml", oneNodeManifests() + topicJob("topics", "--partitions 3; " + command));
+    writeManifest(
+        "kafka.yaml", oneNodeManifests() + topicJob("topics", "--partitions 3; " + command));
     assertImportContains("crossings: {partitions: 3}", "please compare: a call of " + tool);
   }
 
   @Test
   void keepsListValueWithSpace() throws Exception {
-    writeManifest("kafka.yaml", oneNodeManifests() + topicJob("a", "--config 'cleanup.policy=compact, delete'"));
+    writeManifest(
+        "kafka.yaml",
+        oneNodeManifests() + topicJob("a", "--config 'cleanup.policy=compact, delete'"));
     assertImportContains("cleanup.policy: \"compact, delete\"");
   }
 
@@ -164,7 +168,8 @@ class ImportOmissionsTest {
   void listsClusterIpUnlessKubernetesAssignedIt(String metadata, String address, boolean isListed)
       throws Exception {
     String spec = "spec: {selector: {app: events}, ports: [{port: 9092}], " + address + "}";
-    writeManifest("kafka.yaml", oneNodeManifests() + objectYaml("v1", "Service", "fixed" + metadata, spec));
+    writeManifest(
+        "kafka.yaml", oneNodeManifests() + objectYaml("v1", "Service", "fixed" + metadata, spec));
     assertEquals(isListed, importAsSingleLine().contains("from Service fixed: clusterIP"));
   }
 
@@ -190,13 +195,16 @@ class ImportOmissionsTest {
             + objectYaml("v1", "ConfigMap", "logging", "data: {log4j2.yaml: ''}")
             + objectYaml(
                 "v1", "Pod", "clerk", "spec: {containers: [{image: a}], " + volumes + "}"));
-    assertImportContains("from StatefulSet events: volumes[log4j].", "Not in here: ConfigMap logging");
+    assertImportContains(
+        "from StatefulSet events: volumes[log4j].", "Not in here: ConfigMap logging");
   }
 
   @ParameterizedTest
   @CsvSource({"8.4.0, 4.4.", "8.4.1-1-ubi9, 4.4.", "8.3.0.arm64, 4.3."})
   void translatesConfluentRelease(String tag, String release) throws Exception {
-    writeManifest("kafka.yaml", oneNodeManifests().replace("apache/kafka:4.1.1", "confluentinc/cp-kafka:" + tag));
+    writeManifest(
+        "kafka.yaml",
+        oneNodeManifests().replace("apache/kafka:4.1.1", "confluentinc/cp-kafka:" + tag));
     assertImportContains("version: " + release, "tag: " + tag);
   }
 
@@ -246,9 +254,13 @@ class ImportOmissionsTest {
         "{name: KAFKA_PROCESS_ROLES, value: \"broker,controller\"} | {name: TZ, value: UTC}",
         VOTERS + "  | {name: KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS, value: \"localhost:9093\"}"
       })
-  void doesNotImportControllerPortAsClientListener(String original, String replacement) throws Exception {
-    assertTrue(oneNodeManifests().contains(CONTROLLER_NAMES) && oneNodeManifests().contains(original));
-    writeManifest("kafka.yaml", oneNodeManifests().replace(CONTROLLER_NAMES, "").replace(original, replacement));
+  void doesNotImportControllerPortAsClientListener(String original, String replacement)
+      throws Exception {
+    assertTrue(
+        oneNodeManifests().contains(CONTROLLER_NAMES) && oneNodeManifests().contains(original));
+    writeManifest(
+        "kafka.yaml",
+        oneNodeManifests().replace(CONTROLLER_NAMES, "").replace(original, replacement));
     String text = importAsSingleLine();
     assertFalse(text.contains("9093"), text);
   }
@@ -261,8 +273,11 @@ class ImportOmissionsTest {
     "kafka_2.13-3.9.1, 3.9.1, false",
     "nightly, 4., true"
   })
-  void findsKafkaVersionAnywhereInImageTag(String tag, String release, boolean mayDiffer) throws Exception {
-    writeManifest("kafka.yaml", oneNodeManifests().replace("apache/kafka:4.1.1", "quay.io/strimzi/kafka:" + tag));
+  void findsKafkaVersionAnywhereInImageTag(String tag, String release, boolean mayDiffer)
+      throws Exception {
+    writeManifest(
+        "kafka.yaml",
+        oneNodeManifests().replace("apache/kafka:4.1.1", "quay.io/strimzi/kafka:" + tag));
     String text = importAsSingleLine();
     assertTrue(text.contains("version: " + release), text);
     assertEquals(mayDiffer, text.contains("may differ from the old one"), text);
@@ -276,8 +291,7 @@ class ImportOmissionsTest {
         "KAFKA_HEAP_OPTS        | -Xmx1g -XX:+UseZGC    | not carried over: KAFKA_HEAP_OPTS.",
         "OTEL_SERVICE_NAME      | kafka                 | not carried over: OTEL_SERVICE_NAME."
       })
-  void listsPartlyImportedVariables(String name, String value, String comment)
-      throws Exception {
+  void listsPartlyImportedVariables(String name, String value, String comment) throws Exception {
     String variable = "\n        - {name: %s, value: '%s'}".formatted(name, value);
     writeManifest("kafka.yaml", oneNodeManifests().replace(VOTERS, VOTERS + variable));
     assertImportContains(comment);

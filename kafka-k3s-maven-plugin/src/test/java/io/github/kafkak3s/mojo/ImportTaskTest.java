@@ -44,7 +44,8 @@ class ImportTaskTest {
     styles.addAll(CaseFiles.cases("import"));
     styles.add(CaseFiles.groupDirectory("lint/seed").resolve("manifests"));
     return styles.stream()
-        .map(style -> dynamicTest(style.getFileName().toString(), () -> assertImportMatchesGoldenFile(style)));
+        .map(style -> dynamicTest(
+            style.getFileName().toString(), () -> assertImportMatchesGoldenFile(style)));
   }
 
   private static void assertImportMatchesGoldenFile(Path style) throws IOException {

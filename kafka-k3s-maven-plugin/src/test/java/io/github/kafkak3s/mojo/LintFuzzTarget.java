@@ -24,14 +24,14 @@ import io.github.kafkak3s.lint.LintInput;
 import io.github.kafkak3s.lint.LintReport;
 import io.github.kafkak3s.lint.LintRun;
 import io.github.kafkak3s.lint.LintSettings;
-import io.github.kafkak3s.lint.RegisteredRule;
 import io.github.kafkak3s.lint.Origin;
+import io.github.kafkak3s.lint.RegisteredRule;
 import io.github.kafkak3s.lint.report.GitHubCommands;
 import io.github.kafkak3s.lint.report.LintConsole;
 import io.github.kafkak3s.lint.report.ProofText;
+import io.github.kafkak3s.lint.report.ReportContext;
 import io.github.kafkak3s.lint.report.ReportFormat;
 import io.github.kafkak3s.lint.report.SuppressionHint;
-import io.github.kafkak3s.lint.report.ReportContext;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -161,7 +161,8 @@ final class LintFuzzTarget {
     String file = choices.pick(kafkaFiles);
     int output = choices.nextIntBelow(256);
     String text = kafkaYaml.mutate(file, choices);
-    return new KafkaInput(text, ManifestInputGenerator.encodeWithOccasionalCorruption(text, choices), output);
+    return new KafkaInput(
+        text, ManifestInputGenerator.encodeWithOccasionalCorruption(text, choices), output);
   }
 
   /** Writes the kafka.yaml generated from a fuzz input. */
@@ -214,8 +215,9 @@ final class LintFuzzTarget {
       LintRun run, SortedMap<String, String> texts, LintSettings settings, Set<Integer> outputs) {
     LintReport report = run.finish(settings);
     Map<String, Integer> lines = new HashMap<>();
-    texts.forEach((file, text) ->
-        lines.put(file, text.equals(UNREADABLE_FILE_TEXT) ? Integer.MAX_VALUE : text.split("\\R", -1).length));
+    texts.forEach((file, text) -> lines.put(
+        file,
+        text.equals(UNREADABLE_FILE_TEXT) ? Integer.MAX_VALUE : text.split("\\R", -1).length));
     // Findings about rule overrides and guarantees point to kafka.yaml, so accept that file as a
     // location although it is not part of the input.
     lines.putIfAbsent("kafka.yaml", 1);

@@ -67,7 +67,8 @@ class ManualPagesTest {
 
   @Test
   void suggestsSimilarNameForUnknownPage() {
-    String message = assertThrows(MojoFailureException.class, () -> ManualPages.readPage("scalling"))
+    String message = assertThrows(
+            MojoFailureException.class, () -> ManualPages.readPage("scalling"))
         .getMessage();
     assertEquals(
         List.of(

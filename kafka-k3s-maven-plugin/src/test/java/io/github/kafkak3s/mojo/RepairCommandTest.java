@@ -71,7 +71,9 @@ class RepairCommandTest {
   @Test
   void ignoresFlattenedPom() throws IOException {
     Files.createFile(root.resolve("pom.xml"));
-    assertEquals("mvn kafka-k3s:generate", buildGenerateCommand(projectDeclaringPlugin(".flattened-pom.xml")));
+    assertEquals(
+        "mvn kafka-k3s:generate",
+        buildGenerateCommand(projectDeclaringPlugin(".flattened-pom.xml")));
   }
 
   @Test

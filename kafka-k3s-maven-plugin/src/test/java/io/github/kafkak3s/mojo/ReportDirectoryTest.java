@@ -34,23 +34,31 @@ class ReportDirectoryTest {
     MavenProject orders = module("shop", "orders", "orders");
     MavenProject billing = module("shop", "billing", "billing");
     List<MavenProject> all = List.of(shop, orders, billing);
-    assertEquals(root.resolve("out/shop"), ReportDirectory.resolveForModule(all, shop, file("out")));
-    assertEquals(root.resolve("out/orders"), ReportDirectory.resolveForModule(all, orders, file("out")));
-    assertEquals(root.resolve("out/billing"), ReportDirectory.resolveForModule(all, billing, file("out")));
+    assertEquals(
+        root.resolve("out/shop"), ReportDirectory.resolveForModule(all, shop, file("out")));
+    assertEquals(
+        root.resolve("out/orders"), ReportDirectory.resolveForModule(all, orders, file("out")));
+    assertEquals(
+        root.resolve("out/billing"), ReportDirectory.resolveForModule(all, billing, file("out")));
   }
 
   @Test
   void addsGroupIdWhenArtifactIdsCollide() {
     List<MavenProject> all = List.of(module("a", "kafka", "a"), module("b", "kafka", "b"));
-    assertEquals(root.resolve("out/a.kafka"), ReportDirectory.resolveForModule(all, all.get(0), file("out")));
-    assertEquals(root.resolve("out/b.kafka"), ReportDirectory.resolveForModule(all, all.get(1), file("out")));
+    assertEquals(
+        root.resolve("out/a.kafka"),
+        ReportDirectory.resolveForModule(all, all.get(0), file("out")));
+    assertEquals(
+        root.resolve("out/b.kafka"),
+        ReportDirectory.resolveForModule(all, all.get(1), file("out")));
   }
 
   @Test
   void unsharedDirectoryIsUsedDirectly() {
     MavenProject shop = module("shop", "shop", "");
     MavenProject orders = module("shop", "orders", "orders");
-    assertEquals(root.resolve("out"), ReportDirectory.resolveForModule(List.of(shop), shop, file("out")));
+    assertEquals(
+        root.resolve("out"), ReportDirectory.resolveForModule(List.of(shop), shop, file("out")));
     assertEquals(
         root.resolve("orders/out"),
         ReportDirectory.resolveForModule(List.of(shop, orders), orders, file("orders/out")));

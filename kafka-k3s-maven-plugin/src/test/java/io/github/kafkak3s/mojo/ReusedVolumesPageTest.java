@@ -74,7 +74,8 @@ class ReusedVolumesPageTest {
     String imported =
         Files.readString(CaseFiles.groupDirectory("import").resolve("bitnami-chart.yaml"));
     for (String text : List.of(imported, example.group(1))) {
-      assertEquals("3", parseYaml(text).textAt("spec", "nodePools", "controller", "replicas"), text);
+      assertEquals(
+          "3", parseYaml(text).textAt("spec", "nodePools", "controller", "replicas"), text);
     }
   }
 }

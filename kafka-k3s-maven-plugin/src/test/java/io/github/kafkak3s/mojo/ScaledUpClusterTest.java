@@ -117,7 +117,8 @@ class ScaledUpClusterTest {
       }
     });
     edits.append("== cluster.state\n").append(grown.get("kafka-provision-configmap.yaml"));
-    GoldenFiles.assertFileMatches(CaseFiles.groupDirectory("growth").resolve(release + ".txt"), edits.toString());
+    GoldenFiles.assertFileMatches(
+        CaseFiles.groupDirectory("growth").resolve(release + ".txt"), edits.toString());
   }
 
   /** Returns a kafka.yaml with dedicated controllers and brokers. */
@@ -163,7 +164,8 @@ class ScaledUpClusterTest {
     assertEquals(grown, compileAndCommit(dedicatedRolesYaml(3, 3)));
   }
 
-  private void assertScaledUpClusterSurvivesNodeLoss(String singleNodeYaml, String threeNodeYaml) throws IOException {
+  private void assertScaledUpClusterSurvivesNodeLoss(String singleNodeYaml, String threeNodeYaml)
+      throws IOException {
     compileAndCommit(singleNodeYaml);
     Compilation compilation = compile(threeNodeYaml);
     assertEquals(List.of(), rejectedRuleIds(threeNodeYaml));

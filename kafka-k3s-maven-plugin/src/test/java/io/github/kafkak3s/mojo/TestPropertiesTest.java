@@ -43,7 +43,8 @@ class TestPropertiesTest {
 
   @Test
   void setsArgLineWhenAbsent() {
-    new TestProperties(properties, "").publishConnectionProperties(Map.of("PLAINTEXT", "127.0.0.1:4001"), Optional.empty());
+    new TestProperties(properties, "")
+        .publishConnectionProperties(Map.of("PLAINTEXT", "127.0.0.1:4001"), Optional.empty());
     assertEquals(
         "-Dkafka-k3s.bootstrapServers=127.0.0.1:4001"
             + " -Dkafka-k3s.bootstrapServers.PLAINTEXT=127.0.0.1:4001",

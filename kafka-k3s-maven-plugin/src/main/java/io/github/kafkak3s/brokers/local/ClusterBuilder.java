@@ -54,9 +54,11 @@ record ClusterBuilder(
   private static final String LOCALHOST = "127.0.0.1";
 
   /** Returns the Kafka nodes to run locally, after validating their pod names. */
-  static List<KafkaNode> selectLocalNodes(KafkaCluster cluster, LocalSettings settings) throws LocalException {
-    List<KafkaNode> nodes =
-        settings.singleNode() ? List.of(SingleNodeConversion.firstBroker(cluster)) : cluster.nodes();
+  static List<KafkaNode> selectLocalNodes(KafkaCluster cluster, LocalSettings settings)
+      throws LocalException {
+    List<KafkaNode> nodes = settings.singleNode()
+        ? List.of(SingleNodeConversion.firstBroker(cluster))
+        : cluster.nodes();
     Set<String> names = new HashSet<>();
     for (KafkaNode node : nodes) {
       K8sObject object = node.workload().object();
@@ -130,7 +132,8 @@ record ClusterBuilder(
       builders.add(
           new PodBuilder(node, network.address(node), place, settings, changes, credentials));
     }
-    List<ServerPropertiesBuilder> servers = builders.stream().map(PodBuilder::serverProperties).toList();
+    List<ServerPropertiesBuilder> servers =
+        builders.stream().map(PodBuilder::serverProperties).toList();
     if (settings.singleNode()) {
       SingleNodeConversion.apply(servers.get(0), network.address(nodes.get(0)));
     } else {
@@ -158,10 +161,11 @@ record ClusterBuilder(
       try {
         plans.add(builder.build(java, hosts, logging, network));
       } catch (InvalidPathException e) {
-        throw new LocalException(node.startMethod().place() + ": pod " + node.podName() + " names \""
-            + Texts.escapeInvisible(e.getInput())
-            + "\", which is not a valid path on this machine ("
-            + e.getReason() + "). Use a different path.");
+        throw new LocalException(
+            node.startMethod().place() + ": pod " + node.podName() + " names \""
+                + Texts.escapeInvisible(e.getInput())
+                + "\", which is not a valid path on this machine ("
+                + e.getReason() + "). Use a different path.");
       }
     }
     requireDiskSpace(plans.size());
@@ -173,7 +177,8 @@ record ClusterBuilder(
    * Reduces the internal topics from 50 partitions to one per broker, unless the count is set
    * explicitly. Creating or loading each partition log costs several fsync calls.
    */
-  private static void shrinkInternalTopics(List<ServerPropertiesBuilder> servers) throws LocalException {
+  private static void shrinkInternalTopics(List<ServerPropertiesBuilder> servers)
+      throws LocalException {
     List<ServerPropertiesBuilder> brokers = new ArrayList<>();
     for (ServerPropertiesBuilder server : servers) {
       if (server.isBroker()) {
@@ -227,7 +232,8 @@ record ClusterBuilder(
     }
   }
 
-  private void requireEnoughMemory(List<PodPlan> plans, ClassArchive archive) throws LocalException {
+  private void requireEnoughMemory(List<PodPlan> plans, ClassArchive archive)
+      throws LocalException {
     long brokers = plans.stream().filter(PodPlan::isBroker).count();
     long controllers = plans.size() - brokers;
     long heaps = plans.stream().mapToLong(PodPlan::heapMib).sum();

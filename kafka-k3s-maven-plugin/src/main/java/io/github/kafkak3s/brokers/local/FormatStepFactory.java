@@ -30,7 +30,8 @@ record FormatStepFactory(
    * @param file the properties file that Kafka reads
    * @param environment the environment variables that the file references
    */
-  FormatStep create(KafkaNode node, Path file, Map<String, String> environment) throws LocalException {
+  FormatStep create(KafkaNode node, Path file, Map<String, String> environment)
+      throws LocalException {
     FormatCommand format = node.formatCommand();
     if (format.formatter() == FormatCommand.Formatter.NOTHING) {
       return FormatStep.NONE;
@@ -88,7 +89,8 @@ record FormatStepFactory(
    * and without options that do not apply locally.
    */
   private List<String> localFormatArguments(KafkaNode node, Path file) throws LocalException {
-    List<String> seen = credentials.withTestScramUsers(node, node.formatCommand().displayArguments());
+    List<String> seen =
+        credentials.withTestScramUsers(node, node.formatCommand().displayArguments());
     List<String> words = new ArrayList<>();
     for (int i = 0; i < seen.size(); i++) {
       String word = seen.get(i);
@@ -120,9 +122,10 @@ record FormatStepFactory(
         }
         default -> {
           if (word.contains(ShellText.PLACEHOLDER)) {
-            throw new LocalException(node.formatCommand().place() + ": an argument of kafka-storage format"
-                + " of pod " + node.podName() + " is not in the manifests: " + word
-                + ". Write it there.");
+            throw new LocalException(
+                node.formatCommand().place() + ": an argument of kafka-storage format"
+                    + " of pod " + node.podName() + " is not in the manifests: " + word
+                    + ". Write it there.");
           }
           words.add(word);
         }

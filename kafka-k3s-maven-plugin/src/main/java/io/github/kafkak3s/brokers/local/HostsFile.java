@@ -44,7 +44,8 @@ final class HostsFile {
     for (Service service : bundle.services()) {
       for (KafkaNode node : nodes) {
         if (!node.isSelectedBy(service)
-            || ReadinessAnalyzer.findServiceCausingDeadlock(node, bundle.dns()).equals(Optional.of(service))) {
+            || ReadinessAnalyzer.findServiceCausingDeadlock(node, bundle.dns())
+                .equals(Optional.of(service))) {
           continue;
         }
         lines.add(address.apply(node) + " " + dnsNamesOf(service.name()));

@@ -22,7 +22,8 @@ final class JavaVersionCheck {
    * @param java the major Java version
    * @throws LocalException if this Java version is unsupported; the message suggests a fix
    */
-  static void requireSupportedVersion(KafkaRelease release, List<KafkaNode> nodes, int java) throws LocalException {
+  static void requireSupportedVersion(KafkaRelease release, List<KafkaNode> nodes, int java)
+      throws LocalException {
     if (java >= FIRST_JAVA_WITHOUT_GET_SUBJECT
         && !release.isAtLeast(Threshold.SASL_ON_JAVA_23)
         && nodes.stream()

@@ -27,7 +27,8 @@ record JvmOptions(
    * @param logging the logging configuration to use if the bundle has none
    * @throws LocalException if the requested heap is too small for a broker to start
    */
-  List<String> build(LocalSettings settings, Path logs, DefaultLogging logging) throws LocalException {
+  List<String> build(LocalSettings settings, Path logs, DefaultLogging logging)
+      throws LocalException {
     rejectTooSmallHeap(settings);
     List<String> options = new ArrayList<>();
     options.add(heapOption(settings.heap()));
@@ -125,8 +126,9 @@ record JvmOptions(
 
   /** Returns the memory that a broker's log cleaner allocates at startup, in MiB. */
   private int logCleanerMib() {
-    long buffer =
-        node.effectiveConfig().toBrokerConfigWithDefaults().longValue("log.cleaner.dedupe.buffer.size");
+    long buffer = node.effectiveConfig()
+        .toBrokerConfigWithDefaults()
+        .longValue("log.cleaner.dedupe.buffer.size");
     return (int) Math.min(buffer / MIB, 1 << 20);
   }
 

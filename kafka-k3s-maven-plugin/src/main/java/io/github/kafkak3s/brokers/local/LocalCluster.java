@@ -81,7 +81,8 @@ public final class LocalCluster implements AutoCloseable {
       ManifestModel bundle, KafkaCluster cluster, KafkaJars jars, LocalSettings settings)
       throws LocalException, InterruptedException {
     List<KafkaNode> nodes = ClusterBuilder.selectLocalNodes(cluster, settings);
-    JavaVersionCheck.requireSupportedVersion(jars.release(), nodes, Runtime.version().feature());
+    JavaVersionCheck.requireSupportedVersion(
+        jars.release(), nodes, Runtime.version().feature());
     RunDirectory directory = RunDirectory.acquire(settings.directory());
     Deque<Runnable> undo = new ArrayDeque<>(List.of(directory::close));
     try {

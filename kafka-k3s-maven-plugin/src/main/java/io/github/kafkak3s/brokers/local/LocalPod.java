@@ -152,7 +152,8 @@ public final class LocalPod implements PodHandle {
       return State.DOWN;
     }
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(plan.address(), plan.probedPort()), PROBE_TIMEOUT_MILLIS);
+      socket.connect(
+          new InetSocketAddress(plan.address(), plan.probedPort()), PROBE_TIMEOUT_MILLIS);
     } catch (IOException e) {
       return State.STARTING;
     }

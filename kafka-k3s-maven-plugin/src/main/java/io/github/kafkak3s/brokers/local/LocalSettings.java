@@ -53,7 +53,9 @@ public record LocalSettings(
   /** Returns the advice to show when the pods need more memory than is available. */
   String memoryHelp() {
     return "Close other programs, "
-        + (!usesPerPodAddresses() && !singleNode ? "run a single node (kafka-k3s.local.nodes=1), " : "")
+        + (!usesPerPodAddresses() && !singleNode
+            ? "run a single node (kafka-k3s.local.nodes=1), "
+            : "")
         + "or give each pod a smaller heap (" + heapParameter()
         + "; a broker needs 128 MiB for its log cleaner and about as much again).";
   }

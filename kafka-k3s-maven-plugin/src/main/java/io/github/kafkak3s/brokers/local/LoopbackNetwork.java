@@ -79,10 +79,12 @@ final class LoopbackNetwork implements Network {
       String address = address(pod.node());
       UnaryOperator<String> localhost =
           host -> HostSyntax.isLoopback(host) && !host.equals(address) ? LOCALHOST : host;
-      UnaryOperator<String> bound = host -> host.isEmpty() || HostSyntax.classify(host) == HostSyntax.WILDCARD
-          ? address
-          : localhost.apply(host);
-      pod.override("listeners", withReplacedHosts(pod.listenersText(), "://", bound), OVERRIDE_REASON);
+      UnaryOperator<String> bound =
+          host -> host.isEmpty() || HostSyntax.classify(host) == HostSyntax.WILDCARD
+              ? address
+              : localhost.apply(host);
+      pod.override(
+          "listeners", withReplacedHosts(pod.listenersText(), "://", bound), OVERRIDE_REASON);
       // Rewrite loopback hosts to "localhost", which resolves differently in each pod. Otherwise
       // all pods would share 127.0.0.1.
       replaceHosts(pod, "advertised.listeners", "://", localhost);
@@ -113,7 +115,10 @@ final class LoopbackNetwork implements Network {
   }
 
   private static void replaceHosts(
-      ServerPropertiesBuilder pod, String option, String separator, UnaryOperator<String> hostMapper)
+      ServerPropertiesBuilder pod,
+      String option,
+      String separator,
+      UnaryOperator<String> hostMapper)
       throws LocalException {
     Optional<String> list = pod.currentValue(option);
     if (list.isPresent()) {
@@ -127,7 +132,8 @@ final class LoopbackNetwork implements Network {
    * @param separator the separator that precedes the host in each entry, such as {@code ://}
    * @param hostMapper maps each host to its replacement, or to itself to keep it
    */
-  private static String withReplacedHosts(String list, String separator, UnaryOperator<String> hostMapper) {
+  private static String withReplacedHosts(
+      String list, String separator, UnaryOperator<String> hostMapper) {
     List<String> entries = new ArrayList<>();
     for (String entry : list.split(",", -1)) {
       int start = entry.indexOf(separator) + separator.length();
@@ -162,7 +168,8 @@ final class LoopbackNetwork implements Network {
    * that clients can bootstrap and then run into the same error as in the real cluster.
    */
   @Override
-  public Optional<String> endpoint(ServerPropertiesBuilder pod, ListenerAddress listener) throws LocalException {
+  public Optional<String> endpoint(ServerPropertiesBuilder pod, ListenerAddress listener)
+      throws LocalException {
     ListenerAddress known = pod.advertisedAddress(listener.name()).orElse(listener);
     String address = address(pod.node());
     String host = known.host().isEmpty() ? address : known.host();

@@ -19,7 +19,8 @@ interface Network extends AutoCloseable {
   void rewriteAddresses(List<ServerPropertiesBuilder> pods) throws LocalException;
 
   /** Returns the advertised address of a pod's listener, or empty if it is unreachable locally. */
-  Optional<String> endpoint(ServerPropertiesBuilder pod, ListenerAddress listener) throws LocalException;
+  Optional<String> endpoint(ServerPropertiesBuilder pod, ListenerAddress listener)
+      throws LocalException;
 
   /** Describes each Service port that is not simulated locally. */
   List<String> unsimulatedPorts();

@@ -67,14 +67,16 @@ final class PodBuilder {
           + " apache/kafka, confluentinc/cp-kafka or bitnami/kafka.");
     }
     if (node.roles().isEmpty()) {
-      throw new LocalException(node.declaredConfig().placeForMissingProperty() + ": the roles of pod "
-          + node.podName() + " are not known, so it cannot run here. Set process.roles.");
+      throw new LocalException(
+          node.declaredConfig().placeForMissingProperty() + ": the roles of pod " + node.podName()
+              + " are not known, so it cannot run here. Set process.roles.");
     }
     if (node.nodeId().isEmpty()) {
-      throw new LocalException(
-          node.nodeIdProperty().map(NodeProperty::valuePlace).orElse(node.declaredConfig().placeForMissingProperty())
-              + ": the id of pod " + node.podName()
-              + " is not known, so it cannot run here. Set node.id.");
+      throw new LocalException(node.nodeIdProperty()
+              .map(NodeProperty::valuePlace)
+              .orElse(node.declaredConfig().placeForMissingProperty())
+          + ": the id of pod " + node.podName()
+          + " is not known, so it cannot run here. Set node.id.");
     }
   }
 
@@ -116,7 +118,9 @@ final class PodBuilder {
    * @param addresses the pod's IP addresses
    */
   void writeTestCredentials(Set<String> names, Set<String> addresses) throws LocalException {
-    credentials.writePodCredentials(node, names, addresses, directory.resolve("secrets")).forEach(server::overrideWithoutReporting);
+    credentials
+        .writePodCredentials(node, names, addresses, directory.resolve("secrets"))
+        .forEach(server::overrideWithoutReporting);
   }
 
   /** Writes the pod's files and returns its launch plan. */
@@ -180,7 +184,9 @@ final class PodBuilder {
   private List<Path> relocateLogDirectories() throws LocalException {
     String given = server
         .bundleValue("log.dirs")
-        .or(() -> node.effectiveConfig().findExplicitOrImageDefault("log.dir").flatMap(NodeProperty::value))
+        .or(() -> node.effectiveConfig()
+            .findExplicitOrImageDefault("log.dir")
+            .flatMap(NodeProperty::value))
         .orElse("/tmp/kafka-logs");
     List<Path> logs = Arrays.stream(given.split(","))
         .filter(path -> !path.isBlank())

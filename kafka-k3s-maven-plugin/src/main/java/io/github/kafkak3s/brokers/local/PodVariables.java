@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  * bundle, plus the pod's IP address, which the kubelet would inject.
  */
 final class PodVariables {
-  private static final Pattern VARIABLE_REFERENCE = Pattern.compile("\\$\\(([A-Za-z_][A-Za-z0-9_]*)\\)");
+  private static final Pattern VARIABLE_REFERENCE =
+      Pattern.compile("\\$\\(([A-Za-z_][A-Za-z0-9_]*)\\)");
   private static final Pattern CONFIG_PROVIDER_REFERENCE =
       Pattern.compile("\\$\\{[^:}]+:(?:[^:}]*:)?([A-Za-z_][A-Za-z0-9_]*)\\}");
   private static final Set<String> IP_FIELD_PATHS =

@@ -73,8 +73,8 @@ public final class Provisioner {
     List<String> arguments = new ArrayList<>(List.of(file.toString(), client.toString()));
     List<String> users = findCapturedValues(USER_LINE, state);
     if (!users.isEmpty()) {
-      arguments.addAll(
-          cluster.createUserCredentials(users, findCapturedValues(AUTHENTICATION_METHOD_LINE, state).get(0)));
+      arguments.addAll(cluster.createUserCredentials(
+          users, findCapturedValues(AUTHENTICATION_METHOD_LINE, state).get(0)));
     }
     return new Provisioner(cluster.startChild(
         MAIN_CLASS, HEAP, arguments, first.log().resolveSibling("provision.log")));

@@ -104,7 +104,8 @@ public final class RunDirectory implements AutoCloseable {
           + " was not written by this plugin, so the directory is left alone. "
           + USE_EMPTY_DIRECTORY_HELP);
     }
-    if (!lines.contains(CLOSED_LINE) && Owner.parse(lines).filter(Owner::isAlive).isPresent()) {
+    if (!lines.contains(CLOSED_LINE)
+        && Owner.parse(lines).filter(Owner::isAlive).isPresent()) {
       throw directoryInUseException(path, lines);
     }
     deleteContents(path);
@@ -123,7 +124,8 @@ public final class RunDirectory implements AutoCloseable {
   }
 
   private static LocalException directoryInUseException(Path path, List<String> lines) {
-    String owner = Owner.parse(lines).map(each -> " (process " + each.pid() + ")").orElse("");
+    String owner =
+        Owner.parse(lines).map(each -> " (process " + each.pid() + ")").orElse("");
     return new LocalException("Another run" + owner + " uses the directory " + path
         + "; wait until it has ended, or end it.");
   }

@@ -75,7 +75,8 @@ final class ServerPropertiesBuilder {
 
   /** Returns the value of {@code listeners}, or Kafka's default if it is unset. */
   String listenersText() throws LocalException {
-    return currentValue("listeners").orElse(node.effectiveConfig().catalogue().defaultOf("listeners"));
+    return currentValue("listeners")
+        .orElse(node.effectiveConfig().catalogue().defaultOf("listeners"));
   }
 
   /** Returns the advertised address of a listener, if it has one. */
@@ -183,7 +184,9 @@ final class ServerPropertiesBuilder {
     Map<String, String> added = new LinkedHashMap<>();
     for (NodeProperty fact : node.effectiveConfig().allProperties()) {
       boolean isInFile = own.isPresent() && fact.origin() == PropertyOrigin.FILE;
-      if (!isInFile && fact.origin() != PropertyOrigin.KAFKA && !replaced.containsKey(fact.name())) {
+      if (!isInFile
+          && fact.origin() != PropertyOrigin.KAFKA
+          && !replaced.containsKey(fact.name())) {
         added.put(fact.name(), requireKnownValue(fact));
       }
     }
@@ -194,7 +197,8 @@ final class ServerPropertiesBuilder {
     return text.toString();
   }
 
-  private static void appendSection(StringBuilder text, String comment, Map<String, String> options) {
+  private static void appendSection(
+      StringBuilder text, String comment, Map<String, String> options) {
     if (!options.isEmpty()) {
       // Add an empty line in case the previous line ends with a continuation backslash.
       text.append(text.length() == 0 ? "" : "\n\n");
@@ -205,14 +209,16 @@ final class ServerPropertiesBuilder {
   private String requireKnownValue(NodeProperty option) throws LocalException {
     return option
         .value()
-        .or(() ->
-            option.origin() == PropertyOrigin.FILE ? Optional.of(option.rawValue()) : Optional.empty())
+        .or(() -> option.origin() == PropertyOrigin.FILE
+            ? Optional.of(option.rawValue())
+            : Optional.empty())
         .or(() -> option
             .variable()
             .filter(variable -> !variable.isSecret())
             .flatMap(variable -> variables.get(variable.name())))
-        .or(() ->
-            option.rawValue().isEmpty() ? Optional.empty() : variables.expandReferences(option.rawValue()))
+        .or(() -> option.rawValue().isEmpty()
+            ? Optional.empty()
+            : variables.expandReferences(option.rawValue()))
         .map(variables::replaceUnknownHostsWithPodAddress)
         .filter(text -> !text.contains(ShellText.PLACEHOLDER))
         .orElseThrow(() -> new LocalException(

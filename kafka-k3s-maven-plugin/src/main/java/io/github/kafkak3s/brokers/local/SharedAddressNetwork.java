@@ -54,7 +54,8 @@ final class SharedAddressNetwork implements Network {
     this.address = resolveLocalAddress(host);
     int start = (int) (ProcessHandle.current().pid() % PORT_BLOCK_COUNT);
     this.claim = IntStream.range(start, start + PORT_BLOCK_COUNT)
-        .mapToObj(block -> LoopbackAddresses.tryBind(address, FIRST_PORT + block % PORT_BLOCK_COUNT * PORTS_PER_BLOCK))
+        .mapToObj(block -> LoopbackAddresses.tryBind(
+            address, FIRST_PORT + block % PORT_BLOCK_COUNT * PORTS_PER_BLOCK))
         .flatMap(Optional::stream)
         .findFirst()
         .orElseThrow(() -> new LocalException("No block of ports from " + FIRST_PORT + " to "
@@ -125,7 +126,8 @@ final class SharedAddressNetwork implements Network {
   }
 
   /** Assigns the fixed ports to the client listeners. */
-  private void assignFixedPorts(List<ServerPropertiesBuilder> pods, int first) throws LocalException {
+  private void assignFixedPorts(List<ServerPropertiesBuilder> pods, int first)
+      throws LocalException {
     Map<String, List<KafkaNode>> listeners = new LinkedHashMap<>();
     for (ServerPropertiesBuilder pod : pods) {
       for (ListenerAddress each :
@@ -180,9 +182,10 @@ final class SharedAddressNetwork implements Network {
       throws LocalException {
     List<ListenerAddress> listeners = pod.listeners();
     if (listeners.isEmpty()) {
-      throw new LocalException(pod.node().declaredConfig().placeForMissingProperty() + ": the listeners of pod "
-          + pod.node().podName() + " cannot be read: " + pod.listenersText()
-          + ". Write them as NAME://host:port, with commas between.");
+      throw new LocalException(
+          pod.node().declaredConfig().placeForMissingProperty() + ": the listeners of pod "
+              + pod.node().podName() + " cannot be read: " + pod.listenersText()
+              + ". Write them as NAME://host:port, with commas between.");
     }
     Map<String, Integer> own = ports.computeIfAbsent(pod.node(), node -> new LinkedHashMap<>());
     List<String> bound = new ArrayList<>();
@@ -221,7 +224,8 @@ final class SharedAddressNetwork implements Network {
         .isPresent()) {
       List<String> servers =
           quorum.values().stream().map(port -> address + ":" + port).toList();
-      pod.override("controller.quorum.bootstrap.servers", String.join(",", servers), OVERRIDE_REASON);
+      pod.override(
+          "controller.quorum.bootstrap.servers", String.join(",", servers), OVERRIDE_REASON);
     }
   }
 

@@ -8,8 +8,8 @@ import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,12 +67,14 @@ final class SingleNodeConversion {
    * Sets {@code ssl.client.auth=requested} on the controller listener if it uses SSL, to match the
    * controllers of the real cluster.
    */
-  private static void requestClientCertificate(ServerPropertiesBuilder pod, String controllerListener)
-      throws LocalException {
+  private static void requestClientCertificate(
+      ServerPropertiesBuilder pod, String controllerListener) throws LocalException {
     if (pod.listContains(
         "listener.security.protocol.map", controllerListener + ":" + SecurityProtocol.SSL)) {
       pod.override(
-          ListenerOption.prefix(controllerListener) + "ssl.client.auth", "requested", OVERRIDE_REASON);
+          ListenerOption.prefix(controllerListener) + "ssl.client.auth",
+          "requested",
+          OVERRIDE_REASON);
     }
   }
 

@@ -31,7 +31,8 @@ final class StaticQuorumConversion {
     }
   }
 
-  static void removeDynamicQuorumSettings(ServerPropertiesBuilder pod, String reason) throws LocalException {
+  static void removeDynamicQuorumSettings(ServerPropertiesBuilder pod, String reason)
+      throws LocalException {
     if (pod.bundleValue("controller.quorum.bootstrap.servers").isPresent()) {
       pod.override("controller.quorum.bootstrap.servers", "", reason);
     }

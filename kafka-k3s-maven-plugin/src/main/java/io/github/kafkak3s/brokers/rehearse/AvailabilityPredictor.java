@@ -7,8 +7,8 @@ import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
 import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.Collection;
@@ -52,7 +52,8 @@ final class AvailabilityPredictor {
    */
   Optional<MinimalFailure> smallestFailure(Guarantee guarantee) {
     return smallestFailure(
-        guarantee.capability(), guarantee.domain() == FailureDomain.NODE ? FailureType.NODE : FailureType.ZONE);
+        guarantee.capability(),
+        guarantee.domain() == FailureDomain.NODE ? FailureType.NODE : FailureType.ZONE);
   }
 
   /** Returns the smallest set of pods whose disk loss causes record loss. */

@@ -85,7 +85,8 @@ final class ClusterStart implements StepRunner {
    * Starts all workloads in parallel. In a StatefulSet with the {@code OrderedReady} policy, each
    * pod starts only after its predecessor is ready.
    */
-  private void startWorkloads() throws RehearsalTimeoutException, LocalException, InterruptedException {
+  private void startWorkloads()
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<PodHandle> atOnce = new ArrayList<>();
     List<List<PodHandle>> inOrder = new ArrayList<>();
     context.podsByWorkload().forEach((workload, pods) -> {
@@ -136,7 +137,8 @@ final class ClusterStart implements StepRunner {
       quietSince = news.equals(last) ? quietSince : context.now();
       last = news;
       formedSince = isFormed() ? Math.min(formedSince, context.now()) : Long.MAX_VALUE;
-      if (isFormed() && (areBrokersReachable() || context.now() - formedSince > CONNECT_TIMEOUT_MILLIS)) {
+      if (isFormed()
+          && (areBrokersReachable() || context.now() - formedSince > CONNECT_TIMEOUT_MILLIS)) {
         return true;
       }
       PodSupervisor supervisor = context.supervisor();

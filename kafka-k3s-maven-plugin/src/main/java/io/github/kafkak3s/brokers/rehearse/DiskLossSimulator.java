@@ -37,12 +37,19 @@ final class DiskLossSimulator {
    * @param isEnabled whether to destroy disks at all; true only if all records are verified
    *     afterwards
    */
-  DiskLossSimulator(RehearsalContext context, AvailabilityPredictor model, Guarantees guarantees, boolean isEnabled) {
+  DiskLossSimulator(
+      RehearsalContext context,
+      AvailabilityPredictor model,
+      Guarantees guarantees,
+      boolean isEnabled) {
     this.context = context;
     this.model = model;
     this.guarantees = guarantees;
     this.isWanted = isEnabled;
-    this.tolerated = model.smallestFailureThatLosesRecords().map(MinimalFailure::toleratedFailures).orElse(0);
+    this.tolerated = model
+        .smallestFailureThatLosesRecords()
+        .map(MinimalFailure::toleratedFailures)
+        .orElse(0);
   }
 
   /**
@@ -175,7 +182,8 @@ final class DiskLossSimulator {
     Optional<Boolean> isKept = model.predictRecordsSurviveWithoutDiskLoss();
     return !isAnyReplaced || isKept.isEmpty()
         ? isKept
-        : model.holdsDuringRollingUpdate(Capability.DURABILITY, context.brokers().size());
+        : model.holdsDuringRollingUpdate(
+            Capability.DURABILITY, context.brokers().size());
   }
 
   /**
@@ -188,8 +196,9 @@ final class DiskLossSimulator {
         .filter(each -> each.size() > guarantee.toleratedFailures())
         .map(each -> model.podsToKill(guarantee))
         .orElse(List.of());
-    boolean isSurvived =
-        model.predictRecordsSurviveDiskLoss(pods, context.recorder().replicasByPartition()).orElse(false);
+    boolean isSurvived = model
+        .predictRecordsSurviveDiskLoss(pods, context.recorder().replicasByPartition())
+        .orElse(false);
     return isSurvived && model.isVoterMinority(pods) ? pods : List.of();
   }
 
@@ -208,7 +217,8 @@ final class DiskLossSimulator {
     for (SimulatedDiskLoss loss : losses) {
       claims.add(prediction(
           loss.pods(),
-          model.predictRecordsSurviveDiskLoss(loss.pods(), context.recorder().replicasByPartition()),
+          model.predictRecordsSurviveDiskLoss(
+              loss.pods(), context.recorder().replicasByPartition()),
           Optional.of(allRecordsFound),
           measurement + loss.restartNote()));
     }

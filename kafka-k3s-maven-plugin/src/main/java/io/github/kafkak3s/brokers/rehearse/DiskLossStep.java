@@ -55,8 +55,10 @@ final class DiskLossStep implements StepRunner {
    * smaller set of disks, or the quorum's disks, would already lose data.
    */
   private List<String> smallestReplicaSet() {
-    Optional<Integer> size =
-        model.smallestFailureThatLosesRecords().filter(each -> !each.cause().isQuorum()).map(MinimalFailure::size);
+    Optional<Integer> size = model
+        .smallestFailureThatLosesRecords()
+        .filter(each -> !each.cause().isQuorum())
+        .map(MinimalFailure::size);
     return context.recorder().replicasByPartition().values().stream()
         .map(Replicas::all)
         .filter(copies -> size.equals(Optional.of(copies.size())) && model.isVoterMinority(copies))
@@ -165,6 +167,7 @@ final class DiskLossStep implements StepRunner {
     Optional<MinimalFailure> smallest = model.smallestFailureThatLosesRecords();
     return isRefused && smallest.filter(each -> each.cause().isQuorum()).isEmpty()
         ? smallest.map(each -> true)
-        : model.predictRecordsSurviveDiskLoss(emptiedPods, context.recorder().replicasByPartition());
+        : model.predictRecordsSurviveDiskLoss(
+            emptiedPods, context.recorder().replicasByPartition());
   }
 }

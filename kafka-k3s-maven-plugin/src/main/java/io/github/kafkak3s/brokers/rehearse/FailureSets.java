@@ -43,7 +43,9 @@ final class FailureSets {
       boolean omitSinglePods) {
     FailureSets found = new FailureSets(context);
     for (Capability promise : List.of(Capability.CONTROL, Capability.WRITES, Capability.READS)) {
-      model.smallestFailure(promise, FailureType.POD).ifPresent(each -> found.addToleratedAndBreakingSets(promise, each));
+      model
+          .smallestFailure(promise, FailureType.POD)
+          .ifPresent(each -> found.addToleratedAndBreakingSets(promise, each));
     }
     guarantees.stream()
         .filter(each -> each.capability() != Capability.DURABILITY)
@@ -108,8 +110,10 @@ final class FailureSets {
    * Returns the pods that hold enough replicas of one partition to break the promise. It uses the
    * first partition whose replication settings match the given cause.
    */
-  private Optional<List<String>> replicasThatBreakPromise(Capability promise, AffectedComponent cause) {
-    int lost = promise == Capability.READS ? cause.replicas() : cause.replicas() - cause.minIsr() + 1;
+  private Optional<List<String>> replicasThatBreakPromise(
+      Capability promise, AffectedComponent cause) {
+    int lost =
+        promise == Capability.READS ? cause.replicas() : cause.replicas() - cause.minIsr() + 1;
     return context.recorder().replicasByPartition().entrySet().stream()
         .filter(each -> matchesCause(each, cause))
         .map(each -> each.getValue().all().subList(0, lost))

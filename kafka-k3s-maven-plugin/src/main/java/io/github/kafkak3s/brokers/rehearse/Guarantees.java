@@ -13,7 +13,8 @@ record Guarantees(List<Guarantee> declaredGuarantees) {
   static final String WRITES_DURING_ROLLING_UPDATE = "writes continue during a rolling update";
 
   /** The implicit guarantee that every cluster applies its topic replication settings. */
-  static final String TOPIC_SETTINGS_APPLIED = "topics get the configured replicas and min.insync.replicas";
+  static final String TOPIC_SETTINGS_APPLIED =
+      "topics get the configured replicas and min.insync.replicas";
 
   /**
    * The implicit guarantee that acknowledged records survive, provided that no more disks are lost
@@ -25,17 +26,20 @@ record Guarantees(List<Guarantee> declaredGuarantees) {
    * The implicit guarantee that existing replicas are not truncated to match the empty log of
    * another node.
    */
-  static final String NO_TRUNCATION_BY_EMPTY_DISKS = "empty disks do not erase the data of other nodes";
+  static final String NO_TRUNCATION_BY_EMPTY_DISKS =
+      "empty disks do not erase the data of other nodes";
 
   /**
    * Returns the description of the first declared guarantee that covers the simultaneous failure of
    * the given pods. A guarantee that tolerates n failures covers any n pods. It also covers the
    * pods that the model places on the n failed Kubernetes nodes or zones.
    */
-  Optional<String> findCoveringGuarantee(Capability promise, List<String> pods, AvailabilityPredictor model) {
+  Optional<String> findCoveringGuarantee(
+      Capability promise, List<String> pods, AvailabilityPredictor model) {
     return declaredGuarantees.stream()
         .filter(each -> each.capability() == promise)
-        .filter(each -> each.toleratedFailures() >= pods.size() || model.podsToKill(each).containsAll(pods))
+        .filter(each ->
+            each.toleratedFailures() >= pods.size() || model.podsToKill(each).containsAll(pods))
         .map(Guarantees::describe)
         .findFirst();
   }
@@ -44,7 +48,8 @@ record Guarantees(List<Guarantee> declaredGuarantees) {
   List<String> untestedGuarantees(AvailabilityPredictor model) {
     List<String> untried = new ArrayList<>();
     for (Guarantee each : declaredGuarantees) {
-      if (each.capability() != Capability.DURABILITY && model.smallestFailure(each).isEmpty()) {
+      if (each.capability() != Capability.DURABILITY
+          && model.smallestFailure(each).isEmpty()) {
         untried.add("the guarantee %s: it is not known which pods a %s failure takes down"
             .formatted(describe(each), each.domain().displayName()));
       }

@@ -22,7 +22,8 @@ final class Outage {
    * The promises that clients can observe (writes, reads and topic creation), in the order in which
    * they are reported.
    */
-  static final List<Capability> OBSERVABLE_PROMISES = List.of(Capability.WRITES, Capability.READS, Capability.CONTROL);
+  static final List<Capability> OBSERVABLE_PROMISES =
+      List.of(Capability.WRITES, Capability.READS, Capability.CONTROL);
 
   private static final long PROBE_TIMEOUT_MILLIS = 60_000;
 

@@ -83,7 +83,8 @@ final class PodKillStep implements StepRunner {
       left.remove(set);
       goesOn = more.isPresent() || restartStoppedPods();
       if (goesOn) {
-        killPodsAndObserve(set.stream().filter(pod -> !stoppedPods().contains(pod)).toList());
+        killPodsAndObserve(
+            set.stream().filter(pod -> !stoppedPods().contains(pod)).toList());
         done++;
       }
     }
@@ -126,7 +127,8 @@ final class PodKillStep implements StepRunner {
     Function<Capability, Optional<Boolean>> expected =
         promise -> model.predictHolds(promise, away, context.topics(), replicas);
     Outage absence = new Outage(context, away, expected);
-    absence.observeUntilConclusive(timeouts + MIN_EXTRA_WAIT_MILLIS, timeouts + MAX_EXTRA_WAIT_MILLIS);
+    absence.observeUntilConclusive(
+        timeouts + MIN_EXTRA_WAIT_MILLIS, timeouts + MAX_EXTRA_WAIT_MILLIS);
     String all = before.isEmpty()
         ? event
         : event + " while " + RehearsalContext.joinNames(before, " is down", " are down");

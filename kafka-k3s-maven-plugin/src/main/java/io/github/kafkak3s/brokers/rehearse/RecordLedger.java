@@ -47,7 +47,8 @@ final class RecordLedger {
     AcknowledgementGap currentGap(String partition, long now) {
       return waiting.isEmpty()
           ? AcknowledgementGap.NONE
-          : new AcknowledgementGap(partition, Math.max(waiting.firstEntry().getValue(), lastAnswer), now);
+          : new AcknowledgementGap(
+              partition, Math.max(waiting.firstEntry().getValue(), lastAnswer), now);
     }
   }
 
@@ -143,8 +144,8 @@ final class RecordLedger {
   }
 
   /**
-   * Returns the longest {@link AcknowledgementGap} since the previous call. A gap that is still ongoing is
-   * measured from its start.
+   * Returns the longest {@link AcknowledgementGap} since the previous call. A gap that is still
+   * ongoing is measured from its start.
    */
   synchronized AcknowledgementGap takeLongestGap(long now) {
     AcknowledgementGap gap = longestGap(now);

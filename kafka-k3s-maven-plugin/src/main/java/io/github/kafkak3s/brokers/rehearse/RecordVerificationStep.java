@@ -15,7 +15,8 @@ import java.util.Optional;
  *
  * @param isDiskStepEnabled whether a later step destroys more disks than the cluster tolerates
  */
-record RecordVerificationStep(RehearsalContext context, DiskLossSimulator disks, boolean isDiskStepEnabled)
+record RecordVerificationStep(
+    RehearsalContext context, DiskLossSimulator disks, boolean isDiskStepEnabled)
     implements StepRunner {
   private static final long TIMEOUT = 30_000;
 

@@ -172,7 +172,8 @@ record RehearsalContext(
   }
 
   /** Sleeps briefly, restarts failed pods and checks the rehearsal's deadline. */
-  void sleepAndRestartFailedPods() throws RehearsalTimeoutException, LocalException, InterruptedException {
+  void sleepAndRestartFailedPods()
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     clock.sleep(POLL_INTERVAL_MILLIS);
     client.requireRunning();
     supervisor.restartAndPoll();

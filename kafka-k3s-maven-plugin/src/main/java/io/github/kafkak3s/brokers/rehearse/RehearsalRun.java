@@ -42,7 +42,8 @@ public final class RehearsalRun {
     this.context = context;
     this.model = model;
     this.guarantees = guarantees;
-    this.disks = new DiskLossSimulator(context, model, guarantees, settings.steps().contains(Step.VERIFY));
+    this.disks =
+        new DiskLossSimulator(context, model, guarantees, settings.steps().contains(Step.VERIFY));
     this.settings = settings;
     this.provisioner = provisioner;
   }
@@ -71,8 +72,9 @@ public final class RehearsalRun {
             .map(PodHandle::name)
             .findFirst()
             .orElse("node " + id));
-    List<String> arguments =
-        List.of(local.writeClientProperties(local.preferredClientListener()).toString(), Long.toString(zero));
+    List<String> arguments = List.of(
+        local.writeClientProperties(local.preferredClientListener()).toString(),
+        Long.toString(zero));
     Path log = local.pods().get(0).log().resolveSibling("drill-clients.log");
     try (ClientProcess client = new ClientProcess(
         local.startChild(CLIENT_MAIN_CLASS, CLIENT_HEAP, arguments, log),
@@ -159,7 +161,8 @@ public final class RehearsalRun {
       case LIMITS ->
         createFailureStep(step, failureSets(settings.steps().contains(Step.KILL)), List.of());
       case DISKS -> new DiskLossStep(context, model, guarantees);
-      case VERIFY -> new RecordVerificationStep(context, disks, settings.steps().contains(Step.DISKS));
+      case VERIFY ->
+        new RecordVerificationStep(context, disks, settings.steps().contains(Step.DISKS));
     };
   }
 

@@ -75,7 +75,8 @@ final class RollingRestart implements StepRunner {
 
     private long gracePeriodMillis() {
       return parseSecondsAsMillis(
-          pod.node().workload().podSpec().textAt("terminationGracePeriodSeconds"), DEFAULT_GRACE_PERIOD_SECONDS);
+          pod.node().workload().podSpec().textAt("terminationGracePeriodSeconds"),
+          DEFAULT_GRACE_PERIOD_SECONDS);
     }
 
     private void enterPhase(Phase next, long now) {
@@ -216,8 +217,8 @@ final class RollingRestart implements StepRunner {
         }
       }
       case SETTLING -> {
-        boolean isBack =
-            context.areAllReplicasInSync() && context.recorder().haveVotersCaughtUpSince(replacement.since);
+        boolean isBack = context.areAllReplicasInSync()
+            && context.recorder().haveVotersCaughtUpSince(replacement.since);
         if (isBack || length >= rollout.minReady) {
           replacement.enterPhase(Phase.DONE, now);
         }

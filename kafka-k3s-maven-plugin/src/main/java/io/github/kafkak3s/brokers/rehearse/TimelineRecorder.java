@@ -1,7 +1,7 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-import io.github.kafkak3s.brokers.rehearse.Timeline.LeaderChange;
 import io.github.kafkak3s.brokers.rehearse.Timeline.ActionMarker;
+import io.github.kafkak3s.brokers.rehearse.Timeline.LeaderChange;
 import io.github.kafkak3s.brokers.rehearse.Timeline.PartitionChange;
 import io.github.kafkak3s.brokers.rehearse.Timeline.Span;
 import java.util.ArrayList;

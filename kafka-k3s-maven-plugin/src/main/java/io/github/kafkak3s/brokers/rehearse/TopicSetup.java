@@ -67,7 +67,8 @@ final class TopicSetup implements StepRunner {
     createDefaultTopic(settings);
     for (TopicGroup each : settings.orElse(List.of())) {
       // Skip the default replication settings if creating a topic with them has already failed.
-      boolean isTried = context.topics().isEmpty() && each.name().equals(TopicGroup.DEFAULT_TOPICS_NAME);
+      boolean isTried =
+          context.topics().isEmpty() && each.name().equals(TopicGroup.DEFAULT_TOPICS_NAME);
       if (!isTried && !hasTopicWithSettings(each)) {
         createTopicWithSettings(each);
       }
@@ -81,8 +82,8 @@ final class TopicSetup implements StepRunner {
     ClientRejectionCheck refusals = new ClientRejectionCheck(context);
     details.addAll(
         refusals.findUnexpectedResults(context.topics().keySet().iterator().next()));
-    String what = countWithNoun(made, "topic") + " with " + countWithNoun(totalPartitionCount(), "partition")
-        + " written to and read, ";
+    String what = countWithNoun(made, "topic") + " with "
+        + countWithNoun(totalPartitionCount(), "partition") + " written to and read, ";
     return new Result(
         details.isEmpty(),
         what
@@ -105,12 +106,14 @@ final class TopicSetup implements StepRunner {
 
   private void createDefaultTopic(Optional<List<TopicGroup>> settings)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    Optional<TopicGroup> model = settings.flatMap(
-        all -> all.stream().filter(each -> each.name().equals(TopicGroup.DEFAULT_TOPICS_NAME)).findFirst());
+    Optional<TopicGroup> model = settings.flatMap(all -> all.stream()
+        .filter(each -> each.name().equals(TopicGroup.DEFAULT_TOPICS_NAME))
+        .findFirst());
     context.reportProgress(Step.TOPICS, "a topic is created with the cluster's defaults");
     try {
       CreatedTopic topic = CreatedTopic.of(context
-          .sendAndAwaitResponse(REQUEST_TIMEOUT_MILLIS, "create", TEST_TOPIC, partitionsPerTestTopic(), "-1")
+          .sendAndAwaitResponse(
+              REQUEST_TIMEOUT_MILLIS, "create", TEST_TOPIC, partitionsPerTestTopic(), "-1")
           .get(0));
       registerTopic(TEST_TOPIC, topic, model.map(TopicGroup::minIsr).orElse(topic.minIsr()));
       compareWithConfigAndModel(topic, model);
@@ -125,7 +128,9 @@ final class TopicSetup implements StepRunner {
   }
 
   private void compareWithConfigAndModel(CreatedTopic topic, Optional<TopicGroup> model) {
-    int factor = explicitConfigValue(DEFAULT_REPLICATION_FACTOR).map(Long::intValue).orElse(topic.replicas());
+    int factor = explicitConfigValue(DEFAULT_REPLICATION_FACTOR)
+        .map(Long::intValue)
+        .orElse(topic.replicas());
     int least =
         Math.min(factor, explicitConfigValue(MIN_ISR).map(Long::intValue).orElse(topic.minIsr()));
     String figure = topic.description() + " (" + topic.source() + ")";
@@ -155,7 +160,8 @@ final class TopicSetup implements StepRunner {
 
   private String explainMismatch(CreatedTopic topic, int factor) {
     return topic.replicas() != factor
-        ? "for a topic that a client creates, the controllers' " + DEFAULT_REPLICATION_FACTOR + " applies"
+        ? "for a topic that a client creates, the controllers' " + DEFAULT_REPLICATION_FACTOR
+            + " applies"
         : "from Kafka 4.1 on, the controllers' " + MIN_ISR + " at the first start applies";
   }
 
@@ -184,7 +190,8 @@ final class TopicSetup implements StepRunner {
    */
   private void createTopicWithSettings(TopicGroup setting)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    String name = TEST_TOPIC + "-" + setting.name().replaceAll("[^a-z]+", "-").replaceAll("^-|-$", "");
+    String name =
+        TEST_TOPIC + "-" + setting.name().replaceAll("[^a-z]+", "-").replaceAll("^-|-$", "");
     String event = "a topic is created like " + setting.name();
     boolean isPossible = setting.replicas() <= context.brokers().size();
     try {
@@ -329,7 +336,8 @@ final class TopicSetup implements StepRunner {
 
   private void awaitInternalTopicChecks(List<InternalTopicCheck> checks)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    context.await(REQUEST_TIMEOUT_MILLIS + 5_000, () -> checks.stream().allMatch(use -> use.answer.isDone()));
+    context.await(
+        REQUEST_TIMEOUT_MILLIS + 5_000, () -> checks.stream().allMatch(use -> use.answer.isDone()));
     for (InternalTopicCheck use : checks) {
       use.reportIfFailed();
     }

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.brokers.report;
 
-import io.github.kafkak3s.lint.report.XmlWriter;
 import io.github.kafkak3s.lint.report.UntrustedText;
+import io.github.kafkak3s.lint.report.XmlWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,8 @@ final class HtmlTemplate {
         }
         done = end + close.length();
       } else {
-        page.append(new XmlWriter().text(UntrustedText.escapeAndTruncate(value.toString(), MAX_VALUE_LENGTH)));
+        page.append(new XmlWriter()
+            .text(UntrustedText.escapeAndTruncate(value.toString(), MAX_VALUE_LENGTH)));
       }
     }
     return page.append(template, done, template.length()).toString();

@@ -55,7 +55,8 @@ public final class RehearsalHtmlReport {
     Stream<Prediction> claims =
         rehearsal.predictions().stream().sorted(Comparator.comparing(Prediction::promise));
     values.put("claims", claims.map(RehearsalHtmlReport::predictionRow).toList());
-    values.put("steps", rehearsal.steps().stream().map(RehearsalHtmlReport::stepRow).toList());
+    values.put(
+        "steps", rehearsal.steps().stream().map(RehearsalHtmlReport::stepRow).toList());
     values.put("leftOut", toTextRows(rehearsal.untestedParts().stream()));
     values.put(
         "differences",

@@ -62,8 +62,9 @@ public final class RehearsalMessages {
       parts.add("every guarantee held");
     }
     if (!rehearsal.predictions().isEmpty()) {
-      long silent =
-          rehearsal.predictions().stream().filter(c -> !c.hasPredictionAndObservation()).count();
+      long silent = rehearsal.predictions().stream()
+          .filter(c -> !c.hasPredictionAndObservation())
+          .count();
       parts.add(
           silent == 0
               ? "model and brokers agree"

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.compiler.cluster;
 
-import java.util.List;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
@@ -8,6 +7,7 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.RestoreSpec;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.kubernetes.Quantity;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -47,7 +47,8 @@ public record Backup(KafkaFile file) {
   public Optional<String> restoreId() {
     return restore()
         .map(restore -> new Checksum()
-            .add(sourceClusterTag() + " " + restore.cutoffTime() + " " + restore.restoredNamesByTopic())
+            .add(sourceClusterTag() + " " + restore.cutoffTime() + " "
+                + restore.restoredNamesByTopic())
             .toHexAndReset()
             .substring(0, ID_LENGTH));
   }

@@ -11,11 +11,14 @@ import java.util.Set;
  *     kafka.yaml
  * @param addedOrDrainingNodeIds the node ids in the {@code added} and {@code drain} lines of the
  *     provisioner's state file
- * @param removedNodeIds the node ids in the {@code removedNodeIds} lines of the provisioner's state file
- * @param topicReplicationFactors for each declared topic, the highest replication factor that the topic may still
- *     have
- * @param internalReplicationFactors the replication factors of Kafka's internal topics, by config property
- * @param raisesInternalTopicReplication whether the provisioner already adds replicas to the internal topics
+ * @param removedNodeIds the node ids in the {@code removedNodeIds} lines of the provisioner's state
+ *     file
+ * @param topicReplicationFactors for each declared topic, the highest replication factor that the
+ *     topic may still have
+ * @param internalReplicationFactors the replication factors of Kafka's internal topics, by config
+ *     property
+ * @param raisesInternalTopicReplication whether the provisioner already adds replicas to the
+ *     internal topics
  */
 public record CommittedPlacement(
     Map<String, Integer> brokers,

@@ -13,8 +13,8 @@ import java.util.Set;
  * @param defaultReplicationFactor the committed default replication factor;
  *     {@code Integer.MAX_VALUE} if unknown
  * @param addsReplicasToExistingTopics whether the provisioner adds replicas to existing topics
- * @param usesOnlyFormatPolicy whether the {@code bootstrap} and {@code reformat} fields alone decide
- *     which controllers may format an empty disk, without an automatic check
+ * @param usesOnlyFormatPolicy whether the {@code bootstrap} and {@code reformat} fields alone
+ *     decide which controllers may format an empty disk, without an automatic check
  * @param placement the committed brokers and the replication factors of declared topics
  */
 public record CommittedQuorumState(

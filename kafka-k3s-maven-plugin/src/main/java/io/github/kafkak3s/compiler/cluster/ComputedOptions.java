@@ -25,8 +25,10 @@ public final class ComputedOptions {
     FIELDS_BY_PROPERTY.put("early.start.listeners", "spec.listeners");
     FIELDS_BY_PROPERTY.put("controller.listener.names", "spec.listeners, with for: controllers");
     FIELDS_BY_PROPERTY.put("controller.quorum.voters", "nodePools, with the controller role");
-    FIELDS_BY_PROPERTY.put("controller.quorum.bootstrap.servers", "nodePools, with the controller role");
-    FIELDS_BY_PROPERTY.put("controller.quorum.auto.join.enable", "nodePools, with the controller role");
+    FIELDS_BY_PROPERTY.put(
+        "controller.quorum.bootstrap.servers", "nodePools, with the controller role");
+    FIELDS_BY_PROPERTY.put(
+        "controller.quorum.auto.join.enable", "nodePools, with the controller role");
     FIELDS_BY_PROPERTY.put("log.dir", "nodePools.<pool>.storage");
     FIELDS_BY_PROPERTY.put("log.dirs", "nodePools.<pool>.storage");
     FIELDS_BY_PROPERTY.put("metadata.log.dir", "nodePools.<pool>.storage");

@@ -45,8 +45,10 @@ public final class DefaultRetention {
       return options;
     }
     int onVolume = (partitions + storage.volumes() - 1) / storage.volumes();
-    long share =
-        Quantity.of(storage.size()).mebibytes() * 8 / 10 / Math.max(MIN_PARTITIONS_PER_VOLUME, onVolume);
+    long share = Quantity.of(storage.size()).mebibytes()
+        * 8
+        / 10
+        / Math.max(MIN_PARTITIONS_PER_VOLUME, onVolume);
     // Reduce the segment size on a small volume, because Kafka never deletes the active segment.
     boolean isWritten = config.explicitValues().containsKey(SEGMENT_BYTES_PROPERTY);
     long written = isWritten ? config.longValue(SEGMENT_BYTES_PROPERTY) / MEBI : 0;

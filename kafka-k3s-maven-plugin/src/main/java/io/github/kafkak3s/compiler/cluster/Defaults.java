@@ -15,8 +15,8 @@ import java.util.Map;
  * @param provisioner the version of the provisioner, which is upgraded when the provisioner's
  *     manifests change anyway
  * @param quorum the quorum of the running cluster
- * @param hasLegacyAdmissionPolicy whether the bundle has the first version of the admission policy, which is
- *     replaced with the next change of a StatefulSet
+ * @param hasLegacyAdmissionPolicy whether the bundle has the first version of the admission policy,
+ *     which is replaced with the next change of a StatefulSet
  * @param releasedJars the committed jars that the bundle keeps instead of the current jars
  */
 public record Defaults(
@@ -108,7 +108,9 @@ public record Defaults(
     this(
         level,
         formed,
-        level.compareTo(Level.PROVISIONER_DEPLOYMENT) < 0 ? ProvisionerVersion.JOB : ProvisionerVersion.CURRENT,
+        level.compareTo(Level.PROVISIONER_DEPLOYMENT) < 0
+            ? ProvisionerVersion.JOB
+            : ProvisionerVersion.CURRENT,
         CommittedQuorumState.NONE,
         false,
         Map.of());
@@ -126,12 +128,18 @@ public record Defaults(
   public Defaults withNextLevel() {
     Level next = Level.ofNumber(level.number() + 1);
     Defaults moved = new Defaults(
-        next, initialLevel, provisioner, quorum, hasLegacyAdmissionPolicy, releasedJarsWithout(BundledProgram.NODE));
+        next,
+        initialLevel,
+        provisioner,
+        quorum,
+        hasLegacyAdmissionPolicy,
+        releasedJarsWithout(BundledProgram.NODE));
     return moved.isAtLeast(Level.PROVISIONER_DEPLOYMENT) ? moved.withCurrentProvisioner() : moved;
   }
 
   public Defaults withQuorum(CommittedQuorumState newQuorum) {
-    return new Defaults(level, initialLevel, provisioner, newQuorum, hasLegacyAdmissionPolicy, releasedJars);
+    return new Defaults(
+        level, initialLevel, provisioner, newQuorum, hasLegacyAdmissionPolicy, releasedJars);
   }
 
   /** Returns a copy that keeps the given jars and the given version of the provisioner. */
@@ -142,7 +150,8 @@ public record Defaults(
   }
 
   public Defaults withCurrentProvisioner() {
-    return withProvisionerAndJars(ProvisionerVersion.CURRENT, releasedJarsWithout(BundledProgram.PROVISION));
+    return withProvisionerAndJars(
+        ProvisionerVersion.CURRENT, releasedJarsWithout(BundledProgram.PROVISION));
   }
 
   public Defaults withLegacyAdmissionPolicy(boolean isFirst) {

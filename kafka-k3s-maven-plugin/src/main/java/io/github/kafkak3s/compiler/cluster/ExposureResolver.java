@@ -101,7 +101,8 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
         for (ClusterNode broker : Pool.nodesOf(pools, Role.BROKER)) {
           ports.add(exposure.portOf(broker.id()));
         }
-        checkListenerPorts(listener.name(), exposure.type() == ExposureType.NODE_PORT, ports, opened);
+        checkListenerPorts(
+            listener.name(), exposure.type() == ExposureType.NODE_PORT, ports, opened);
       }
     }
   }

@@ -116,7 +116,8 @@ final class ListenerResolver {
               + " spec.tls.plaintext");
     }
     Optional<Authentication> own = listener.optionalValue(ListenerSpec.AUTHENTICATION);
-    if (own.equals(Optional.of(Authentication.OAUTH)) && (isBetweenKafkaNodes(purpose) || !isEncrypted)) {
+    if (own.equals(Optional.of(Authentication.OAUTH))
+        && (isBetweenKafkaNodes(purpose) || !isEncrypted)) {
       findings.add(
           WRONG_TYPE,
           listener.get(ListenerSpec.AUTHENTICATION).place(),
@@ -129,7 +130,8 @@ final class ListenerResolver {
           isEncrypted ? "remove authentication" : "add spec.tls, and remove tls: false");
     }
     return new DeclaredListener(
-        createListener(name, listener.value(ListenerSpec.PORT), purpose, isEncrypted, own, exposure),
+        createListener(
+            name, listener.value(ListenerSpec.PORT), purpose, isEncrypted, own, exposure),
         located.place(),
         listener.get(ListenerSpec.PORT).place());
   }
@@ -162,7 +164,12 @@ final class ListenerResolver {
     int port = FIRST_DEFAULT_PORT + purpose.ordinal();
     Listener listener = isEncrypted
         ? createListener(
-            name + TLS_SUFFIX, port + TLS_PORT_OFFSET, purpose, true, Optional.empty(), Optional.empty())
+            name + TLS_SUFFIX,
+            port + TLS_PORT_OFFSET,
+            purpose,
+            true,
+            Optional.empty(),
+            Optional.empty())
         : createListener(name, port, purpose, false, Optional.empty(), Optional.empty());
     declared.add(defaults++, new DeclaredListener(listener, spec.place(), spec.place()));
   }
@@ -190,7 +197,9 @@ final class ListenerResolver {
     Authentication authentication = Authentication.NONE;
     if (isEncrypted) {
       authentication = authenticationOverride.orElse(
-          isBetweenKafkaNodes(purpose) ? Authentication.MUTUAL_TLS : spec.value(KafkaSpec.AUTHENTICATION));
+          isBetweenKafkaNodes(purpose)
+              ? Authentication.MUTUAL_TLS
+              : spec.value(KafkaSpec.AUTHENTICATION));
     }
     return new Listener(
         name, port, purpose, Listener.portName(name), isEncrypted, authentication, exposure);

@@ -79,12 +79,14 @@ record MetricsResolver(Findings findings) {
       findings.add(
           INVALID_NAME,
           spec.value(KafkaSpec.USERS).get(Metrics.EXPORTER_USER).place(),
-          "the user name \"%s\" is reserved for the metrics exporter".formatted(Metrics.EXPORTER_USER),
+          "the user name \"%s\" is reserved for the metrics exporter"
+              .formatted(Metrics.EXPORTER_USER),
           "remove this user, or choose another name");
     }
     List<Permission> permissions =
         List.of(new Permission("describe", "topic", "*"), new Permission("describe", "group", "*"));
-    return Optional.of(new User(Metrics.EXPORTER_USER, false, permissions, Map.of(), Optional.empty()));
+    return Optional.of(
+        new User(Metrics.EXPORTER_USER, false, permissions, Map.of(), Optional.empty()));
   }
 
   static boolean needsExporterUser(KafkaSpec spec) {

@@ -87,7 +87,8 @@ record NodeOptions(
         options.put("broker.rack", zone.get());
       }
     }
-    security.ifPresent(each -> options.putAll(SecurityOptions.nodeProperties(each, cluster, listeners, open)));
+    security.ifPresent(
+        each -> options.putAll(SecurityOptions.nodeProperties(each, cluster, listeners, open)));
     List<String> logDirectories = storage.logDirectories(Integer.toString(id));
     options.put("log.dirs", String.join(",", logDirectories));
     if (storage.volumes() > 1) {

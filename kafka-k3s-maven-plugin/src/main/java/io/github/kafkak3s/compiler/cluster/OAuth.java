@@ -152,7 +152,8 @@ public record OAuth(
     // broker itself, so it needs a subject claim. That token never leaves the broker.
     options.put(
         own + "sasl.jaas.config",
-        buildJaasConfig(caCertificatePem.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));
+        buildJaasConfig(
+            caCertificatePem.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));
     options.put(
         own + "sasl.server.callback.handler.class",
         OAUTH_PACKAGE + "OAuthBearerValidatorCallbackHandler");

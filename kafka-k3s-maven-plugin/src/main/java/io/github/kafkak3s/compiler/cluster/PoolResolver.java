@@ -92,7 +92,10 @@ record PoolResolver(
             "firstNodeId: 0 for the first pool, 100 for the next, and so on");
       }
       numbered.add(new PoolWithNodeIds(
-          name, pool, resolveRoles(pool), pool.optionalValue(PoolSpec.FIRST_NODE_ID).orElse(0)));
+          name,
+          pool,
+          resolveRoles(pool),
+          pool.optionalValue(PoolSpec.FIRST_NODE_ID).orElse(0)));
     }
     return numbered;
   }

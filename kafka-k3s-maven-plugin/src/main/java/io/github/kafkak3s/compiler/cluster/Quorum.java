@@ -31,7 +31,8 @@ record Quorum(
   static final String VOTERS_PROPERTY = "controller.quorum.voters";
 
   /** Returns a quorum that is static or dynamic to match the running cluster. */
-  static Quorum of(List<Voter> controllers, CommittedQuorumState committedQuorum, KafkaRelease release) {
+  static Quorum of(
+      List<Voter> controllers, CommittedQuorumState committedQuorum, KafkaRelease release) {
     return new Quorum(controllers, committedQuorum, committedQuorum.isDynamic(), release);
   }
 
@@ -62,7 +63,8 @@ record Quorum(
     Map<String, String> options = new LinkedHashMap<>();
     if (!isDynamic) {
       options.put(
-          VOTERS_PROPERTY, controllers.stream().map(Voter::toString).collect(Collectors.joining(",")));
+          VOTERS_PROPERTY,
+          controllers.stream().map(Voter::toString).collect(Collectors.joining(",")));
       return options;
     }
     String present = committedQuorum.voters().getOrDefault(pod, "");

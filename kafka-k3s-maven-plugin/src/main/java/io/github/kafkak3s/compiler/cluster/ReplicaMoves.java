@@ -15,11 +15,14 @@ import java.util.TreeSet;
  * move may still be running several commits later, so each change is carried over into later
  * bundles until another change reverses it.
  *
- * @param addedNodeIds the node ids of brokers that joined the running cluster or are no longer drained
+ * @param addedNodeIds the node ids of brokers that joined the running cluster or are no longer
+ *     drained
  * @param drainingNodeIds the node ids of the pods listed under {@code drain}
  * @param removedNodeIds the node ids of brokers that were removed from the cluster
- * @param formerReplicationFactors the topics whose replication factor was lowered, each with its former factor
- * @param raisesInternalTopicReplication whether the replication factor of an internal topic was raised
+ * @param formerReplicationFactors the topics whose replication factor was lowered, each with its
+ *     former factor
+ * @param raisesInternalTopicReplication whether the replication factor of an internal topic was
+ *     raised
  */
 public record ReplicaMoves(
     SortedSet<Integer> addedNodeIds,
@@ -72,6 +75,9 @@ public record ReplicaMoves(
    * Returns whether replica moves require a provisioner, even if the cluster declares no topics.
    */
   boolean needProvisioner() {
-    return !addedNodeIds.isEmpty() || !drainingNodeIds.isEmpty() || !removedNodeIds.isEmpty() || raisesInternalTopicReplication;
+    return !addedNodeIds.isEmpty()
+        || !drainingNodeIds.isEmpty()
+        || !removedNodeIds.isEmpty()
+        || raisesInternalTopicReplication;
   }
 }

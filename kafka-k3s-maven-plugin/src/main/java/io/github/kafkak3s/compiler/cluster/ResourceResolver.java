@@ -139,7 +139,8 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     }
   }
 
-  private void rejectRequestAboveLimit(String name, Located<Quantity> request, Located<Quantity> limit) {
+  private void rejectRequestAboveLimit(
+      String name, Located<Quantity> request, Located<Quantity> limit) {
     if (limit != null && request.value().compareTo(limit.value()) > 0) {
       findings.add(
           WRONG_TYPE,

@@ -48,13 +48,6 @@ public record Security(
     return authentication == Authentication.SCRAM_SHA_512 && !users.isEmpty();
   }
 
-  /** Returns whether any ACL is a deny rule or is limited to one host. */
-  public boolean hasDenyOrHostAcls() {
-    return users.stream()
-        .flatMap(user -> user.permissions().stream())
-        .anyMatch(User.Permission::isDenyOrHostSpecific);
-  }
-
   /** Returns the users that are not marked {@code state: absent}. */
   public List<User> presentUsers() {
     return users.stream().filter(user -> !user.isAbsent()).toList();

@@ -2,8 +2,8 @@ package io.github.kafkak3s.compiler.cluster;
 
 import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.core.kafka.CertificateReload;
-import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
 import io.github.kafkak3s.core.kafka.ListenerOption;
+import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,8 @@ public final class SecurityOptions {
 
   private static final String CONFIG_PROVIDERS_PROPERTY = "config.providers";
   private static final String TLS_PROVIDER_NAME = "tls";
-  private static final String ALLOWED_PATHS = CONFIG_PROVIDERS_PROPERTY + "." + TLS_PROVIDER_NAME + ".param.allowed.paths";
+  private static final String ALLOWED_PATHS =
+      CONFIG_PROVIDERS_PROPERTY + "." + TLS_PROVIDER_NAME + ".param.allowed.paths";
 
   /** The class name of KRaft's built-in authorizer (KIP-801). */
   private static final String AUTHORIZER =
@@ -64,7 +65,8 @@ public final class SecurityOptions {
     return options;
   }
 
-  private static void putKeyStoreProperties(String prefix, String directory, Map<String, String> options) {
+  private static void putKeyStoreProperties(
+      String prefix, String directory, Map<String, String> options) {
     options.put(prefix + "ssl.keystore.certificate.chain", fileReference(directory, "tls.crt"));
     options.put(prefix + "ssl.keystore.key", fileReference(directory, "tls.key"));
   }
@@ -96,14 +98,16 @@ public final class SecurityOptions {
         options.put(prefix + "sasl.enabled.mechanisms", "SCRAM-SHA-512");
         options.put(
             prefix + "scram-sha-512.sasl.jaas.config",
-            ParsedJaasConfig.LoginModuleEntry.forMechanism("SCRAM-SHA-512", Map.of()).toPropertyValue());
+            ParsedJaasConfig.LoginModuleEntry.forMechanism("SCRAM-SHA-512", Map.of())
+                .toPropertyValue());
       }
       if (listener.exposure().flatMap(Exposure::certificate).isPresent()) {
         options.merge(ALLOWED_PATHS, tlsPath(listener), (all, own) -> all + "," + own);
         putKeyStoreProperties(prefix, tlsPath(listener), options);
       }
       if (security.acceptsTokens(listener)) {
-        options.putAll(security.oauth().get().listenerProperties(listener, listener.requiresPassword()));
+        options.putAll(
+            security.oauth().get().listenerProperties(listener, listener.requiresPassword()));
         options.putAll(security.oauth().get().tokenValidationProperties());
       }
     }

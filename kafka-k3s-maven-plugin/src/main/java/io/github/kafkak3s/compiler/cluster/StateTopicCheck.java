@@ -38,7 +38,8 @@ record StateTopicCheck(
         .collect(Collectors.toSet());
     topics.forEach((name, topic) -> {
       boolean isConnect = ofUsers.contains(name) || isNamedLikeConnectTopic(name);
-      if (topic.value().find(TopicSpec.STATE).isEmpty() && (isConnect || name.equals(SCHEMAS_TOPIC))) {
+      if (topic.value().find(TopicSpec.STATE).isEmpty()
+          && (isConnect || name.equals(SCHEMAS_TOPIC))) {
         String program = isConnect ? "Kafka Connect" : "the schema registry";
         checkCleanupPolicy(name, topic, program);
         if (!isConnect || name.endsWith(CONFIGS_SUFFIX)) {
@@ -55,14 +56,18 @@ record StateTopicCheck(
    */
   private boolean isNamedLikeConnectTopic(String name) {
     String start = name.replaceFirst(CONNECT_SUFFIX, "");
-    return !start.equals(name) && start.contains("connect") && topics.containsKey(start + CONFIGS_SUFFIX);
+    return !start.equals(name)
+        && start.contains("connect")
+        && topics.containsKey(start + CONFIGS_SUFFIX);
   }
 
   private void checkCleanupPolicy(String name, Located<TopicSpec> topic, String program) {
     Optional<Option> option =
         Optional.ofNullable(topic.value().value(TopicSpec.CONFIG).get(CLEANUP_POLICY));
-    String policy =
-        option.map(Option::text).orElse(defaults.stringValue("log." + CLEANUP_POLICY)).strip();
+    String policy = option
+        .map(Option::text)
+        .orElse(defaults.stringValue("log." + CLEANUP_POLICY))
+        .strip();
     if (!policy.equals("compact")) {
       findings.add(
           STATE_TOPIC_NOT_COMPACTED,

@@ -23,7 +23,8 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
 
   /** Returns the property that limits a partition's size on local disk. */
   static String diskLimitProperty(Map<String, String> config) {
-    boolean isLocal = config.containsKey(LOCAL_RETENTION_BYTES) || config.containsKey(LOCAL_RETENTION_MS);
+    boolean isLocal =
+        config.containsKey(LOCAL_RETENTION_BYTES) || config.containsKey(LOCAL_RETENTION_MS);
     return isTiered(config) && isLocal ? LOCAL_RETENTION_BYTES : "retention.bytes";
   }
 
@@ -45,7 +46,8 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
               RETENTION_WITHOUT_EFFECT,
               declaredOptions.get(option).keyPlace(),
               "\"%s\" has no tiered storage, so its %s has no effect".formatted(name, option),
-              "add %s: true, or write %s".formatted(REMOTE_STORAGE_ENABLE, option.replace("local.", "")));
+              "add %s: true, or write %s"
+                  .formatted(REMOTE_STORAGE_ENABLE, option.replace("local.", "")));
         }
       }
       return;
@@ -58,9 +60,11 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
             UNKNOWN_OPTION,
             enable.keyPlace(),
             "\"%s\" has %s=true, but %s is not true in the node pool %s"
-                    .formatted(name, REMOTE_STORAGE_ENABLE, REMOTE_STORAGE_SYSTEM_ENABLE, pool.name())
+                    .formatted(
+                        name, REMOTE_STORAGE_ENABLE, REMOTE_STORAGE_SYSTEM_ENABLE, pool.name())
                 + REJECTION_SUFFIX,
-            "set %s: true in spec.config, for brokers and controllers".formatted(REMOTE_STORAGE_SYSTEM_ENABLE));
+            "set %s: true in spec.config, for brokers and controllers"
+                .formatted(REMOTE_STORAGE_SYSTEM_ENABLE));
         return;
       }
     }
@@ -81,14 +85,16 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
     long localBytes = controller.longValue(config, LOCAL_RETENTION_BYTES);
     boolean isReadOnly = "true".equals(config.get("remote.log.copy.disable"));
     checkLocalRetention(name, declaredOptions, LOCAL_RETENTION_MS, localMillis, millis, isReadOnly);
-    checkLocalRetention(name, declaredOptions, LOCAL_RETENTION_BYTES, localBytes, bytes, isReadOnly);
+    checkLocalRetention(
+        name, declaredOptions, LOCAL_RETENTION_BYTES, localBytes, bytes, isReadOnly);
     boolean isAllLocal = (localMillis == LocalRetention.SAME_AS_TOTAL || localMillis == millis)
         && (localBytes == LocalRetention.SAME_AS_TOTAL || localBytes == bytes);
     if (isAllLocal && !isReadOnly) {
       findings.add(
           RETENTION_WITHOUT_EFFECT,
           enable.keyPlace(),
-          "\"%s\" has %s=true, but the disks keep all its records too".formatted(name, REMOTE_STORAGE_ENABLE),
+          "\"%s\" has %s=true, but the disks keep all its records too"
+              .formatted(name, REMOTE_STORAGE_ENABLE),
           "add %s or %s to limit how much stays on local disk after the upload"
               .formatted(LOCAL_RETENTION_MS, LOCAL_RETENTION_BYTES));
     }

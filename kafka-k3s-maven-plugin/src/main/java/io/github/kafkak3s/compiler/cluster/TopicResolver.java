@@ -204,7 +204,8 @@ final class TopicResolver {
 
   private void checkRetention(String name, Located<TopicSpec> located, Map<String, String> config) {
     TopicSpec spec = located.value();
-    String policy = config.getOrDefault(CLEANUP_POLICY, defaults.stringValue("log." + CLEANUP_POLICY));
+    String policy =
+        config.getOrDefault(CLEANUP_POLICY, defaults.stringValue("log." + CLEANUP_POLICY));
     if (policy.equals("compact")) {
       for (String option : List.of(RETENTION_MS, RETENTION_BYTES)) {
         if (config.containsKey(option)) {

@@ -36,10 +36,6 @@ public record User(
     Permission(String operation, String resource, String pattern) {
       this(false, operation, resource, pattern, "*");
     }
-
-    boolean isDenyOrHostSpecific() {
-      return isDenied || !host.equals("*");
-    }
   }
 
   /**

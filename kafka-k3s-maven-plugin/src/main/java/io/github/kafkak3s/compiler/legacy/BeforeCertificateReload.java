@@ -30,7 +30,9 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
 
   @Override
   public void downgradeStatefulSet(StatefulSet set, Pool pool) {
-    Downgrade.podSpecOf(set).getVolumes().removeIf(volume -> volume.getName().equals(Volumes.CONFIG_COPY_VOLUME));
+    Downgrade.podSpecOf(set)
+        .getVolumes()
+        .removeIf(volume -> volume.getName().equals(Volumes.CONFIG_COPY_VOLUME));
     Container format = Downgrade.formatContainer(set);
     format.setArgs(List.of());
     format.getVolumeMounts().removeIf(mount -> mount.getName().equals(Volumes.CONFIG_COPY_VOLUME));
@@ -42,9 +44,11 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
 
   @Override
   public void downgradeConfigMap(ConfigMap map, Pool pool) {
-    String script = formatScriptWithoutConfigCopy(FormatScript.selectTemplate(cluster, pool), cluster, pool);
+    String script =
+        formatScriptWithoutConfigCopy(FormatScript.selectTemplate(cluster, pool), cluster, pool);
     map.getData().put(FormatScript.SCRIPT_KEY, script);
-    if (!FormatScript.runsFormatGuard(cluster, pool) && !Probes.readinessWaitsForReplicas(cluster, pool)) {
+    if (!FormatScript.runsFormatGuard(cluster, pool)
+        && !Probes.readinessWaitsForReplicas(cluster, pool)) {
       map.setBinaryData(Map.of());
     }
   }

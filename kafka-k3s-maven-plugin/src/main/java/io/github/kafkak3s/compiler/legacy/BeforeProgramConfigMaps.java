@@ -5,9 +5,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
 import io.github.kafkak3s.compiler.render.ExporterRenderer;
 import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
@@ -33,7 +33,8 @@ record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
    */
   static String withoutNodeJarConfigMap(String policy, Cluster cluster) {
     return policy.replace(
-        ", 'configmaps/" + JarConfigMapRenderer.configMapName(cluster, BundledProgram.NODE) + "'", "");
+        ", 'configmaps/" + JarConfigMapRenderer.configMapName(cluster, BundledProgram.NODE) + "'",
+        "");
   }
 
   @Override
@@ -46,7 +47,8 @@ record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
   @Override
   public void downgradeConfigMap(ConfigMap map, Pool pool) {
     if (JarConfigMapRenderer.needsNodeJar(cluster, pool)) {
-      map.setBinaryData(JarConfigMapRenderer.render(cluster, BundledProgram.NODE).getBinaryData());
+      map.setBinaryData(
+          JarConfigMapRenderer.render(cluster, BundledProgram.NODE).getBinaryData());
     }
   }
 
@@ -58,7 +60,8 @@ record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
     }
     if (object.getKind().equals(AdmissionPolicyRenderer.POLICY_KIND)) {
       Downgrade.setSpec(
-          object, withoutNodeJarConfigMap(AdmissionPolicyRenderer.renderSpecYaml(cluster), cluster));
+          object,
+          withoutNodeJarConfigMap(AdmissionPolicyRenderer.renderSpecYaml(cluster), cluster));
     }
   }
 }

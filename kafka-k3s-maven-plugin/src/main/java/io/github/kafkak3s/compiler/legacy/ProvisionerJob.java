@@ -4,14 +4,14 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.render.Containers;
 import io.github.kafkak3s.compiler.render.GenericObject;
+import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.render.Labels;
 import io.github.kafkak3s.compiler.render.MountPaths;
 import io.github.kafkak3s.compiler.render.PodTemplateRenderer;
-import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
 import io.github.kafkak3s.compiler.render.ProvisionState;
 import io.github.kafkak3s.core.yaml.Json;
@@ -76,6 +76,9 @@ final class ProvisionerJob {
         PodTemplateRenderer.createPodTemplate(
             Labels.helperPodLabels(cluster, Labels.PROVISIONER_LABEL), Map.of(), pod));
     return GenericObject.of(
-        "batch/v1", "Job", Labels.createMetadata(cluster, ProvisionRenderer.deploymentName(cluster)), spec);
+        "batch/v1",
+        "Job",
+        Labels.createMetadata(cluster, ProvisionRenderer.deploymentName(cluster)),
+        spec);
   }
 }

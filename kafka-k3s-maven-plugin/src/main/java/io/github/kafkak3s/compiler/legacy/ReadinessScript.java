@@ -36,7 +36,8 @@ record ReadinessScript(Cluster cluster) implements Downgrade {
 
   static Probe renderProbe() {
     Probe probe = new Probe();
-    probe.setExec(new ExecAction(List.of("/bin/sh", MountPaths.configFilePath(InSyncScript.FILE_NAME))));
+    probe.setExec(
+        new ExecAction(List.of("/bin/sh", MountPaths.configFilePath(InSyncScript.FILE_NAME))));
     // Give the probe a longer timeout than the tool, because when the probe times out, the kubelet
     // kills only the shell and not the tool.
     return Probes.applyTimings(probe, 10, TOOL_TIMEOUT_SECONDS + 10, 3);
@@ -50,10 +51,12 @@ record ReadinessScript(Cluster cluster) implements Downgrade {
   }
 
   private String renderScript() {
-    String tool = "timeout " + TOOL_TIMEOUT_SECONDS + " " + cluster.image().kind().toolPath("kafka-topics");
+    String tool =
+        "timeout " + TOOL_TIMEOUT_SECONDS + " " + cluster.image().kind().toolPath("kafka-topics");
     // Use the inter-broker listener, which every broker has even during a listener change.
     boolean isEncrypted = cluster.listenersFor(Listener.Purpose.BROKERS).get(0).isEncrypted();
-    String client = " --command-config " + MountPaths.configFilePath(ProvisionState.CLIENT_PROPERTIES_KEY);
+    String client =
+        " --command-config " + MountPaths.configFilePath(ProvisionState.CLIENT_PROPERTIES_KEY);
     return new InSyncScript(
             MountPaths.CONFIG, MountPaths.TMP, "/proc/1/stat", tool + (isEncrypted ? client : ""))
         .text();

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.compiler.legacy;
 
-import io.github.kafkak3s.compiler.cluster.Defaults.Level;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.cluster.Defaults.Level;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -52,7 +52,8 @@ public final class ReleasedJars {
    *
    * @param configMaps the text of the bundle's committed ConfigMaps
    */
-  public static Map<BundledProgram, BundledProgram.Jar> findInConfigMaps(Collection<String> configMaps, Level level) {
+  public static Map<BundledProgram, BundledProgram.Jar> findInConfigMaps(
+      Collection<String> configMaps, Level level) {
     Map<BundledProgram, BundledProgram.Jar> jars = new EnumMap<>(BundledProgram.class);
     for (BundledProgram program : BundledProgram.values()) {
       Set<String> digests = RELEASED_JARS.stream()

@@ -76,7 +76,9 @@ public final class AcceptedChanges {
     String after = committed.getOrDefault(AdmissionPolicyRenderer.PODS_ANNOTATION, "");
     List<String> removed = new ArrayList<>(List.of(before.split(" ")));
     removed.removeAll(List.of(after.split(" ")));
-    if (before.isEmpty() || removed.isEmpty() || !readFromAnnotations(live).equals(readFromAnnotations(committed))) {
+    if (before.isEmpty()
+        || removed.isEmpty()
+        || !readFromAnnotations(live).equals(readFromAnnotations(committed))) {
       return Optional.empty();
     }
     return Optional.of(

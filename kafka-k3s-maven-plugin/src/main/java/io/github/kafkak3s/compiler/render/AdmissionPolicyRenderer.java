@@ -2,10 +2,10 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.YamlTrees;
@@ -45,7 +45,8 @@ public final class AdmissionPolicyRenderer {
    * change before anything is deleted. The set is kept small, because Argo CD delays pruning these
    * kinds until all other objects are healthy.
    */
-  static final Set<String> KINDS_PRUNED_LAST = Set.of("PodDisruptionBudget", "Service", "StatefulSet");
+  static final Set<String> KINDS_PRUNED_LAST =
+      Set.of("PodDisruptionBudget", "Service", "StatefulSet");
 
   /**
    * The name of the admission policy variable that lists all breaking changes that had been
@@ -57,7 +58,10 @@ public final class AdmissionPolicyRenderer {
 
   static GenericKubernetesResource renderPolicy(Cluster cluster) {
     return GenericObject.of(
-        API_VERSION, POLICY_KIND, renderMetadata(cluster), GenericObject.parseSpec(renderSpecYaml(cluster)));
+        API_VERSION,
+        POLICY_KIND,
+        renderMetadata(cluster),
+        GenericObject.parseSpec(renderSpecYaml(cluster)));
   }
 
   public static String renderSpecYaml(Cluster cluster) {
@@ -92,7 +96,8 @@ public final class AdmissionPolicyRenderer {
   }
 
   /** Adds the policy's annotations to an already patched object. */
-  static void annotate(Cluster cluster, LegacyOutputHooks compatibility, Map<String, Object> object) {
+  static void annotate(
+      Cluster cluster, LegacyOutputHooks compatibility, Map<String, Object> object) {
     String kind = String.valueOf(object.get("kind"));
     if (CHECKED_KINDS.contains(kind)) {
       List<String> pods = cluster.nodes().stream().map(ClusterNode::podName).toList();
@@ -117,13 +122,15 @@ public final class AdmissionPolicyRenderer {
   static void recordAcceptedChanges(Map<String, Object> policy, String accepted) {
     if (POLICY_KIND.equals(policy.get("kind")) && policy.get("spec") instanceof Map<?, ?> old) {
       Map<String, Object> spec = Annotations.copyOf(old);
-      Object accepting = Json.object("name", ACCEPTED_CHANGES_VARIABLE, "expression", "'" + accepted + "'");
+      Object accepting =
+          Json.object("name", ACCEPTED_CHANGES_VARIABLE, "expression", "'" + accepted + "'");
       spec.computeIfPresent(
           "variables",
           (key, variables) -> ((List<?>) variables)
               .stream()
-                  .map(each ->
-                      ACCEPTED_CHANGES_VARIABLE.equals(YamlTrees.valueAt(each, "name")) ? accepting : each)
+                  .map(each -> ACCEPTED_CHANGES_VARIABLE.equals(YamlTrees.valueAt(each, "name"))
+                      ? accepting
+                      : each)
                   .toList());
       policy.put("spec", spec);
     }
@@ -152,8 +159,8 @@ public final class AdmissionPolicyRenderer {
   /** Returns a regular expression for the PVC names that the StatefulSet controller creates. */
   private static String pvcNamePattern(Cluster cluster) {
     return cluster.pools().stream()
-        .map(pool ->
-            "(%s)-%s".formatted(String.join("|", pool.storage().pvcTemplateNames()), pool.objectName()))
+        .map(pool -> "(%s)-%s"
+            .formatted(String.join("|", pool.storage().pvcTemplateNames()), pool.objectName()))
         .collect(Collectors.joining("|", "^(", ")-[0-9]+$"));
   }
 

@@ -1,15 +1,15 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.github.kafkak3s.compiler.cluster.Backup;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.Storage;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
@@ -57,7 +57,8 @@ final class BackupPod {
     arguments.addAll(List.of(command, MountPaths.CONFIG));
     addReadOnlyVolume(Volumes.configMapVolume("config", settings), MountPaths.CONFIG);
     addReadOnlyVolume(
-        Volumes.configMapVolume("program", JarConfigMapRenderer.configMapName(cluster, BundledProgram.BACKUP)),
+        Volumes.configMapVolume(
+            "program", JarConfigMapRenderer.configMapName(cluster, BundledProgram.BACKUP)),
         MountPaths.PROVISIONER_JAR_DIRECTORY);
     addReadOnlyVolume(Volumes.emptyDirVolume("tools", "128Mi"), TOOLS_PATH);
     // Provide a large temporary directory, because restic stores the repository index and pending
@@ -73,7 +74,8 @@ final class BackupPod {
 
   /** Returns a pod that accesses only the restic repository and mounts no broker volumes. */
   PodSpec buildWithoutBrokerVolumes() {
-    SchedulingRenderer.applyPodFields(PodSpecFields.provisionerSchedulingFields(cluster.spec()), pod);
+    SchedulingRenderer.applyPodFields(
+        PodSpecFields.provisionerSchedulingFields(cluster.spec()), pod);
     return build();
   }
 
@@ -82,7 +84,8 @@ final class BackupPod {
     pool.spec()
         .optionalValue(PoolSpec.RUN_AS_USER)
         .ifPresent(user -> pod.setSecurityContext(PodTemplateRenderer.podSecurityContext(user)));
-    pod.setAdditionalProperty(SchedulingRenderer.TOLERATIONS, SchedulingRenderer.tolerationsOf(pool));
+    pod.setAdditionalProperty(
+        SchedulingRenderer.TOLERATIONS, SchedulingRenderer.tolerationsOf(pool));
     // Pod affinity to the broker also prevents this pod from binding a new volume to a Kubernetes
     // node before the broker is scheduled.
     Map<String, Object> sameNode = Json.object(
@@ -131,7 +134,8 @@ final class BackupPod {
         "LOG_DIR=" + MountPaths.TMP,
         "KAFKA_HEAP_OPTS=-Xms32m -Xmx256m",
         "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-        "CLASSPATH=" + MountPaths.PROVISIONER_JAR_DIRECTORY + "/" + BundledProgram.BACKUP.fileName(),
+        "CLASSPATH=" + MountPaths.PROVISIONER_JAR_DIRECTORY + "/"
+            + BundledProgram.BACKUP.fileName(),
         "RESTIC_CACHE_DIR=" + MountPaths.TMP + "/restic",
         // Limit restic to two threads, because its memory use grows with the number of threads.
         "GOMAXPROCS=2",
@@ -145,8 +149,7 @@ final class BackupPod {
         "envFrom",
         secrets.stream().map(name -> Map.of("secretRef", Map.of("name", name))).toList());
     container.setVolumeMounts(mounts);
-    container.setResources(
-        resources());
+    container.setResources(resources());
     container.setTerminationMessagePolicy("FallbackToLogsOnError");
     return container;
   }

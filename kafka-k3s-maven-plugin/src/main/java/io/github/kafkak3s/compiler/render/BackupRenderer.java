@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.github.kafkak3s.compiler.cluster.Backup;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
 import io.github.kafkak3s.core.yaml.Json;
@@ -62,7 +62,8 @@ record BackupRenderer(Cluster cluster, Backup backup) {
       }
     }
     if (backup.restore().isPresent() && !isClusterStopped()) {
-      String name = addWithHashedName.apply(settings.renderRestoreConfigMap(backup.restore().get()));
+      String name = addWithHashedName.apply(
+          settings.renderRestoreConfigMap(backup.restore().get()));
       var unused = addWithHashedName.apply(renderRestoreJob(name));
     }
   }

@@ -20,7 +20,10 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
     Map<String, String> settings = commonSettings(backup.clusterTag());
     settings.put("firstBroker", cluster.brokers().get(0).podName());
     cluster.brokers().forEach(broker -> settings.put("broker/" + broker.podName(), "true"));
-    if (backup.restore().filter(restore -> restore.restoredNamesByTopic().isEmpty()).isPresent()) {
+    if (backup
+        .restore()
+        .filter(restore -> restore.restoredNamesByTopic().isEmpty())
+        .isPresent()) {
       settings.put("awaitRestore", backup.restoreId().orElseThrow());
     }
     settings.put("keepHours", Long.toString(backup.spec().retention().toHours()));

@@ -23,7 +23,8 @@ final class ConfigMapRenderer {
     }
     if (cluster.security().isPresent()) {
       // Kafka's command-line tools in the pod need client properties to connect over TLS.
-      data.put(ProvisionState.CLIENT_PROPERTIES_KEY, ProvisionState.renderClientProperties(cluster));
+      data.put(
+          ProvisionState.CLIENT_PROPERTIES_KEY, ProvisionState.renderClientProperties(cluster));
     }
     data.put(logging.key(), logging.text());
     data.put(FormatScript.SCRIPT_KEY, FormatScript.renderScript(cluster, pool));

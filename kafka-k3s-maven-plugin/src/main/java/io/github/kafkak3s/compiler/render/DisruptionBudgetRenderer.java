@@ -3,8 +3,8 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
-import io.github.kafkak3s.compiler.cluster.ResolvedDisruptionBudget;
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.ResolvedDisruptionBudget;
 
 /** Renders a PodDisruptionBudget, which limits how many pods a drain may evict at a time. */
 final class DisruptionBudgetRenderer {

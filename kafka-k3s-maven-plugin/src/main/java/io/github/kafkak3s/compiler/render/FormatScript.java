@@ -60,7 +60,8 @@ public final class FormatScript {
       """;
 
   /** The shell expression that reads the node id from the properties file. */
-  private static final String NODE_ID_EXPRESSION = "$(grep '^node.id=' \"$config\" | grep -o '[0-9]*$')";
+  private static final String NODE_ID_EXPRESSION =
+      "$(grep '^node.id=' \"$config\" | grep -o '[0-9]*$')";
 
   /**
    * A grep pattern that matches the config of a Kafka node with a static voter list. Nodes without
@@ -75,8 +76,9 @@ public final class FormatScript {
 
   /** Returns the script for the nodes of a pool. */
   static String renderScript(Cluster cluster, Pool pool) {
-    String template =
-        selectTemplate(cluster, pool).replace("@restarted@", EARLY_EXIT_SECTION).replace("@exec@", "");
+    String template = selectTemplate(cluster, pool)
+        .replace("@restarted@", EARLY_EXIT_SECTION)
+        .replace("@exec@", "");
     return fillPlaceholders(template + COPY_CONFIG_SECTION, cluster, pool);
   }
 
@@ -111,7 +113,8 @@ public final class FormatScript {
 
   public static String selectTemplate(Cluster cluster, Pool pool) {
     if (cluster.detectsBootstrapAutomatically()) {
-      return TEMPLATE.replace("@controller@", runsFormatGuard(cluster, pool) ? CONTROLLER_SECTION : "");
+      return TEMPLATE.replace(
+          "@controller@", runsFormatGuard(cluster, pool) ? CONTROLLER_SECTION : "");
     }
     return POLICY_ONLY_TEMPLATE;
   }

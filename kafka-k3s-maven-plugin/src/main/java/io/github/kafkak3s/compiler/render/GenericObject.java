@@ -40,8 +40,9 @@ public final class GenericObject {
 
   /** Parses a spec from one of the plugin's YAML resources. */
   public static Map<String, Object> parseSpec(String text) {
-    YamlNode spec =
-        YamlReader.readSingleDocument("spec", text, YamlLimits.KAFKA_YAML, new Findings()).orElseThrow();
+    YamlNode spec = YamlReader.readSingleDocument(
+            "spec", text, YamlLimits.KAFKA_YAML, new Findings())
+        .orElseThrow();
     return Annotations.copyOf((Map<?, ?>) YamlTrees.toSortedTree(spec));
   }
 }

@@ -1,9 +1,9 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.Map;
 
@@ -28,7 +28,8 @@ public final class JarConfigMapRenderer {
 
   public static ConfigMap render(Cluster cluster, BundledProgram program) {
     BundledProgram.Jar jar = selectJar(cluster, program);
-    ConfigMap map = ConfigMapRenderer.createConfigMap(cluster, configMapName(cluster, program), Map.of());
+    ConfigMap map =
+        ConfigMapRenderer.createConfigMap(cluster, configMapName(cluster, program), Map.of());
     map.getMetadata().getAnnotations().put(JAR_SHA256_ANNOTATION, jar.sha256());
     map.setBinaryData(Map.of(program.fileName(), jar.base64()));
     return map;

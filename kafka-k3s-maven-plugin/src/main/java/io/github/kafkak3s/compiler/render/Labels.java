@@ -64,7 +64,8 @@ public final class Labels {
     for (Role role : pool.roles()) {
       labels.put(roleLabelKey(role), YES);
     }
-    return withUserEntries(labels, Located.withoutLocations(pool.spec().value(PoolSpec.POD_LABELS)));
+    return withUserEntries(
+        labels, Located.withoutLocations(pool.spec().value(PoolSpec.POD_LABELS)));
   }
 
   /**
@@ -96,7 +97,8 @@ public final class Labels {
    * empty.
    */
   public static Map<String, String> kafkaNodeMatchLabels(Cluster cluster, Optional<Role> role) {
-    return matchLabelsWith(cluster, role.isPresent() ? roleLabelKey(role.get()) : KAFKA_NODE_LABEL, YES);
+    return matchLabelsWith(
+        cluster, role.isPresent() ? roleLabelKey(role.get()) : KAFKA_NODE_LABEL, YES);
   }
 
   static LabelSelector toLabelSelector(Map<String, String> labels) {

@@ -100,7 +100,8 @@ final class PatchApplier {
 
   private static String targetWithSwappedKind(ObjectPatch patch) {
     return formatTarget(
-        ProvisionerPatchTranslator.swapJobAndDeploymentKind(patch.kind(), patch.name()), patch.name());
+        ProvisionerPatchTranslator.swapJobAndDeploymentKind(patch.kind(), patch.name()),
+        patch.name());
   }
 
   /**
@@ -112,7 +113,8 @@ final class PatchApplier {
       Map<String, Object> object, ObjectPatch patch, boolean isDeployment) {
     Map<String, Object> patched = object;
     for (PatchOperation operation : patch.operations()) {
-      List<PatchOperation> translated = ProvisionerPatchTranslator.translateOperation(operation, isDeployment);
+      List<PatchOperation> translated =
+          ProvisionerPatchTranslator.translateOperation(operation, isDeployment);
       Findings failures = new Findings();
       if (!translated.isEmpty()) {
         patched = applyOperations(patched, patch, translated, failures);
@@ -179,7 +181,8 @@ final class PatchApplier {
    * numbers.
    */
   private static YamlNode toYamlNode(Map<String, Object> tree) {
-    return YamlReader.readSingleDocument("", JsonWriter.write(tree), YamlLimits.MANIFESTS, new Findings())
+    return YamlReader.readSingleDocument(
+            "", JsonWriter.write(tree), YamlLimits.MANIFESTS, new Findings())
         .orElseThrow();
   }
 

@@ -35,7 +35,8 @@ public final class PodTemplateRenderer {
         .ifPresent(text -> annotations.put(RESTART_ANNOTATION, text));
     Optional<Integer> jmxPort = cluster.metrics().flatMap(Metrics::jmxPort);
     if (jmxPort.isPresent()) {
-      annotations.putAll(Annotations.prometheusScrapeAnnotations(cluster.metrics().get(), jmxPort.get()));
+      annotations.putAll(
+          Annotations.prometheusScrapeAnnotations(cluster.metrics().get(), jmxPort.get()));
     }
     Labels.withUserEntries(
         annotations, Located.withoutLocations(pool.spec().value(PoolSpec.POD_ANNOTATIONS)));
@@ -90,10 +91,12 @@ public final class PodTemplateRenderer {
     pool.spec()
         .optionalValue(PoolSpec.RUN_AS_USER)
         .ifPresent(user -> spec.setSecurityContext(podSecurityContext(user)));
-    spec.setTerminationGracePeriodSeconds((long) pool.spec().value(PoolSpec.TERMINATION_GRACE_PERIOD));
+    spec.setTerminationGracePeriodSeconds(
+        (long) pool.spec().value(PoolSpec.TERMINATION_GRACE_PERIOD));
     spec.setAffinity(SchedulingRenderer.renderAffinity(cluster, pool));
     SchedulingRenderer.applyPodFields(pool.spec().podFields(), spec);
-    spec.setAdditionalProperty(SchedulingRenderer.TOLERATIONS, SchedulingRenderer.tolerationsOf(pool));
+    spec.setAdditionalProperty(
+        SchedulingRenderer.TOLERATIONS, SchedulingRenderer.tolerationsOf(pool));
     spec.setInitContainers(List.of(Containers.renderFormatContainer(cluster, pool)));
     spec.setContainers(List.of(Containers.renderKafkaContainer(cluster, pool)));
     spec.setVolumes(Volumes.kafkaPodVolumes(cluster, pool));

@@ -11,8 +11,8 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
-import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -75,7 +75,8 @@ public final class ProvisionRenderer {
     Map<String, String> data = new LinkedHashMap<>();
     data.put(ProvisionState.STATE_KEY, text);
     if (part == 0) {
-      data.put(ProvisionState.CLIENT_PROPERTIES_KEY, ProvisionState.renderClientProperties(cluster));
+      data.put(
+          ProvisionState.CLIENT_PROPERTIES_KEY, ProvisionState.renderClientProperties(cluster));
     }
     return ConfigMapRenderer.createConfigMap(cluster, stateConfigMapName(cluster, part), data);
   }
@@ -128,11 +129,13 @@ public final class ProvisionRenderer {
   private static Container renderMoverContainer(Cluster cluster) {
     Container mover = renderContainer(cluster, MountPaths.CONFIG);
     mover.setName(MOVER_CONTAINER_NAME);
-    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", RUN_THEN_IDLE, MOVER_CONTAINER_NAME));
+    List<String> command =
+        new ArrayList<>(List.of("/bin/sh", "-c", RUN_THEN_IDLE, MOVER_CONTAINER_NAME));
     command.addAll(buildCommand(cluster, "--move"));
     mover.setCommand(command);
     // The mover container does not manage users, so it gets no passwords.
-    mover.setArgs(List.of(MountPaths.CONFIG, MountPaths.configFilePath(ProvisionState.CLIENT_PROPERTIES_KEY)));
+    mover.setArgs(List.of(
+        MountPaths.CONFIG, MountPaths.configFilePath(ProvisionState.CLIENT_PROPERTIES_KEY)));
     mover.getVolumeMounts().removeIf(mount -> mount.getMountPath().equals(MountPaths.PASSWORDS));
     mover.setResources(containerResources(cluster));
     return mover;
@@ -153,7 +156,8 @@ public final class ProvisionRenderer {
         "LOG_DIR=" + MountPaths.TMP,
         "KAFKA_HEAP_OPTS=-Xmx64m",
         "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-        "CLASSPATH=" + MountPaths.PROVISIONER_JAR_DIRECTORY + "/" + BundledProgram.PROVISION.fileName(),
+        "CLASSPATH=" + MountPaths.PROVISIONER_JAR_DIRECTORY + "/"
+            + BundledProgram.PROVISION.fileName(),
         cluster.image().kind().toolPath("kafka-run-class"),
         MAIN_CLASS));
     command.addAll(List.of(options));
@@ -163,7 +167,8 @@ public final class ProvisionRenderer {
   /** Returns the provisioner's pod spec, without containers. */
   public static PodSpec renderPodSpec(Cluster cluster, List<String> states, String program) {
     PodSpec spec = PodTemplateRenderer.createRestrictedPodSpec(cluster);
-    SchedulingRenderer.applyPodFields(PodSpecFields.provisionerSchedulingFields(cluster.spec()), spec);
+    SchedulingRenderer.applyPodFields(
+        PodSpecFields.provisionerSchedulingFields(cluster.spec()), spec);
     spec.setVolumes(Volumes.provisionerVolumes(cluster, states, program));
     return spec;
   }

@@ -15,7 +15,8 @@ final class ProvisionerPatchTranslator {
   private static final Set<String> KINDS = Set.of("Job", "Deployment");
   private static final String POD_TEMPLATE_POINTER = "/spec/template/";
   private static final String CONTAINER_POINTER = POD_TEMPLATE_POINTER + "spec/containers/0";
-  private static final String INIT_CONTAINER_POINTER = POD_TEMPLATE_POINTER + "spec/initContainers/0";
+  private static final String INIT_CONTAINER_POINTER =
+      POD_TEMPLATE_POINTER + "spec/initContainers/0";
 
   /**
    * The JSON pointer of the pod's restart policy. A patch can change the policy in a Job, but not

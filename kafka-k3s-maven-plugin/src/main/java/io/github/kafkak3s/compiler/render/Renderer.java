@@ -2,12 +2,12 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.github.kafkak3s.compiler.cluster.ResolvedDisruptionBudget;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.cluster.ResolvedDisruptionBudget;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
@@ -54,7 +54,10 @@ public final class Renderer {
 
   /** Returns a cluster's objects, adjusted for a bundle with older defaults. */
   public static List<RenderedObject> render(
-      Cluster cluster, List<ObjectPatch> patches, LegacyOutputHooks compatibility, Findings findings) {
+      Cluster cluster,
+      List<ObjectPatch> patches,
+      LegacyOutputHooks compatibility,
+      Findings findings) {
     Renderer renderer = new Renderer(
         cluster,
         new PatchApplier(patches, compatibility.appendsPatchedVariables(), findings),
@@ -129,7 +132,8 @@ public final class Renderer {
     addObject(CertificateRenderer.renderNodeCertificate(cluster, security));
     if (cluster.hasExporter()
         && cluster.mostSecureListener(Listener.Purpose.CLIENTS).requiresCertificate()) {
-      addObject(CertificateRenderer.renderUserCertificate(cluster, security, Metrics.EXPORTER_USER));
+      addObject(
+          CertificateRenderer.renderUserCertificate(cluster, security, Metrics.EXPORTER_USER));
     }
   }
 
@@ -158,7 +162,8 @@ public final class Renderer {
         new LinkedHashMap<>(patches.applyTo(toAdjustedTree(object, Optional.empty())));
     Map<String, Object> metadata = Annotations.copyOf((Map<?, ?>) tree.get("metadata"));
     String name = (String) metadata.get("name");
-    String hash = new Checksum().add(YamlWriter.write(CanonicalOrder.sortKeys(tree))).toHexAndReset();
+    String hash =
+        new Checksum().add(YamlWriter.write(CanonicalOrder.sortKeys(tree))).toHexAndReset();
     String named = name + "-" + hash.substring(0, HASH_LENGTH);
     metadata.put("name", named);
     tree.put("metadata", metadata);
@@ -172,7 +177,8 @@ public final class Renderer {
         toAdjustedTree(ConfigMapRenderer.render(cluster, pool), Optional.of(pool));
     Map<String, Object> patched = patches.applyTo(map);
     addPatchedTree(pool.objectName(), patched);
-    return ConfigChecksum.compute(cluster, pool, map, patched, compatibility.includesFormatScriptInChecksum());
+    return ConfigChecksum.compute(
+        cluster, pool, map, patched, compatibility.includesFormatScriptInChecksum());
   }
 
   /** Adds an object to the bundle, in a file that is named after the object. */

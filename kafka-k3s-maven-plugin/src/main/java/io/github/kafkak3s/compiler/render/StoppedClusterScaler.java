@@ -23,7 +23,8 @@ final class StoppedClusterScaler {
     Map<String, Object> spec = Annotations.copyOf(old);
     if (SCALABLE_KINDS.contains(object.get("kind"))) {
       Object replicas = spec.getOrDefault(REPLICAS, 1);
-      Annotations.addIfAbsent(object, Workload.STOPPED_REPLICAS_ANNOTATION, String.valueOf(replicas));
+      Annotations.addIfAbsent(
+          object, Workload.STOPPED_REPLICAS_ANNOTATION, String.valueOf(replicas));
       spec.put(REPLICAS, 0);
     } else if ("PrometheusRule".equals(object.get("kind"))) {
       // Remove the alerts, which would fire for as long as the cluster is stopped.

@@ -10,12 +10,12 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeResourceRequirements;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Exposure;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.Storage;
@@ -74,7 +74,9 @@ public final class Volumes {
     }
     List<Object> sources = List.of(
         Map.of("configMap", Map.of("name", pool.configMapName())),
-        Map.of("configMap", Map.of("name", JarConfigMapRenderer.configMapName(cluster, BundledProgram.NODE))));
+        Map.of(
+            "configMap",
+            Map.of("name", JarConfigMapRenderer.configMapName(cluster, BundledProgram.NODE))));
     return createVolume(CONFIG, "projected", Map.of("sources", sources));
   }
 
@@ -170,7 +172,8 @@ public final class Volumes {
     for (String key : isKnown ? List.of("ca.crt", "tls.crt", "tls.key") : List.of("ca.crt")) {
       items.add(Map.of("key", key, "path", key));
     }
-    String secret = isKnown ? User.secretName(cluster.name(), Metrics.EXPORTER_USER) : security.secretName();
+    String secret =
+        isKnown ? User.secretName(cluster.name(), Metrics.EXPORTER_USER) : security.secretName();
     return List.of(createVolume(TLS, "secret", Map.of("secretName", secret, "items", items)));
   }
 

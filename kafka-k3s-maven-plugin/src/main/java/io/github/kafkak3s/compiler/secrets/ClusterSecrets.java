@@ -7,8 +7,8 @@ import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.core.certificates.CertificateAuthority;
-import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.certificates.Passwords;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.kafka.ClientOptions;
 import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
 import java.security.GeneralSecurityException;
@@ -86,7 +86,8 @@ final class ClusterSecrets {
   }
 
   String generateCaManifest(CertificateAuthority authority) throws GeneralSecurityException {
-    return renderSecret(caSecretName(), TLS_SECRET_TYPE, certificateAndKeyEntries(authority.identity()));
+    return renderSecret(
+        caSecretName(), TLS_SECRET_TYPE, certificateAndKeyEntries(authority.identity()));
   }
 
   /**
@@ -241,7 +242,8 @@ final class ClusterSecrets {
    * Adds the client files for OAuth authentication to a user's Secret, if a client listener accepts
    * tokens.
    */
-  private void addOAuthClientFiles(String user, Map<String, String> client, Map<String, String> data) {
+  private void addOAuthClientFiles(
+      String user, Map<String, String> client, Map<String, String> data) {
     cluster.listenersFor(Listener.Purpose.CLIENTS).stream()
         .filter(security::acceptsTokens)
         .findFirst()
@@ -253,7 +255,8 @@ final class ClusterSecrets {
         });
   }
 
-  private String generateNodeSecret(CertificateAuthority authority) throws GeneralSecurityException {
+  private String generateNodeSecret(CertificateAuthority authority)
+      throws GeneralSecurityException {
     TlsIdentity identity = authority.issue(
         toX500Subject(cluster.name()), cluster.hostNames(), cluster.certificateIpAddresses());
     Map<String, String> data = certificateAndKeyEntries(identity);
@@ -269,11 +272,16 @@ final class ClusterSecrets {
     data.putAll(login);
     client.put("security.protocol", "SASL_SSL");
     client.put("sasl.mechanism", "SCRAM-SHA-512");
-    client.put("sasl.jaas.config", ParsedJaasConfig.LoginModuleEntry.forMechanism("SCRAM-SHA-512", login).toPropertyValue());
+    client.put(
+        "sasl.jaas.config",
+        ParsedJaasConfig.LoginModuleEntry.forMechanism("SCRAM-SHA-512", login).toPropertyValue());
   }
 
   private static void addClientCertificate(
-      String user, CertificateAuthority authority, Map<String, String> data, Map<String, String> client)
+      String user,
+      CertificateAuthority authority,
+      Map<String, String> data,
+      Map<String, String> client)
       throws GeneralSecurityException {
     TlsIdentity identity = authority.issue(toX500Subject(user), List.of(), List.of());
     data.putAll(certificateAndKeyEntries(identity));
@@ -293,6 +301,7 @@ final class ClusterSecrets {
   }
 
   private String renderSecret(String name, String type, Map<String, String> data) {
-    return SecretManifest.render(cluster.namespace(), name, cluster.name(), Optional.of(type), data);
+    return SecretManifest.render(
+        cluster.namespace(), name, cluster.name(), Optional.of(type), data);
   }
 }

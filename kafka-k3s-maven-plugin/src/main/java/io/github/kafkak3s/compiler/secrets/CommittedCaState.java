@@ -84,7 +84,8 @@ public record CommittedCaState(Path file, boolean hasExistingSecrets, boolean is
    * @return whether the file was written
    * @throws GeneralSecurityException if the file holds a different CA
    */
-  boolean verifyOrWriteCertificate(X509Certificate certificate) throws IOException, GeneralSecurityException {
+  boolean verifyOrWriteCertificate(X509Certificate certificate)
+      throws IOException, GeneralSecurityException {
     if (!Files.exists(file)) {
       write(certificate);
       return true;

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.compiler.secrets;
 
-import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.certificates.PrivateDirectory;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,8 +26,9 @@ record IssuerCaFile(PrivateDirectory directory) {
     // Re-encode the certificates to drop any other content of the file, such as a private key.
     Optional<String> pem = normalizePem(Files.readString(file, StandardCharsets.ISO_8859_1));
     if (pem.isEmpty()) {
-      throw new IOException(ClusterSecrets.CA_CERTIFICATE_ENTRY + " does not contain PEM certificates. Delete it, and"
-          + " fetch it again when cert-manager has issued the broker certificate");
+      throw new IOException(
+          ClusterSecrets.CA_CERTIFICATE_ENTRY + " does not contain PEM certificates. Delete it, and"
+              + " fetch it again when cert-manager has issued the broker certificate");
     }
     return pem;
   }
@@ -38,8 +39,8 @@ record IssuerCaFile(PrivateDirectory directory) {
    * next CA.
    */
   void importFromBrokerSecret(String secret) throws IOException {
-    Optional<String> fetched =
-        SecretManifest.readValue(secret, ClusterSecrets.CA_CERTIFICATE_ENTRY).flatMap(IssuerCaFile::normalizePem);
+    Optional<String> fetched = SecretManifest.readValue(secret, ClusterSecrets.CA_CERTIFICATE_ENTRY)
+        .flatMap(IssuerCaFile::normalizePem);
     if (fetched.isPresent() && !readPem().orElse("").contains(fetched.get())) {
       directory.replace(ClusterSecrets.CA_CERTIFICATE_ENTRY, fetched.get());
     }

@@ -41,7 +41,8 @@ public record PortForwardClientConfig(ClientOptions client, Map<String, String> 
    * @param servers the local address of each broker
    */
   public static PortForwardClientConfig of(
-      Cluster cluster, Optional<String> user, String servers, SecretReader secrets) throws IOException {
+      Cluster cluster, Optional<String> user, String servers, SecretReader secrets)
+      throws IOException {
     Map<String, String> client = new LinkedHashMap<>(Map.of("bootstrap.servers", servers));
     Map<String, String> tls = new TreeMap<>();
     Listener listener = clientListenerOf(cluster);
@@ -94,9 +95,10 @@ public record PortForwardClientConfig(ClientOptions client, Map<String, String> 
       Optional<String> own = SecretManifest.readValue(secret, ClusterSecrets.CA_CERTIFICATE_ENTRY);
       String authority = own.isPresent()
           ? own.get()
-          : SecretManifest.readValue(secrets.read(security.secretName()), ClusterSecrets.CA_CERTIFICATE_ENTRY)
-              .orElseThrow(() -> new IOException(
-                  "the Secret " + security.secretName() + " has no " + ClusterSecrets.CA_CERTIFICATE_ENTRY));
+          : SecretManifest.readValue(
+                  secrets.read(security.secretName()), ClusterSecrets.CA_CERTIFICATE_ENTRY)
+              .orElseThrow(() -> new IOException("the Secret " + security.secretName() + " has no "
+                  + ClusterSecrets.CA_CERTIFICATE_ENTRY));
       tls.remove("ssl.truststore.location");
       tls.put("ssl.truststore.type", "PEM");
       tls.put("ssl.truststore.certificates", authority);

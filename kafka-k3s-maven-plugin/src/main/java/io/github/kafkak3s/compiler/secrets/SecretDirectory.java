@@ -2,8 +2,8 @@ package io.github.kafkak3s.compiler.secrets;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.core.certificates.CertificateAuthority;
-import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.certificates.PrivateDirectory;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,8 @@ public final class SecretDirectory {
    * @param createdCaSecret the name of the CA Secret, if it was created
    * @param wroteCaCertificate whether the public CA certificate was written and should be committed
    * @param secretsWithOtherCa existing Secrets that trust a different CA
-   * @param passwordMismatches existing Secrets whose client files do not match their {@code password} key
+   * @param passwordMismatches existing Secrets whose client files do not match their
+   *     {@code password} key
    * @param lacksCa whether the client Secrets have no CA certificate, because the CA of the
    *     cert-manager issuer has not been fetched
    */
@@ -75,7 +76,9 @@ public final class SecretDirectory {
    * generated.
    */
   public boolean mustFetchExistingSecrets() {
-    return committed.hasExistingSecrets() && isEmpty() && !Files.exists(path.resolve(FETCHED_SECRETS_FILE));
+    return committed.hasExistingSecrets()
+        && isEmpty()
+        && !Files.exists(path.resolve(FETCHED_SECRETS_FILE));
   }
 
   /** Returns the other namespaces that get a copy of a user's Secret. */
@@ -104,7 +107,8 @@ public final class SecretDirectory {
    * @param quotedPath the directory path, quoted for a shell
    */
   public String fetchCaCommand(String quotedPath) {
-    return secrets.fetchCaCommand() + " > " + quotedPath + "/" + ClusterSecrets.CA_CERTIFICATE_ENTRY;
+    return secrets.fetchCaCommand() + " > " + quotedPath + "/"
+        + ClusterSecrets.CA_CERTIFICATE_ENTRY;
   }
 
   /**
@@ -144,8 +148,8 @@ public final class SecretDirectory {
       String name = secrets.caSecretName();
       if (hasCompleteSecret(name)) {
         authority = missing.isEmpty() ? tryReadCa(name) : Optional.of(readCa(name));
-        isCommittable =
-            authority.isPresent() && committed.verifyOrWriteCertificate(authority.get().certificate());
+        isCommittable = authority.isPresent()
+            && committed.verifyOrWriteCertificate(authority.get().certificate());
       } else if (!missing.isEmpty()) {
         // Brokers and clients must trust the same CA, so a missing CA is never regenerated.
         if (!kept.isEmpty()) {
@@ -235,7 +239,8 @@ public final class SecretDirectory {
       names.add(0, secrets.caSecretName());
       requireMatchingCa(found.getOrDefault(secrets.caSecretName(), ""));
     } else {
-      new IssuerCaFile(directory).importFromBrokerSecret(found.getOrDefault(secrets.nodeSecretName(), ""));
+      new IssuerCaFile(directory)
+          .importFromBrokerSecret(found.getOrDefault(secrets.nodeSecretName(), ""));
     }
     for (String name : names) {
       if (found.containsKey(name) && !Files.exists(secretFileOf(name))) {
@@ -247,7 +252,8 @@ public final class SecretDirectory {
 
   private void requireMatchingCa(String fetched) throws IOException, GeneralSecurityException {
     String name = secrets.caSecretName();
-    Optional<String> certificate = SecretManifest.readValue(fetched, ClusterSecrets.CERTIFICATE_ENTRY);
+    Optional<String> certificate =
+        SecretManifest.readValue(fetched, ClusterSecrets.CERTIFICATE_ENTRY);
     if (certificate.isPresent()
         && hasCompleteSecret(name)
         && !certificate.equals(
@@ -339,12 +345,13 @@ public final class SecretDirectory {
   }
 
   /** Returns the Secrets that do not trust the cluster's CA. */
-  private List<String> findSecretsWithOtherCa(List<String> names, Optional<CertificateAuthority> authority)
-      throws IOException {
+  private List<String> findSecretsWithOtherCa(
+      List<String> names, Optional<CertificateAuthority> authority) throws IOException {
     List<String> untrusted = new ArrayList<>();
     for (String name : authority.isEmpty() ? List.<String>of() : names) {
       // Skip encrypted Secrets, whose CA is unreadable.
-      Optional<String> trusted = SecretManifest.readValue(readSecretFile(name), ClusterSecrets.CA_CERTIFICATE_ENTRY)
+      Optional<String> trusted = SecretManifest.readValue(
+              readSecretFile(name), ClusterSecrets.CA_CERTIFICATE_ENTRY)
           .filter(text -> text.contains("BEGIN CERTIFICATE"));
       try {
         if (trusted.isPresent()

@@ -33,7 +33,12 @@ final class SecretManifest {
       Optional<String> type,
       Map<String, String> data) {
     Map<String, Object> metadata = Json.object(
-        "name", name, "namespace", namespace, "labels", Map.of(KafkaCluster.CLUSTER_NAME_LABEL, cluster));
+        "name",
+        name,
+        "namespace",
+        namespace,
+        "labels",
+        Map.of(KafkaCluster.CLUSTER_NAME_LABEL, cluster));
     Map<String, Object> secret = new LinkedHashMap<>(
         Json.object("apiVersion", "v1", "kind", "Secret", "metadata", metadata));
     type.ifPresent(each -> secret.put("type", each));

@@ -41,8 +41,8 @@ public final class BackupSpec extends SpecSection<BackupSpec> {
       "How long backups are kept, counted back from the newest backup.");
   public static final Field<BackupSpec, List<Located<String>>> EXCLUDE = SECTION_TYPE.optional(
       "exclude",
-      ValueTypes.listOf(
-          ValueTypes.text("a topic name, or a prefix that ends with *", "[a-zA-Z0-9._-]{1,249}\\*?")),
+      ValueTypes.listOf(ValueTypes.text(
+          "a topic name, or a prefix that ends with *", "[a-zA-Z0-9._-]{1,249}\\*?")),
       List.of(),
       "none",
       "Topics that are not backed up. Topics with tiered storage must be listed here.");
@@ -89,23 +89,26 @@ public final class BackupSpec extends SpecSection<BackupSpec> {
   /** The {@code backup.resources} section, as in Kubernetes. */
   public static final class Resources extends SpecSection<Resources> {
     private static final ValueType<Map<String, Located<Quantity>>> QUANTITY_MAP_TYPE =
-        ValueTypes.mapOf(ValueTypes.oneOf("cpu", "memory", "ephemeral-storage"), FieldTypes.QUANTITY);
+        ValueTypes.mapOf(
+            ValueTypes.oneOf("cpu", "memory", "ephemeral-storage"), FieldTypes.QUANTITY);
 
     private static final SectionType<Resources> SECTION_TYPE =
         new SectionType<>("CPU and memory of the backup pods", Resources::new);
 
-    public static final Field<Resources, Map<String, Located<Quantity>>> REQUESTS = SECTION_TYPE.optional(
-        "requests",
-        QUANTITY_MAP_TYPE,
-        Map.of(),
-        "cpu 100m; memory 256Mi",
-        "The resource requests of the backup pods. Omitted resources keep their defaults.");
-    public static final Field<Resources, Map<String, Located<Quantity>>> LIMITS = SECTION_TYPE.optional(
-        "limits",
-        QUANTITY_MAP_TYPE,
-        Map.of(),
-        "memory 1Gi, and cpu 1 if a pool has a CPU limit",
-        "The resource limits of the backup pods. Omitted resources keep their defaults.");
+    public static final Field<Resources, Map<String, Located<Quantity>>> REQUESTS =
+        SECTION_TYPE.optional(
+            "requests",
+            QUANTITY_MAP_TYPE,
+            Map.of(),
+            "cpu 100m; memory 256Mi",
+            "The resource requests of the backup pods. Omitted resources keep their defaults.");
+    public static final Field<Resources, Map<String, Located<Quantity>>> LIMITS =
+        SECTION_TYPE.optional(
+            "limits",
+            QUANTITY_MAP_TYPE,
+            Map.of(),
+            "memory 1Gi, and cpu 1 if a pool has a CPU limit",
+            "The resource limits of the backup pods. Omitted resources keep their defaults.");
 
     private Resources(ParsedEntries values) {
       super(values);

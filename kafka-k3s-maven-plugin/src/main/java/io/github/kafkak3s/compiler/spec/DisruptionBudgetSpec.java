@@ -42,7 +42,8 @@ public record DisruptionBudgetSpec(Kind kind, OptionalInt number) {
         return Optional.of(new DisruptionBudgetSpec(Kind.NONE, OptionalInt.empty()));
       }
       if (scalar.isPlain() && text.matches("[1-9][0-9]{0,3}")) {
-        return Optional.of(new DisruptionBudgetSpec(Kind.NUMBER, OptionalInt.of(Integer.parseInt(text))));
+        return Optional.of(
+            new DisruptionBudgetSpec(Kind.NUMBER, OptionalInt.of(Integer.parseInt(text))));
       }
       return ValueTypes.reportInvalid(
           scalar,

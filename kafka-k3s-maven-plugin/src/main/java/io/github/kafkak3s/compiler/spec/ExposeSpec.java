@@ -7,7 +7,8 @@ import java.util.Map;
  * The {@code expose} section of a listener, which configures access for clients outside Kubernetes.
  */
 public final class ExposeSpec extends SpecSection<ExposeSpec> {
-  static final SectionType<ExposeSpec> SECTION_TYPE = new SectionType<>("external access", ExposeSpec::new);
+  static final SectionType<ExposeSpec> SECTION_TYPE =
+      new SectionType<>("external access", ExposeSpec::new);
 
   public static final Field<ExposeSpec, Type> TYPE = SECTION_TYPE.required(
       "type",

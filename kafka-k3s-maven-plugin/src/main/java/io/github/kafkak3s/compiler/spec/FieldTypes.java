@@ -47,7 +47,8 @@ final class FieldTypes {
   static final ValueType<String> HOST = ValueTypes.name(
       "a host",
       "a DNS name or an IPv4 address",
-      "(?![0-9.]+$)" + DNS_SUBDOMAIN_REGEX + "|(?:(?:25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])(?:\\.(?!$)|$)){4}",
+      "(?![0-9.]+$)" + DNS_SUBDOMAIN_REGEX
+          + "|(?:(?:25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])(?:\\.(?!$)|$)){4}",
       253);
 
   /** The key of a label or annotation. */
@@ -71,7 +72,8 @@ final class FieldTypes {
       "[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)*",
       63);
 
-  static final ValueType<Map<String, Located<String>>> LABELS = ValueTypes.mapOf(LABEL_KEY, LABEL_VALUE);
+  static final ValueType<Map<String, Located<String>>> LABELS =
+      ValueTypes.mapOf(LABEL_KEY, LABEL_VALUE);
 
   static final ValueType<Map<String, Located<String>>> ANNOTATIONS =
       ValueTypes.mapOf(LABEL_KEY, ValueTypes.text());

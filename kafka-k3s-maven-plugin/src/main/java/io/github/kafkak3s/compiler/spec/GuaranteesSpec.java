@@ -38,7 +38,8 @@ public final class GuaranteesSpec extends SpecSection<GuaranteesSpec> {
 
   /** The number of simultaneous failures to tolerate. */
   public static final class ToleratedFailures extends SpecSection<ToleratedFailures> {
-    static final SectionType<ToleratedFailures> SECTION_TYPE = new SectionType<>("failure counts", ToleratedFailures::new);
+    static final SectionType<ToleratedFailures> SECTION_TYPE =
+        new SectionType<>("failure counts", ToleratedFailures::new);
 
     public static final Field<ToleratedFailures, Integer> NODES = SECTION_TYPE.optional(
         "nodeFailures",

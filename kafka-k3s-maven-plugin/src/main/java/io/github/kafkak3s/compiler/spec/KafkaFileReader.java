@@ -53,7 +53,9 @@ public final class KafkaFileReader {
     }
 
     private static final Field<Document, Metadata> METADATA = SECTION_TYPE.required(
-        "metadata", Metadata.SECTION_TYPE, "The cluster's name, namespace, labels and annotations.");
+        "metadata",
+        Metadata.SECTION_TYPE,
+        "The cluster's name, namespace, labels and annotations.");
     private static final Field<Document, KafkaSpec> SPEC =
         SECTION_TYPE.required("spec", KafkaSpec.SECTION_TYPE, "The Kafka cluster's configuration.");
 
@@ -118,10 +120,12 @@ public final class KafkaFileReader {
   }
 
   /** Reports an error and returns true if any document in kafka.yaml is a Kubernetes manifest. */
-  private static boolean reportIfKubernetesManifest(String file, List<YamlNode> documents, Findings findings) {
+  private static boolean reportIfKubernetesManifest(
+      String file, List<YamlNode> documents, Findings findings) {
     for (YamlNode document : documents) {
       String version = document.textAt("apiVersion");
-      if (version.isEmpty() || NearestName.findAmong(version, List.of(API_VERSION)).isPresent()) {
+      if (version.isEmpty()
+          || NearestName.findAmong(version, List.of(API_VERSION)).isPresent()) {
         continue;
       }
       boolean isFirst = document == documents.get(0);

@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /** The {@code spec} section of kafka.yaml. */
 public final class KafkaSpec extends SpecSection<KafkaSpec> {
-  static final SectionType<KafkaSpec> SECTION_TYPE = new SectionType<>("the cluster", KafkaSpec::new);
+  static final SectionType<KafkaSpec> SECTION_TYPE =
+      new SectionType<>("the cluster", KafkaSpec::new);
 
   public static final Field<KafkaSpec, String> VERSION = SECTION_TYPE.required(
       "version",
@@ -62,8 +63,8 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "Kafka config properties for all brokers and controllers, validated against the Kafka"
           + " version. Replication defaults are derived from the broker count, and the default"
           + " retention size from the volume size.");
-  public static final Field<KafkaSpec, LoggingSpec> LOGGING =
-      SECTION_TYPE.optional("logging", LoggingSpec.SECTION_TYPE, "INFO", "Log levels and log format.");
+  public static final Field<KafkaSpec, LoggingSpec> LOGGING = SECTION_TYPE.optional(
+      "logging", LoggingSpec.SECTION_TYPE, "INFO", "Log levels and log format.");
   public static final Field<KafkaSpec, String> RESTART = SECTION_TYPE.optional(
       "restart",
       ValueTypes.text(),
@@ -77,11 +78,12 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "false",
       "Set to `true` to scale all pods to zero, for example overnight. PVCs and volumes are"
           + " kept. Remove it to start the cluster again.");
-  public static final Field<KafkaSpec, Map<String, Located<PoolSpec>>> NODE_POOLS = SECTION_TYPE.required(
-      "nodePools",
-      ValueTypes.mapOf(FieldTypes.DNS_LABEL, PoolSpec.SECTION_TYPE),
-      "Groups of brokers and controllers, by name. Each pool becomes a StatefulSet named"
-          + " `<cluster>-<pool>`, or `<cluster>` if the pool has the cluster's name.");
+  public static final Field<KafkaSpec, Map<String, Located<PoolSpec>>> NODE_POOLS =
+      SECTION_TYPE.required(
+          "nodePools",
+          ValueTypes.mapOf(FieldTypes.DNS_LABEL, PoolSpec.SECTION_TYPE),
+          "Groups of brokers and controllers, by name. Each pool becomes a StatefulSet named"
+              + " `<cluster>-<pool>`, or `<cluster>` if the pool has the cluster's name.");
   public static final Field<KafkaSpec, List<Located<String>>> DRAIN = SECTION_TYPE.optional(
       "drain",
       ValueTypes.listOf(FieldTypes.DNS_LABEL),
@@ -126,20 +128,22 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "The OpenID Connect provider for token authentication. With `authentication: oauth`,"
           + " clients must use tokens; with `scram-sha-512`, they can use tokens or passwords."
           + " Brokers do not start while the provider is unreachable.");
-  public static final Field<KafkaSpec, Map<String, Located<TopicSpec>>> TOPICS = SECTION_TYPE.optional(
-      "topics",
-      ValueTypes.lazy(() -> ValueTypes.mapOf(TopicSpec.NAME, TopicSpec.SECTION_TYPE)),
-      Map.of(),
-      "none",
-      "The topics to create and update in the running cluster, by name. Undeclared topics"
-          + " are left unchanged.");
-  public static final Field<KafkaSpec, Map<String, Located<UserSpec>>> USERS = SECTION_TYPE.optional(
-      "users",
-      ValueTypes.lazy(() -> ValueTypes.mapOf(UserSpec.NAME, UserSpec.SECTION_TYPE)),
-      Map.of(),
-      "none",
-      "The users to create and update in the running cluster, with their ACLs and quotas,"
-          + " by name.");
+  public static final Field<KafkaSpec, Map<String, Located<TopicSpec>>> TOPICS =
+      SECTION_TYPE.optional(
+          "topics",
+          ValueTypes.lazy(() -> ValueTypes.mapOf(TopicSpec.NAME, TopicSpec.SECTION_TYPE)),
+          Map.of(),
+          "none",
+          "The topics to create and update in the running cluster, by name. Undeclared topics"
+              + " are left unchanged.");
+  public static final Field<KafkaSpec, Map<String, Located<UserSpec>>> USERS =
+      SECTION_TYPE.optional(
+          "users",
+          ValueTypes.lazy(() -> ValueTypes.mapOf(UserSpec.NAME, UserSpec.SECTION_TYPE)),
+          Map.of(),
+          "none",
+          "The users to create and update in the running cluster, with their ACLs and quotas,"
+              + " by name.");
   public static final Field<KafkaSpec, BackupSpec> BACKUP = SECTION_TYPE.optional(
       "backup",
       ValueTypes.lazy(() -> BackupSpec.SECTION_TYPE),
@@ -208,13 +212,14 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "none",
       "JSON patches for generated objects. Use them for settings that have no field in"
           + " kafka.yaml.");
-  public static final Field<KafkaSpec, List<Located<String>>> EXTRA_MANIFESTS = SECTION_TYPE.optional(
-      "extraManifests",
-      ValueTypes.listOf(ValueTypes.text()),
-      List.of(),
-      "none",
-      "Glob patterns (`*`, `**`, `?`) for additional manifests, relative to kafka.yaml."
-          + " Matching files are copied into the bundle and listed in its kustomization.");
+  public static final Field<KafkaSpec, List<Located<String>>> EXTRA_MANIFESTS =
+      SECTION_TYPE.optional(
+          "extraManifests",
+          ValueTypes.listOf(ValueTypes.text()),
+          List.of(),
+          "none",
+          "Glob patterns (`*`, `**`, `?`) for additional manifests, relative to kafka.yaml."
+              + " Matching files are copied into the bundle and listed in its kustomization.");
 
   private KafkaSpec(ParsedEntries values) {
     super(values);

@@ -4,7 +4,8 @@ import java.util.Map;
 
 /** The {@code lint} section. It does not affect the generated manifests. */
 public final class LintSpec extends SpecSection<LintSpec> {
-  static final SectionType<LintSpec> SECTION_TYPE = new SectionType<>("lint settings", LintSpec::new);
+  static final SectionType<LintSpec> SECTION_TYPE =
+      new SectionType<>("lint settings", LintSpec::new);
 
   public static final Field<LintSpec, FailOn> FAIL_ON = SECTION_TYPE.optional(
       "failOn",
@@ -12,13 +13,15 @@ public final class LintSpec extends SpecSection<LintSpec> {
       FailOn.ERROR,
       "error",
       "The lowest severity that fails the build.");
-  public static final Field<LintSpec, Map<String, Located<RuleOverride>>> RULES = SECTION_TYPE.optional(
-      "rules",
-      ValueTypes.mapOf(
-          ValueTypes.text("a rule id or slug", "KK[0-9]{4}|[a-z][a-z0-9-]*"), RuleOverride.SECTION_TYPE),
-      Map.of(),
-      "none",
-      "Severity overrides by rule id or slug, such as `KK7007: {severity: off, reason: …}`.");
+  public static final Field<LintSpec, Map<String, Located<RuleOverride>>> RULES =
+      SECTION_TYPE.optional(
+          "rules",
+          ValueTypes.mapOf(
+              ValueTypes.text("a rule id or slug", "KK[0-9]{4}|[a-z][a-z0-9-]*"),
+              RuleOverride.SECTION_TYPE),
+          Map.of(),
+          "none",
+          "Severity overrides by rule id or slug, such as `KK7007: {severity: off, reason: …}`.");
 
   private LintSpec(ParsedEntries values) {
     super(values);

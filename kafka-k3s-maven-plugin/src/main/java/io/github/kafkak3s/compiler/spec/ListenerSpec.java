@@ -2,7 +2,8 @@ package io.github.kafkak3s.compiler.spec;
 
 /** An entry of {@code spec.listeners}. */
 public final class ListenerSpec extends SpecSection<ListenerSpec> {
-  static final SectionType<ListenerSpec> SECTION_TYPE = new SectionType<>("a listener", ListenerSpec::new);
+  static final SectionType<ListenerSpec> SECTION_TYPE =
+      new SectionType<>("a listener", ListenerSpec::new);
 
   public static final Field<ListenerSpec, Integer> PORT = SECTION_TYPE.required(
       "port", ValueTypes.integer(1, 65535), "The TCP port. It must be unique among all listeners.");

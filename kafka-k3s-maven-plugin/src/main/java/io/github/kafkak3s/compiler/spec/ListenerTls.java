@@ -47,7 +47,8 @@ public record ListenerTls(boolean isEncrypted, Optional<Located<String>> secret)
     @Override
     public Map<String, Object> schema(boolean partial) {
       return Map.of(
-          "anyOf", List.of(BOOLEAN_TYPE.schema(partial), CustomCertificate.SECTION_TYPE.schema(partial)));
+          "anyOf",
+          List.of(BOOLEAN_TYPE.schema(partial), CustomCertificate.SECTION_TYPE.schema(partial)));
     }
 
     @Override

@@ -8,16 +8,18 @@ public final class LoggingSpec extends SpecSection<LoggingSpec> {
   private static final ValueType<String> LEVEL =
       ValueTypes.oneOf("OFF", "FATAL", "ERROR", "WARN", "INFO", "DEBUG", "TRACE", "ALL");
 
-  static final SectionType<LoggingSpec> SECTION_TYPE = new SectionType<>("log levels", LoggingSpec::new);
+  static final SectionType<LoggingSpec> SECTION_TYPE =
+      new SectionType<>("log levels", LoggingSpec::new);
 
   public static final Field<LoggingSpec, String> ROOT =
       SECTION_TYPE.optional("root", LEVEL, "INFO", "INFO", "The level of the root logger.");
-  public static final Field<LoggingSpec, Map<String, Located<String>>> LOGGERS = SECTION_TYPE.optional(
-      "loggers",
-      ValueTypes.mapOf(ValueTypes.text("a logger name", "[A-Za-z0-9_.$-]+"), LEVEL),
-      Map.of(),
-      "none",
-      "Log levels by logger name, such as `kafka.request.logger: WARN`.");
+  public static final Field<LoggingSpec, Map<String, Located<String>>> LOGGERS =
+      SECTION_TYPE.optional(
+          "loggers",
+          ValueTypes.mapOf(ValueTypes.text("a logger name", "[A-Za-z0-9_.$-]+"), LEVEL),
+          Map.of(),
+          "none",
+          "Log levels by logger name, such as `kafka.request.logger: WARN`.");
   public static final Field<LoggingSpec, Format> FORMAT = SECTION_TYPE.optional(
       "format",
       ValueTypes.choice(Format.values()),

@@ -4,7 +4,8 @@ import java.util.Map;
 
 /** The {@code metadata} section: the cluster's name, namespace, labels and annotations. */
 public final class Metadata extends SpecSection<Metadata> {
-  static final SectionType<Metadata> SECTION_TYPE = new SectionType<>("name and namespace", Metadata::new);
+  static final SectionType<Metadata> SECTION_TYPE =
+      new SectionType<>("name and namespace", Metadata::new);
 
   public static final Field<Metadata, String> NAME = SECTION_TYPE.required(
       "name",
@@ -20,12 +21,13 @@ public final class Metadata extends SpecSection<Metadata> {
       "none",
       "Additional labels for all generated objects. They are not added to selectors, pods"
           + " or PVCs.");
-  public static final Field<Metadata, Map<String, Located<String>>> ANNOTATIONS = SECTION_TYPE.optional(
-      "annotations",
-      FieldTypes.ANNOTATIONS,
-      Map.of(),
-      "none",
-      "Additional annotations for all generated objects.");
+  public static final Field<Metadata, Map<String, Located<String>>> ANNOTATIONS =
+      SECTION_TYPE.optional(
+          "annotations",
+          FieldTypes.ANNOTATIONS,
+          Map.of(),
+          "none",
+          "Additional annotations for all generated objects.");
 
   private Metadata(ParsedEntries values) {
     super(values);

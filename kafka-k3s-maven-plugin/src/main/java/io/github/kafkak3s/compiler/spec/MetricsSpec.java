@@ -6,14 +6,16 @@ import java.util.Optional;
 /** The {@code metrics} section, which configures the cluster's Prometheus metrics. */
 public final class MetricsSpec extends SpecSection<MetricsSpec> {
   private static final String NONE = "none";
-  private static final String DEFAULT_EXPORTER_IMAGE = "docker.io/otel/opentelemetry-collector-contrib:0.146.0";
+  private static final String DEFAULT_EXPORTER_IMAGE =
+      "docker.io/otel/opentelemetry-collector-contrib:0.146.0";
   private static final String IMAGE_SEGMENT_REGEX = "[a-z0-9][-._a-z0-9]*";
   private static final String IMAGE_DIGEST_REGEX = "@sha256:[0-9a-f]{64}";
 
   /** Matches an image reference with a tag or a digest. */
   static final String IMAGE_PATTERN =
       "%s(?::[0-9]+)?(?:/%s)*(?::[A-Za-z0-9_][-A-Za-z0-9_.]{0,127}(?:%s)?|%s)"
-          .formatted(IMAGE_SEGMENT_REGEX, IMAGE_SEGMENT_REGEX, IMAGE_DIGEST_REGEX, IMAGE_DIGEST_REGEX);
+          .formatted(
+              IMAGE_SEGMENT_REGEX, IMAGE_SEGMENT_REGEX, IMAGE_DIGEST_REGEX, IMAGE_DIGEST_REGEX);
 
   static final SectionType<MetricsSpec> SECTION_TYPE =
       new SectionType<>("metrics for Prometheus", MetricsSpec::new);

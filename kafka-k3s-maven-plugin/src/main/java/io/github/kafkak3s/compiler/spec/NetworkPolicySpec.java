@@ -8,12 +8,13 @@ public final class NetworkPolicySpec extends SpecSection<NetworkPolicySpec> {
   static final SectionType<NetworkPolicySpec> SECTION_TYPE =
       new SectionType<>("which namespaces may connect", NetworkPolicySpec::new);
 
-  public static final Field<NetworkPolicySpec, List<Located<Client>>> CLIENTS = SECTION_TYPE.optional(
-      "clients",
-      ValueTypes.listOf(Client.SECTION_TYPE),
-      "every namespace",
-      "The namespaces that may connect to the client listeners. All others are blocked,"
-          + " including Kafka's own namespace unless it is listed.");
+  public static final Field<NetworkPolicySpec, List<Located<Client>>> CLIENTS =
+      SECTION_TYPE.optional(
+          "clients",
+          ValueTypes.listOf(Client.SECTION_TYPE),
+          "every namespace",
+          "The namespaces that may connect to the client listeners. All others are blocked,"
+              + " including Kafka's own namespace unless it is listed.");
 
   private NetworkPolicySpec(ParsedEntries values) {
     super(values);
@@ -23,8 +24,8 @@ public final class NetworkPolicySpec extends SpecSection<NetworkPolicySpec> {
   public static final class Client extends SpecSection<Client> {
     static final SectionType<Client> SECTION_TYPE = new SectionType<>("a namespace", Client::new);
 
-    public static final Field<Client, String> NAMESPACE =
-        SECTION_TYPE.required("namespace", FieldTypes.DNS_LABEL, "A namespace whose pods may connect.");
+    public static final Field<Client, String> NAMESPACE = SECTION_TYPE.required(
+        "namespace", FieldTypes.DNS_LABEL, "A namespace whose pods may connect.");
 
     private Client(ParsedEntries values) {
       super(values);

@@ -5,7 +5,8 @@ package io.github.kafkak3s.compiler.spec;
  * accept.
  */
 public final class OAuthSpec extends SpecSection<OAuthSpec> {
-  private static final ValueType<String> URL = ValueTypes.text("a URL", "https?://[^\\s,;'\"\\\\$*]+");
+  private static final ValueType<String> URL =
+      ValueTypes.text("a URL", "https?://[^\\s,;'\"\\\\$*]+");
 
   static final SectionType<OAuthSpec> SECTION_TYPE =
       new SectionType<>("an OpenID Connect provider", OAuthSpec::new);

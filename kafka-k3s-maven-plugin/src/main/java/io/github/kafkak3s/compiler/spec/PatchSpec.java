@@ -22,8 +22,8 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
   static final SectionType<PatchSpec> SECTION_TYPE =
       new SectionType<>("a JSON patch for one generated object", PatchSpec::new);
 
-  public static final Field<PatchSpec, Target> TARGET =
-      SECTION_TYPE.required("target", Target.SECTION_TYPE, "The object to change, by kind and name.");
+  public static final Field<PatchSpec, Target> TARGET = SECTION_TYPE.required(
+      "target", Target.SECTION_TYPE, "The object to change, by kind and name.");
   public static final Field<PatchSpec, List<Located<PatchOperation>>> PATCH = SECTION_TYPE.required(
       "patch",
       ValueTypes.listOf(new OperationType()),
@@ -36,7 +36,8 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
 
   /** The object that a patch changes. */
   public static final class Target extends SpecSection<Target> {
-    static final SectionType<Target> SECTION_TYPE = new SectionType<>("the object to change", Target::new);
+    static final SectionType<Target> SECTION_TYPE =
+        new SectionType<>("the object to change", Target::new);
 
     public static final Field<Target, String> KIND = SECTION_TYPE.required(
         "kind",

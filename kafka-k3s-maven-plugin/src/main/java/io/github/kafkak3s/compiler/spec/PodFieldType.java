@@ -132,8 +132,10 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
             "type", "object", "additionalProperties", false, "properties", properties);
       }
       case MAP ->
-        Json.object("type", "object", "additionalProperties", toJsonSchema(type.item().orElseThrow()));
-      case LIST -> Json.object("type", "array", "items", toJsonSchema(type.item().orElseThrow()));
+        Json.object(
+            "type", "object", "additionalProperties", toJsonSchema(type.item().orElseThrow()));
+      case LIST ->
+        Json.object("type", "array", "items", toJsonSchema(type.item().orElseThrow()));
       case INTEGER -> Map.of("type", "integer");
       case NUMBER -> Map.of("type", "number");
       case BOOLEAN -> Map.of("type", "boolean");
@@ -146,7 +148,8 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
   public String description() {
     return strictType
         .map(ValueType::description)
-        .orElseGet(() -> describeShape(podSpecSchema().fieldType(name).shape()) + ", as in a pod spec");
+        .orElseGet(
+            () -> describeShape(podSpecSchema().fieldType(name).shape()) + ", as in a pod spec");
   }
 
   @Override

@@ -21,7 +21,8 @@ public final class PodSpecFields {
           ValueTypes.listOf(TolerationSpec.SECTION_TYPE),
           "Tolerations for the pods, in addition to the tolerations generated for"
               + " node-local volumes."),
-      new FieldDefinition("priorityClassName", FieldTypes.DNS_NAME, "The priority class of the pods."),
+      new FieldDefinition(
+          "priorityClassName", FieldTypes.DNS_NAME, "The priority class of the pods."),
       new FieldDefinition("hostAliases", null, "Additional entries for `/etc/hosts` in the pods."),
       new FieldDefinition(
           "topologySpreadConstraints",

@@ -38,7 +38,10 @@ public final class PoolSpec extends SpecSection<PoolSpec> {
       "The user and group id of the containers. If you reuse existing volumes, it must"
           + " match the owner of their files.");
   public static final Field<PoolSpec, ResourcesSpec> RESOURCES = SECTION_TYPE.optional(
-      "resources", ResourcesSpec.SECTION_TYPE, "see below", "CPU and memory of the Kafka container.");
+      "resources",
+      ResourcesSpec.SECTION_TYPE,
+      "see below",
+      "CPU and memory of the Kafka container.");
   public static final Field<PoolSpec, Integer> HEAP = SECTION_TYPE.optional(
       "heap",
       FieldTypes.HEAP,
@@ -47,8 +50,8 @@ public final class PoolSpec extends SpecSection<PoolSpec> {
           + " overhead.");
   public static final Field<PoolSpec, List<Located<String>>> JVM_OPTIONS = SECTION_TYPE.optional(
       "jvmOptions",
-      ValueTypes.listOf(
-          ValueTypes.text("a JVM option", "starts with '-', no space, no '$'", "-[^\\s$\\p{Cntrl}]+")),
+      ValueTypes.listOf(ValueTypes.text(
+          "a JVM option", "starts with '-', no space, no '$'", "-[^\\s$\\p{Cntrl}]+")),
       List.of(),
       "none",
       "Additional JVM options, such as -XX:+ExitOnOutOfMemoryError.");
@@ -73,8 +76,9 @@ public final class PoolSpec extends SpecSection<PoolSpec> {
       "120",
       "The number of seconds allowed for a controlled shutdown before the kubelet kills the"
           + " container.");
-  public static final Field<PoolSpec, Map<String, Located<String>>> POD_LABELS = SECTION_TYPE.optional(
-      "podLabels", FieldTypes.LABELS, Map.of(), "none", "Additional labels for the pods.");
+  public static final Field<PoolSpec, Map<String, Located<String>>> POD_LABELS =
+      SECTION_TYPE.optional(
+          "podLabels", FieldTypes.LABELS, Map.of(), "none", "Additional labels for the pods.");
   public static final Field<PoolSpec, Map<String, Located<String>>> POD_ANNOTATIONS =
       SECTION_TYPE.optional(
           "podAnnotations",

@@ -19,12 +19,13 @@ public final class ResourcesSpec extends SpecSection<ResourcesSpec> {
           "cpu 500m; memory 1Gi for brokers, 512Mi for dedicated controllers",
           "The resource requests of the Kafka container. Omitted resources keep their"
               + " defaults.");
-  public static final Field<ResourcesSpec, Map<String, Located<Quantity>>> LIMITS = SECTION_TYPE.optional(
-      "limits",
-      QUANTITY_MAP_TYPE,
-      Map.of(),
-      "memory 1Gi for brokers, 512Mi for dedicated controllers",
-      "The resource limits of the Kafka container. Omitted resources keep their defaults.");
+  public static final Field<ResourcesSpec, Map<String, Located<Quantity>>> LIMITS =
+      SECTION_TYPE.optional(
+          "limits",
+          QUANTITY_MAP_TYPE,
+          Map.of(),
+          "memory 1Gi for brokers, 512Mi for dedicated controllers",
+          "The resource limits of the Kafka container. Omitted resources keep their defaults.");
 
   private ResourcesSpec(ParsedEntries values) {
     super(values);

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 
 /** The {@code restore} section, which requests a one-time restore from the backup repository. */
 public final class RestoreSpec extends SpecSection<RestoreSpec> {
-  static final SectionType<RestoreSpec> SECTION_TYPE = new SectionType<>("a restore", RestoreSpec::new);
+  static final SectionType<RestoreSpec> SECTION_TYPE =
+      new SectionType<>("a restore", RestoreSpec::new);
 
   public static final Field<RestoreSpec, String> BEFORE = SECTION_TYPE.required(
       "before",
@@ -25,12 +26,13 @@ public final class RestoreSpec extends SpecSection<RestoreSpec> {
           "[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}(?::[0-9]{2})?(?:Z|[-+][0-9]{2}:[0-9]{2})"),
       "The newest backups taken before this time are restored. Choose a time before the data was"
           + " lost.");
-  public static final Field<RestoreSpec, Map<String, Located<Target>>> TOPICS = SECTION_TYPE.optional(
-      "topics",
-      ValueTypes.mapOf(TopicSpec.NAME, Target.SECTION_TYPE),
-      Map.of(),
-      "all topics in the backup",
-      "The topics to restore, keyed by their names in the backup, such as `{orders: {}}`.");
+  public static final Field<RestoreSpec, Map<String, Located<Target>>> TOPICS =
+      SECTION_TYPE.optional(
+          "topics",
+          ValueTypes.mapOf(TopicSpec.NAME, Target.SECTION_TYPE),
+          Map.of(),
+          "all topics in the backup",
+          "The topics to restore, keyed by their names in the backup, such as `{orders: {}}`.");
   public static final Field<RestoreSpec, String> FROM = SECTION_TYPE.optional(
       "from",
       ValueTypes.text(

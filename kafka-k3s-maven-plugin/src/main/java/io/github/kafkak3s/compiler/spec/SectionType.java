@@ -71,7 +71,8 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
   @Override
   public Optional<M> read(YamlNode node, Findings findings) {
     if (!(node instanceof YamlMap map)) {
-      return ValueTypes.reportWrongType(node, "a map of fields", helpForNonMapValue(node), findings);
+      return ValueTypes.reportWrongType(
+          node, "a map of fields", helpForNonMapValue(node), findings);
     }
     int before = findings.errorCount();
     // Use an IdentityHashMap, because the first call to a record's hashCode method takes the JVM
@@ -116,7 +117,9 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
     if (scalar.isNull() && fields.stream().noneMatch(Field::required)) {
       return "write {} for the defaults, or any of its fields: " + list;
     }
-    return MalformedEntry.suggestCorrection(scalar.text()).map(e -> "write " + e).orElse("its fields are " + list);
+    return MalformedEntry.suggestCorrection(scalar.text())
+        .map(e -> "write " + e)
+        .orElse("its fields are " + list);
   }
 
   List<String> fieldNames() {

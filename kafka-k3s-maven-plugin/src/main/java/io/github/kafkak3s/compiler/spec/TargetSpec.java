@@ -15,7 +15,8 @@ import java.util.Optional;
  * not written to any manifest.
  */
 public final class TargetSpec extends SpecSection<TargetSpec> {
-  static final SectionType<TargetSpec> SECTION_TYPE = new SectionType<>("the K3s cluster", TargetSpec::new);
+  static final SectionType<TargetSpec> SECTION_TYPE =
+      new SectionType<>("the K3s cluster", TargetSpec::new);
 
   public static final Field<TargetSpec, String> KUBERNETES = SECTION_TYPE.optional(
       "kubernetes",
@@ -68,7 +69,11 @@ public final class TargetSpec extends SpecSection<TargetSpec> {
     public static final Field<K3sNode, Quantity> DISK = SECTION_TYPE.optional(
         "disk", FieldTypes.QUANTITY, "unknown", "The node's disk space for volumes.");
     public static final Field<K3sNode, Boolean> SCHEDULABLE = SECTION_TYPE.optional(
-        "schedulable", ValueTypes.bool(), true, "true", "Whether pods can be scheduled on the node.");
+        "schedulable",
+        ValueTypes.bool(),
+        true,
+        "true",
+        "Whether pods can be scheduled on the node.");
 
     private K3sNode(ParsedEntries values) {
       super(values);
@@ -78,10 +83,10 @@ public final class TargetSpec extends SpecSection<TargetSpec> {
   private static final class NodeCounts extends SpecSection<NodeCounts> {
     private static final SectionType<NodeCounts> SECTION_TYPE =
         new SectionType<>("K3s node counts", NodeCounts::new);
-    private static final Field<NodeCounts, Integer> SERVERS =
-        SECTION_TYPE.optional("servers", ValueTypes.integer(0, 1000), 0, "0", "The number of K3s servers.");
-    private static final Field<NodeCounts, Integer> AGENTS =
-        SECTION_TYPE.optional("agents", ValueTypes.integer(0, 1000), 0, "0", "The number of K3s agents.");
+    private static final Field<NodeCounts, Integer> SERVERS = SECTION_TYPE.optional(
+        "servers", ValueTypes.integer(0, 1000), 0, "0", "The number of K3s servers.");
+    private static final Field<NodeCounts, Integer> AGENTS = SECTION_TYPE.optional(
+        "agents", ValueTypes.integer(0, 1000), 0, "0", "The number of K3s agents.");
 
     private NodeCounts(ParsedEntries values) {
       super(values);
@@ -105,7 +110,8 @@ public final class TargetSpec extends SpecSection<TargetSpec> {
 
     @Override
     public Map<String, Object> schema(boolean partial) {
-      return Map.of("anyOf", List.of(NodeCounts.SECTION_TYPE.schema(partial), listed.schema(partial)));
+      return Map.of(
+          "anyOf", List.of(NodeCounts.SECTION_TYPE.schema(partial), listed.schema(partial)));
     }
 
     @Override

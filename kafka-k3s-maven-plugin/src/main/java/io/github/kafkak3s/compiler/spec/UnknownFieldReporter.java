@@ -47,7 +47,8 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
     List<String> names = shape.fieldNames();
     for (YamlMap.Entry entry : map.entries()) {
       if (!names.contains(entry.name())) {
-        return new UnknownFieldReporter(shape, map, map.pointer().isEmpty() ? TOP_LEVEL_FIELDS : names)
+        return new UnknownFieldReporter(
+                shape, map, map.pointer().isEmpty() ? TOP_LEVEL_FIELDS : names)
             .report(findings);
       }
     }
@@ -72,7 +73,8 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
       }
       Optional<String> help = misplacedFieldHint(entry);
       if (help.isEmpty()) {
-        Optional<String> field = findEquivalentField(name).or(() -> NearestName.findAmong(name, allowedNames));
+        Optional<String> field =
+            findEquivalentField(name).or(() -> NearestName.findAmong(name, allowedNames));
         field.ifPresent(meant::add);
         help = field.map(near -> MalformedEntry.suggestCorrection(name)
             .map(written -> "write " + written)

@@ -18,10 +18,11 @@ public final class UserSpec extends SpecSection<UserSpec> {
       "[A-Za-z0-9_][A-Za-z0-9._@-]*",
       63);
 
-  private static final ValueType<List<Located<String>>> PATTERNS = ValueTypes.listOf(ValueTypes.text(
-      "a name or prefix",
-      "a name, `*` for all names, or a prefix followed by `*`, such as `orders.*`",
-      "[A-Za-z0-9._-]{1,249}\\*?|\\*"));
+  private static final ValueType<List<Located<String>>> PATTERNS =
+      ValueTypes.listOf(ValueTypes.text(
+          "a name or prefix",
+          "a name, `*` for all names, or a prefix followed by `*`, such as `orders.*`",
+          "[A-Za-z0-9._-]{1,249}\\*?|\\*"));
   private static final ValueType<String> GROUP_ID = ValueTypes.name(
       "a group id",
       "letters, digits, '.', '_' and '-', at most 200 characters",
@@ -201,8 +202,8 @@ public final class UserSpec extends SpecSection<UserSpec> {
         "operations",
         ValueTypes.listOf(ValueTypes.choice(Operation.values())),
         "The Kafka ACL operations. `two-phase-commit` requires Kafka 4.1 or later.");
-    public static final Field<Acl, Resource> RESOURCE =
-        SECTION_TYPE.required("resource", ValueTypes.choice(Resource.values()), "The type of the resource.");
+    public static final Field<Acl, Resource> RESOURCE = SECTION_TYPE.required(
+        "resource", ValueTypes.choice(Resource.values()), "The type of the resource.");
     public static final Field<Acl, String> RESOURCE_NAME = SECTION_TYPE.optional(
         "name",
         ValueTypes.text(

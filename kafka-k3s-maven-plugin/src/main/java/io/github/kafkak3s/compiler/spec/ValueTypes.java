@@ -413,7 +413,9 @@ final class ValueTypes {
   /** Reports a node of the wrong YAML type, and returns empty. */
   static <T> Optional<T> reportWrongType(YamlNode node, String typeDescription, Findings findings) {
     String help = node instanceof YamlScalar scalar
-        ? MalformedEntry.suggestCorrection(scalar.text()).map(entry -> "write " + entry).orElse("")
+        ? MalformedEntry.suggestCorrection(scalar.text())
+            .map(entry -> "write " + entry)
+            .orElse("")
         : "";
     return reportWrongType(node, typeDescription, help, findings);
   }

@@ -72,7 +72,8 @@ final class BreakingChanges {
     reportUnlessAccepted(rule, place, message, help, "once that is done, or if nothing runs yet");
   }
 
-  private boolean reportUnlessAccepted(Rule rule, Place place, String message, String help, String when) {
+  private boolean reportUnlessAccepted(
+      Rule rule, Place place, String message, String help, String when) {
     boolean isError = rule.severity() == Severity.ERROR;
     boolean isAccepted = accepted.contains(rule.id()) || inManifests.contains(rule.id());
     boolean isRejected = isError && !isAccepted;

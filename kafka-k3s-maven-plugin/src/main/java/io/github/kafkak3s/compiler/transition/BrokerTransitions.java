@@ -1,10 +1,10 @@
 package io.github.kafkak3s.compiler.transition;
 
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.STALE_IMAGE_DIGEST;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.DOWNGRADE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.OLD_CLIENTS_REJECTED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.SIMULTANEOUS_RESTART;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.STALE_IMAGE_DIGEST;
 
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
@@ -171,7 +171,8 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
   }
 
   /** Returns the StatefulSets whose first pod is in {@code pods}. */
-  private static List<String> statefulSetsContaining(Map<String, KafkaNode> pods, List<String> sets) {
+  private static List<String> statefulSetsContaining(
+      Map<String, KafkaNode> pods, List<String> sets) {
     return sets.stream().filter(set -> pods.containsKey(set + "-0")).toList();
   }
 

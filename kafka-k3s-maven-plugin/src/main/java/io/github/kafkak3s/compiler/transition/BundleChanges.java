@@ -9,11 +9,11 @@ import java.util.Set;
  * directory, which is also the key of the maps.
  *
  * @param newClusterDirectories the directories of new clusters
- * @param retainedMinIsr the old {@code min.insync.replicas} of each running cluster that will keep this
- *     value even though the new bundle changes it
+ * @param retainedMinIsr the old {@code min.insync.replicas} of each running cluster that will keep
+ *     this value even though the new bundle changes it
  * @param steps the required manual steps
- * @param deleteCommands the command that deletes removed objects, which {@code kubectl apply} does not
- *     prune
+ * @param deleteCommands the command that deletes removed objects, which {@code kubectl apply} does
+ *     not prune
  * @param acceptedRuleIds the newly accepted rule ids, to be recorded in the manifests
  */
 public record BundleChanges(

@@ -107,8 +107,9 @@ public final class CommittedBundles {
   public String acceptedRuleIds(String directory, String formerDirectory) {
     String before = "";
     for (String file : listFileNames(formerDirectory, file -> file.endsWith("-statefulset.yaml"))) {
-      String each =
-          readGeneratedFile(formerDirectory, file).map(AcceptedChanges::readFromManifest).orElse("");
+      String each = readGeneratedFile(formerDirectory, file)
+          .map(AcceptedChanges::readFromManifest)
+          .orElse("");
       before = each.length() > before.length() ? each : before;
     }
     return AcceptedChanges.join(before, accepted.getOrDefault(directory, ""));

@@ -53,7 +53,8 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
       breaking.reportChange(
           NOT_RETROACTIVE,
           before.explicitSetting(TIERED_STORAGE_ENABLE).orElseThrow().place(),
-          TIERED_STORAGE_ENABLE + " is no longer true, but topics stay tiered: brokers do not start while a topic"
+          TIERED_STORAGE_ENABLE
+              + " is no longer true, but topics stay tiered: brokers do not start while a topic"
               + " with remote.storage.enable=true exists",
           "first write remote.storage.enable: false and remote.log.delete.on.disable: true into the"
               + " config of each such topic; this deletes its uploaded records");
@@ -66,7 +67,8 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
         "kafka-configs",
         "--alter --entity-type brokers --entity-default --add-config %s=%s"
             .formatted(MIN_ISR, now));
-    if (settingValue(before, DEFAULT_REPLICATION_FACTOR).equals("1") && isChanged(DEFAULT_REPLICATION_FACTOR)) {
+    if (settingValue(before, DEFAULT_REPLICATION_FACTOR).equals("1")
+        && isChanged(DEFAULT_REPLICATION_FACTOR)) {
       // Raise min ISR last: a new replica counts towards the replication factor immediately, but is
       // not in sync until its data has been copied.
       breaking.addStep(
@@ -181,7 +183,8 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
     }
     List<String> kept = new ArrayList<>();
     Map<String, String> factors = new LinkedHashMap<>();
-    INTERNAL_TOPICS_BY_PREFIX.forEach((prefix, topic) -> factors.put(prefix + "replication.factor", topic));
+    INTERNAL_TOPICS_BY_PREFIX.forEach(
+        (prefix, topic) -> factors.put(prefix + "replication.factor", topic));
     factors.put(DEFAULT_REPLICATION_FACTOR, "topics created with defaults");
     factors.forEach((option, topics) -> {
       boolean isRaised = isUpdatedByProvisioner(topics, "replicas")

@@ -24,8 +24,8 @@ import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.CertificateSecrets;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
+import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.SecretSource;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -67,7 +67,8 @@ final class IndexedBundle {
     for (K8sObject map : model.set().ofKind("ConfigMap")) {
       readConfigMapLines(map, "format.policy").stream()
           .filter(line -> line.text().startsWith(REFORMAT_PREFIX))
-          .map(line -> new LocatedString(line.text().substring(REFORMAT_PREFIX.length()), line.place()))
+          .map(line ->
+              new LocatedString(line.text().substring(REFORMAT_PREFIX.length()), line.place()))
           .forEach(pod -> reformats.putIfAbsent(pod.text(), pod));
       readConfigMapLines(map, "cluster.state").forEach(this::addDesiredStateLine);
     }
@@ -113,7 +114,8 @@ final class IndexedBundle {
     String[] words = line.text().split("[ =]", 3);
     if (words.length > 1 && !line.text().startsWith("#")) {
       provisioned.put(
-          words[0] + " " + words[1], new LocatedString(words.length > 2 ? words[2] : "", line.place()));
+          words[0] + " " + words[1],
+          new LocatedString(words.length > 2 ? words[2] : "", line.place()));
     }
   }
 
@@ -186,8 +188,8 @@ final class IndexedBundle {
   List<LocatedString> clusterIds() {
     return nodes.values().stream()
         .map(KafkaNode::formatCommand)
-        .flatMap(
-            format -> format.clusterId().stream().map(id -> new LocatedString(id, format.clusterIdPlace())))
+        .flatMap(format ->
+            format.clusterId().stream().map(id -> new LocatedString(id, format.clusterIdPlace())))
         .toList();
   }
 
@@ -320,8 +322,8 @@ final class IndexedBundle {
             .declaredConfig()
             .longValue("default.replication.factor")
             .filter(factor -> factor > 1)
-            .flatMap(
-                factor -> node.declaredConfig().longValue("min.insync.replicas").map(min -> factor - min))
+            .flatMap(factor ->
+                node.declaredConfig().longValue("min.insync.replicas").map(min -> factor - min))
             .stream())
         .mapToLong(slack -> Math.max(0, slack))
         .min()
@@ -342,7 +344,8 @@ final class IndexedBundle {
   String namespacedClusterName() {
     return statefulSets.values().stream()
         .findFirst()
-        .map(set -> set.namespace() + "/" + set.labels().getOrDefault(KafkaCluster.CLUSTER_NAME_LABEL, ""))
+        .map(set ->
+            set.namespace() + "/" + set.labels().getOrDefault(KafkaCluster.CLUSTER_NAME_LABEL, ""))
         .orElse("");
   }
 }

@@ -30,8 +30,8 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
       }
     }
     firstNodeWithRole(before, Role.BROKER)
-        .ifPresent(node ->
-            listenersOfRole(after, Role.BROKER).ifPresent(now -> compareClientListeners(node, now)));
+        .ifPresent(node -> listenersOfRole(after, Role.BROKER)
+            .ifPresent(now -> compareClientListeners(node, now)));
   }
 
   private static Optional<KafkaNode> firstNodeWithRole(IndexedBundle cluster, Role role) {
@@ -97,8 +97,8 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
                   .orElse(" is removed or changes: its clients cannot connect to brokers that"
                       + " have restarted"),
           kept.stream()
-              .filter(
-                  name -> was.listenersByName().get(name).externalAddress().isEmpty() == known.isEmpty())
+              .filter(name ->
+                  was.listenersByName().get(name).externalAddress().isEmpty() == known.isEmpty())
               .findFirst()
               .map(name -> "move the clients to " + was.describeListener(name) + " first")
               .orElseGet(() -> helpForKeepingListener(first, was, now)));

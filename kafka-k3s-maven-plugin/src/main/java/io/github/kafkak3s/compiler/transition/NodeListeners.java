@@ -35,8 +35,8 @@ record NodeListeners(
    *
    * @param protocol the security protocol
    * @param requiresCertificate whether clients need a certificate
-   * @param externalAddress the external bootstrap address, such as {@code k3s.lan:31090}; empty for an
-   *     internal listener
+   * @param externalAddress the external bootstrap address, such as {@code k3s.lan:31090}; empty for
+   *     an internal listener
    */
   record Endpoint(
       int port, SecurityProtocol protocol, boolean requiresCertificate, String externalAddress) {
@@ -108,7 +108,8 @@ record NodeListeners(
         .filter(listener -> !namesWithCustomCertificate.contains(listener.getKey()))
         .map(Map.Entry::getValue)
         .filter(each -> each.protocol().isEncrypted() && !each.externalAddress().isEmpty())
-        .map(listener -> listener.externalAddress().substring(0, listener.externalAddress().lastIndexOf(':')))
+        .map(listener ->
+            listener.externalAddress().substring(0, listener.externalAddress().lastIndexOf(':')))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -40,7 +40,8 @@ final class RemovedObjects {
     Map<String, K8sObject> gone = before.objects();
     gone.keySet().removeAll(after.objects().keySet());
     Set<String> needed = after.missingSecretNames();
-    boolean hasPolicy = after.objects().values().stream().anyMatch(object -> object.hasKind(ADMISSION_POLICY_KIND));
+    boolean hasPolicy =
+        after.objects().values().stream().anyMatch(object -> object.hasKind(ADMISSION_POLICY_KIND));
     for (K8sObject object : gone.values()) {
       if (object.hasKind(ADMISSION_POLICY_KIND)) {
         // The admission policy rejects manifests that no longer include it, so a sync fails before
@@ -55,8 +56,8 @@ final class RemovedObjects {
       if (hasPolicy && object.hasKind("StatefulSet")) {
         awaitPolicy = AWAIT_POLICY_COMMAND.formatted(object.namespace(), object.name());
       }
-      boolean isNeeded =
-          SecretSource.findAllIn(object).stream().anyMatch(secret -> needed.contains(secret.name()));
+      boolean isNeeded = SecretSource.findAllIn(object).stream()
+          .anyMatch(secret -> needed.contains(secret.name()));
       if (!isNeeded
           && !PROTECTED_KINDS.contains(object.kind())
           && !object.kind().startsWith(ADMISSION_POLICY_KIND)) {

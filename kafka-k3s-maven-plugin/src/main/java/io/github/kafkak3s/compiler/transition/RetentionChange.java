@@ -76,8 +76,8 @@ record RetentionChange(IndexedBundle before, IndexedBundle after, BreakingChange
     Place place = before
         .explicitSetting(option)
         .map(LocatedString::place)
-        .orElseGet(() ->
-            IndexedBundle.configPlaceOf(before.nodes(Role.BROKER).values().iterator().next()));
+        .orElseGet(() -> IndexedBundle.configPlaceOf(
+            before.nodes(Role.BROKER).values().iterator().next()));
     breaking.reportChange(
         RETENTION_LOWERED,
         place,

@@ -102,7 +102,8 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
 
   private void addWaitStep(String move) {
     breaking.addStep(
-        ROLLING_RESTART, move + ". This waits until all is done: " + WAIT_COMMAND + breaking.environmentOption());
+        ROLLING_RESTART,
+        move + ". This waits until all is done: " + WAIT_COMMAND + breaking.environmentOption());
   }
 
   private List<String> podsWithNewDesiredStateLine(String kind) {

@@ -22,7 +22,9 @@ import java.util.stream.Collectors;
 
 /** Checks changes that Kubernetes cannot apply to a StatefulSet, its PVCs or their volumes. */
 record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
-  private static final String[] RUN_AS_USER_PATH = {"spec", "template", "spec", "securityContext", "runAsUser"};
+  private static final String[] RUN_AS_USER_PATH = {
+    "spec", "template", "spec", "securityContext", "runAsUser"
+  };
   private static final String RETENTION_BYTES = "log.retention.bytes";
 
   void checkChanges() {

@@ -32,7 +32,10 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
     List<String> reordered = new ArrayList<>();
     before.desiredState().forEach((key, was) -> {
       LocatedString now = after.desiredState().get(key);
-      if (key.startsWith(TOPIC_PREFIX) && now != null && !isDeclaredAbsent(was) && !isDeclaredAbsent(now)) {
+      if (key.startsWith(TOPIC_PREFIX)
+          && now != null
+          && !isDeclaredAbsent(was)
+          && !isDeclaredAbsent(now)) {
         compareTopic(key.substring(TOPIC_PREFIX.length()), was, now, reordered);
       }
     });
@@ -43,8 +46,10 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
               + " that moment: "
               + String.join(", ", reordered));
     }
-    reportRemovedDeclarations(TOPIC_PREFIX, TOPIC_DROPPED, "stays in the cluster with all its records");
-    reportRemovedDeclarations(USER_PREFIX, USER_DROPPED, "keeps its credentials and ACLs in the cluster");
+    reportRemovedDeclarations(
+        TOPIC_PREFIX, TOPIC_DROPPED, "stays in the cluster with all its records");
+    reportRemovedDeclarations(
+        USER_PREFIX, USER_DROPPED, "keeps its credentials and ACLs in the cluster");
   }
 
   /**
@@ -54,7 +59,9 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
   private void reportRemovedDeclarations(String kind, Rule rule, String consequence) {
     Map<String, LocatedString> dropped = new TreeMap<>();
     before.desiredState().forEach((key, was) -> {
-      if (key.startsWith(kind) && !isDeclaredAbsent(was) && !after.desiredState().containsKey(key)) {
+      if (key.startsWith(kind)
+          && !isDeclaredAbsent(was)
+          && !after.desiredState().containsKey(key)) {
         dropped.put(key.substring(kind.length()), was);
       }
     });
@@ -75,7 +82,8 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
     return fact.text().equals("absent");
   }
 
-  private void compareTopic(String name, LocatedString was, LocatedString now, List<String> reordered) {
+  private void compareTopic(
+      String name, LocatedString was, LocatedString now, List<String> reordered) {
     OptionalInt partitions = parseTopicSetting(was, "partitions");
     OptionalInt fewer = parseTopicSetting(now, "partitions");
     if (partitions.isPresent() && fewer.isPresent() && fewer.getAsInt() < partitions.getAsInt()) {

@@ -34,7 +34,8 @@ public final class Transitions {
   private static final String MOVED_DIRECTORY_MESSAGE =
       "this was %s until now: %sdelete that directory and commit. In the cluster first create the Application or Kustomization for the new directory, wait until it is Synced or Ready, and only then delete the old one: otherwise that deletes the brokers";
   private static final String DEFAULTS_ANNOTATION = "kafka-k3s/defaults";
-  private static final String EXPLAIN_ENVIRONMENTS_COMMAND = "mvn kafka-k3s:explain -Dpage=environments";
+  private static final String EXPLAIN_ENVIRONMENTS_COMMAND =
+      "mvn kafka-k3s:explain -Dpage=environments";
 
   private final CommittedBundles committed;
   private final BreakingChanges breaking;
@@ -140,7 +141,8 @@ public final class Transitions {
    *     whose rolling update would otherwise stall, and empty for a new cluster, whose namespace
    *     does not exist yet
    */
-  private void addCreateSecretsSteps(String when, Set<String> existingSecrets, IndexedBundle after) {
+  private void addCreateSecretsSteps(
+      String when, Set<String> existingSecrets, IndexedBundle after) {
     Set<String> secrets = new TreeSet<>(after.missingSecretNames());
     secrets.removeAll(existingSecrets);
     // Listener certificates get their own steps, because they are issued externally and the secrets
@@ -200,14 +202,18 @@ public final class Transitions {
           breaking.addStep(
               BROKER_REMOVED,
               MOVED_DIRECTORY_MESSAGE.formatted(
-                  committed.displayNameOf(directory), moveCaCertificateInstruction(directory, after)),
+                  committed.displayNameOf(directory),
+                  moveCaCertificateInstruction(directory, after)),
               EXPLAIN_ENVIRONMENTS_COMMAND);
           return compareClusterVersions(before, after);
         }
         other = Optional.of(before);
       }
     }
-    return other.isPresent() && directories.size() == 1 && isOnlyOne && compareClusterVersions(other.get(), after);
+    return other.isPresent()
+        && directories.size() == 1
+        && isOnlyOne
+        && compareClusterVersions(other.get(), after);
   }
 
   /** Returns the instruction to move the public CA certificate, if the old directory has one. */
@@ -285,7 +291,8 @@ public final class Transitions {
             .flatMap(side -> side.objects().values().stream())
             .noneMatch(object -> object.hasKind("Job"))
         && after.statefulSets().values().stream()
-            .anyMatch(set -> set.annotations().getOrDefault(DEFAULTS_ANNOTATION, "1").matches("[123]"));
+            .anyMatch(
+                set -> set.annotations().getOrDefault(DEFAULTS_ANNOTATION, "1").matches("[123]"));
     if (isChanged && mayHaveJob) {
       String[] identity = after.namespacedClusterName().split("/", 2);
       breaking.addStep(

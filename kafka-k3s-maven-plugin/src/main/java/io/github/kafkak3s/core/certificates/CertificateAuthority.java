@@ -59,7 +59,8 @@ public final class CertificateAuthority {
   /** The lifetime of the certificates that this CA issues. */
   private final Duration lifetime;
 
-  private CertificateAuthority(KeyType kind, PrivateKey key, X509Certificate certificate, Duration lifetime) {
+  private CertificateAuthority(
+      KeyType kind, PrivateKey key, X509Certificate certificate, Duration lifetime) {
     this.kind = kind;
     this.key = key;
     this.certificate = certificate;
@@ -82,7 +83,8 @@ public final class CertificateAuthority {
   }
 
   /** Creates a CA for a cluster. The CA is valid for 30 years, and its certificates for 10. */
-  public static CertificateAuthority createForCluster(String cluster) throws GeneralSecurityException {
+  public static CertificateAuthority createForCluster(String cluster)
+      throws GeneralSecurityException {
     X500Principal name = new X500Principal("CN=" + cluster + " CA");
     return create(KeyType.EC, name, CA_LIFETIME, CERTIFICATE_LIFETIME);
   }
@@ -95,7 +97,8 @@ public final class CertificateAuthority {
    * @throws GeneralSecurityException if either is invalid, or the key does not match the
    *     certificate
    */
-  public static CertificateAuthority fromPem(String certificate, String key) throws GeneralSecurityException {
+  public static CertificateAuthority fromPem(String certificate, String key)
+      throws GeneralSecurityException {
     X509Certificate parsed = (X509Certificate) CertificateFactory.getInstance("X.509")
         .generateCertificate(
             new ByteArrayInputStream(certificate.getBytes(StandardCharsets.US_ASCII)));
@@ -113,7 +116,8 @@ public final class CertificateAuthority {
     byte[] encoded = Base64.getMimeDecoder().decode(key.replaceAll("-----[A-Z ]+-----", ""));
     PrivateKey privateKey =
         KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
-    CertificateAuthority authority = new CertificateAuthority(kind, privateKey, parsed, CERTIFICATE_LIFETIME);
+    CertificateAuthority authority =
+        new CertificateAuthority(kind, privateKey, parsed, CERTIFICATE_LIFETIME);
     // Check that the key matches the CA certificate by issuing a trial certificate and verifying
     // its signature.
     TlsIdentity trial = authority.issue(parsed.getSubjectX500Principal(), List.of(), List.of());

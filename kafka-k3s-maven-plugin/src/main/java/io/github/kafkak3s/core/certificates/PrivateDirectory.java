@@ -47,7 +47,8 @@ public final class PrivateDirectory {
 
   /** Atomically creates or replaces a text file. */
   public void replace(String name, String text) throws IOException {
-    writeAtomically(name, text.getBytes(StandardCharsets.UTF_8), StandardCopyOption.REPLACE_EXISTING);
+    writeAtomically(
+        name, text.getBytes(StandardCharsets.UTF_8), StandardCopyOption.REPLACE_EXISTING);
   }
 
   private void writeAtomically(String name, byte[] content, StandardCopyOption... options)

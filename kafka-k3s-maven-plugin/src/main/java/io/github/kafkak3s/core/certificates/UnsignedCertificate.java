@@ -117,8 +117,8 @@ record UnsignedCertificate(
           false,
           new AuthorityKeyIdentifier(issuerKeyId.getKeyIdentifier()));
       return new JcaX509CertificateConverter()
-          .getCertificate(
-              builder.build(new JcaContentSignerBuilder(kind.signatureAlgorithm()).build(issuerKey)));
+          .getCertificate(builder.build(
+              new JcaContentSignerBuilder(kind.signatureAlgorithm()).build(issuerKey)));
     } catch (IOException | OperatorCreationException e) {
       throw new GeneralSecurityException(e.getMessage(), e);
     }

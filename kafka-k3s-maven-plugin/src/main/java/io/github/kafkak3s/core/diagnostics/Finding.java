@@ -1,7 +1,9 @@
 package io.github.kafkak3s.core.diagnostics;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * An error, warning or note at a source location.
@@ -35,6 +37,15 @@ public record Finding(
     Identity identity,
     boolean isInSharedLine)
     implements Comparable<Finding> {
+  private static final Comparator<Finding> ORDER = Comparator.comparing(
+          (Finding each) -> each.place.file())
+      .thenComparingInt(each -> each.place.line())
+      .thenComparingInt(each -> each.place.column())
+      .thenComparing(each -> each.rule.id())
+      .thenComparing(each -> each.place)
+      .thenComparing(each -> each.severity)
+      .thenComparing(each -> each.message);
+
   /**
    * Identifies a finding across runs.
    *
@@ -96,188 +107,92 @@ public record Finding(
   }
 
   public Finding withSeverity(Severity newSeverity) {
-    return new Finding(
-        rule,
-        newSeverity,
-        impact,
-        place,
-        message,
-        consequence,
-        help,
-        related,
-        cause,
-        fix,
-        identity,
-        isInSharedLine);
+    return copy(draft -> draft.severity = newSeverity);
   }
 
   public Finding withImpact(Impact newImpact) {
-    return new Finding(
-        rule,
-        severity,
-        newImpact,
-        place,
-        message,
-        consequence,
-        help,
-        related,
-        cause,
-        fix,
-        identity,
-        isInSharedLine);
+    return copy(draft -> draft.impact = newImpact);
   }
 
   public Finding withMessage(String newMessage) {
-    return new Finding(
-        rule,
-        severity,
-        impact,
-        place,
-        newMessage,
-        consequence,
-        help,
-        related,
-        cause,
-        fix,
-        identity,
-        isInSharedLine);
+    return copy(draft -> draft.message = newMessage);
   }
 
   /** Returns a copy with the given location and related locations. */
   public Finding withLocations(Place newPlace, List<RelatedLocation> newRelated) {
-    return new Finding(
-        rule,
-        severity,
-        impact,
-        newPlace,
-        message,
-        consequence,
-        help,
-        newRelated,
-        cause,
-        fix,
-        identity,
-        isInSharedLine);
+    return copy(draft -> {
+      draft.place = newPlace;
+      draft.related = newRelated;
+    });
   }
 
   public Finding withConsequence(String newConsequence) {
-    return new Finding(
-        rule,
-        severity,
-        impact,
-        place,
-        message,
-        newConsequence,
-        help,
-        related,
-        cause,
-        fix,
-        identity,
-        isInSharedLine);
+    return copy(draft -> draft.consequence = newConsequence);
   }
 
   public Finding withHelp(String newHelp) {
-    return new Finding(
-        rule,
-        severity,
-        impact,
-        place,
-        message,
-        consequence,
-        newHelp,
-        related,
-        cause,
-        fix,
-        identity,
-        isInSharedLine);
+    return copy(draft -> draft.help = newHelp);
   }
 
   /** Returns a copy marked as caused by the given rule. An empty id marks it as a root cause. */
   public Finding causedBy(String ruleId) {
-    return new Finding(
-        rule,
-        severity,
-        impact,
-        place,
-        message,
-        consequence,
-        help,
-        related,
-        ruleId,
-        fix,
-        identity,
-        isInSharedLine);
+    return copy(draft -> draft.cause = ruleId);
   }
 
   public Finding withFix(Optional<Fix> edit) {
-    return new Finding(
-        rule,
-        severity,
-        impact,
-        place,
-        message,
-        consequence,
-        help,
-        related,
-        cause,
-        edit,
-        identity,
-        isInSharedLine);
+    return copy(draft -> draft.fix = edit);
   }
 
   /** Returns a copy for which {@link #isInSharedLine} is true. */
   Finding markedAsInSharedLine() {
-    return new Finding(
-        rule,
-        severity,
-        impact,
-        place,
-        message,
-        consequence,
-        help,
-        related,
-        cause,
-        fix,
-        identity,
-        true);
+    return copy(draft -> draft.isInSharedLine = true);
   }
 
   public Finding withIdentity(Identity newIdentity) {
-    return new Finding(
-        rule,
-        severity,
-        impact,
-        place,
-        message,
-        consequence,
-        help,
-        related,
-        cause,
-        fix,
-        newIdentity,
-        isInSharedLine);
+    return copy(draft -> draft.identity = newIdentity);
+  }
+
+  private Finding copy(Consumer<Draft> change) {
+    Draft draft = new Draft();
+    change.accept(draft);
+    return draft.toFinding();
+  }
+
+  /** A mutable copy of this finding's fields. */
+  private final class Draft {
+    Severity severity = Finding.this.severity;
+    Impact impact = Finding.this.impact;
+    Place place = Finding.this.place;
+    String message = Finding.this.message;
+    String consequence = Finding.this.consequence;
+    String help = Finding.this.help;
+    List<RelatedLocation> related = Finding.this.related;
+    String cause = Finding.this.cause;
+    Optional<Fix> fix = Finding.this.fix;
+    Identity identity = Finding.this.identity;
+    boolean isInSharedLine = Finding.this.isInSharedLine;
+
+    Finding toFinding() {
+      return new Finding(
+          rule,
+          severity,
+          impact,
+          place,
+          message,
+          consequence,
+          help,
+          related,
+          cause,
+          fix,
+          identity,
+          isInSharedLine);
+    }
   }
 
   /** Orders findings by file, line and column. */
   @Override
   public int compareTo(Finding other) {
-    int order = place.file().compareTo(other.place.file());
-    if (order == 0) {
-      order = Integer.compare(place.line(), other.place.line());
-    }
-    if (order == 0) {
-      order = Integer.compare(place.column(), other.place.column());
-    }
-    if (order == 0) {
-      order = rule.id().compareTo(other.rule.id());
-    }
-    if (order == 0) {
-      order = place.compareTo(other.place);
-    }
-    if (order == 0) {
-      order = severity.compareTo(other.severity);
-    }
-    return order == 0 ? message.compareTo(other.message) : order;
+    return ORDER.compare(this, other);
   }
 
   /** Formats the finding for consoles and editors: {@code place: severity id slug: message}. */

@@ -41,7 +41,9 @@ public final class NearestName {
 
   /** Returns {@code did you mean "x"?} for the nearest candidate, or an empty string. */
   public static String didYouMeanHint(String name, Collection<String> candidates) {
-    return findAmong(name, candidates).map(near -> "did you mean \"" + near + "\"?").orElse("");
+    return findAmong(name, candidates)
+        .map(near -> "did you mean \"" + near + "\"?")
+        .orElse("");
   }
 
   /**

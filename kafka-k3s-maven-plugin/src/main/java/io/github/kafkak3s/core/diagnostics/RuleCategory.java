@@ -30,7 +30,8 @@ public enum RuleCategory {
   public static RuleCategory forRuleId(String id) {
     RuleCategory found = INPUT;
     for (RuleCategory area : values()) {
-      if (id.startsWith(area.digits, ID_PREFIX_LENGTH) && area.digits.length() >= found.digits.length()) {
+      if (id.startsWith(area.digits, ID_PREFIX_LENGTH)
+          && area.digits.length() >= found.digits.length()) {
         found = area;
       }
     }

@@ -66,7 +66,9 @@ public record ClientOptions(Map<String, String> javaProperties) {
   public String toSpringProperties() {
     Map<String, String> options = new LinkedHashMap<>();
     javaProperties.forEach((name, value) -> options.put(
-        name.equals(BOOTSTRAP_SERVERS) ? "spring.kafka.bootstrap-servers" : "spring.kafka.properties." + name,
+        name.equals(BOOTSTRAP_SERVERS)
+            ? "spring.kafka.bootstrap-servers"
+            : "spring.kafka.properties." + name,
         ENV_REFERENCE.matcher(value).replaceAll("\\${$1}")));
     return PropertiesText.serialize(options);
   }

@@ -8,14 +8,16 @@ public final class JsonLog {
   /**
    * The log4j 2 pattern for one JSON event. Kafka's images do not include the JSON template layout.
    */
-  public static final String LOG4J_PATTERN = "{\"@timestamp\":\"%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z'}{UTC}\","
-      + "\"level\":\"%p\",\"message\":\"%enc{%m}{JSON}\",\"logger\":\"%enc{%c}{JSON}\","
-      + "\"thread\":\"%enc{%t}{JSON}\",\"stack_trace\":\"%enc{%xEx}{JSON}\"}%n";
+  public static final String LOG4J_PATTERN =
+      "{\"@timestamp\":\"%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z'}{UTC}\","
+          + "\"level\":\"%p\",\"message\":\"%enc{%m}{JSON}\",\"logger\":\"%enc{%c}{JSON}\","
+          + "\"thread\":\"%enc{%t}{JSON}\",\"stack_trace\":\"%enc{%xEx}{JSON}\"}%n";
 
   private static final String JSON_STRING_REGEX = "\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\"";
   private static final Pattern EVENT = Pattern.compile(
       "(?m)^\\{\"@timestamp\":\"([0-9-]+)T([0-9:]+)\\.([0-9]+)Z\",\"level\":\"([A-Z]+)\",\"message\":"
-          + JSON_STRING_REGEX + ",\"logger\":" + JSON_STRING_REGEX + ",\"thread\":" + JSON_STRING_REGEX + ",\"stack_trace\":" + JSON_STRING_REGEX
+          + JSON_STRING_REGEX + ",\"logger\":" + JSON_STRING_REGEX + ",\"thread\":"
+          + JSON_STRING_REGEX + ",\"stack_trace\":" + JSON_STRING_REGEX
           + "}$");
   private static final Pattern ESCAPED = Pattern.compile("\\\\(?:u([0-9A-Fa-f]{4})|(.))");
 

@@ -60,7 +60,9 @@ public record KafkaOption(
    * classes are not checked. The message never contains a secret.
    */
   public Optional<String> findProblem(String value) {
-    return ProviderReference.containsReference(value) ? Optional.empty() : OptionValueValidator.findProblem(this, value);
+    return ProviderReference.containsReference(value)
+        ? Optional.empty()
+        : OptionValueValidator.findProblem(this, value);
   }
 
   /** Normalizes a valid value to the form that Kafka reports, for comparison. */

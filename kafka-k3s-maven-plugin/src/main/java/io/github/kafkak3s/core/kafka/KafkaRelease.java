@@ -6,8 +6,8 @@ import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
  * An exact Kafka release, ordered from oldest to newest.
  *
  * @param version the full release number, such as {@code 4.3.1}
- * @param catalogueVersion the release whose property definitions apply: this release or, if it is newer
- *     than the plugin, the latest known patch of its minor version
+ * @param catalogueVersion the release whose property definitions apply: this release or, if it is
+ *     newer than the plugin, the latest known patch of its minor version
  * @param metadataVersion the metadata version of new clusters, such as {@code 4.3-IV0} (Kafka's
  *     {@code MetadataVersion.LATEST_PRODUCTION})
  */

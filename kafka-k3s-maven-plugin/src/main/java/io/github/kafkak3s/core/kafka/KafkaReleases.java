@@ -14,8 +14,8 @@ public final class KafkaReleases {
    * The releases of one minor version.
    *
    * @param patchCount the number of supported patch releases, starting at {@code .0}
-   * @param metadataVersions the production metadata versions, each with the feature levels that it enables
-   *     in new clusters
+   * @param metadataVersions the production metadata versions, each with the feature levels that it
+   *     enables in new clusters
    */
   record ReleaseLine(String number, int patchCount, List<String> metadataVersions) {}
 
@@ -38,8 +38,8 @@ public final class KafkaReleases {
       line("4.4", 1, "IV0 share.version=2", "IV1", "IV2"));
 
   /**
-   * Version-dependent Kafka behaviour. Use {@link KafkaRelease#isAtLeast} instead of comparing version
-   * numbers.
+   * Version-dependent Kafka behaviour. Use {@link KafkaRelease#isAtLeast} instead of comparing
+   * version numbers.
    */
   public enum Threshold {
     /** The earliest release for which the plugin records removed properties. */
@@ -124,7 +124,8 @@ public final class KafkaReleases {
   private static List<KafkaRelease> buildReleases() {
     List<KafkaRelease> all = new ArrayList<>();
     for (ReleaseLine line : LINES) {
-      String newest = line.metadataVersions().get(line.metadataVersions().size() - 1).split(" ")[0];
+      String newest =
+          line.metadataVersions().get(line.metadataVersions().size() - 1).split(" ")[0];
       for (int patch = 0; patch < line.patchCount(); patch++) {
         String version = line.number() + "." + patch;
         all.add(new KafkaRelease(version, version, line.number() + "-" + newest));

@@ -29,7 +29,8 @@ public final class OptionCatalogue {
   private final Map<OptionScope, Map<String, String>> lines = new EnumMap<>(OptionScope.class);
 
   /** The definitions parsed so far, by kind and name. */
-  private final Map<OptionScope, Map<String, KafkaOption>> parsed = new EnumMap<>(OptionScope.class);
+  private final Map<OptionScope, Map<String, KafkaOption>> parsed =
+      new EnumMap<>(OptionScope.class);
 
   /**
    * The history of properties across releases. It is loaded when the first unknown property name is
@@ -110,7 +111,8 @@ public final class OptionCatalogue {
 
   public Optional<KafkaOption> findProperty(OptionScope kind, String name) {
     return Optional.ofNullable(lines.get(kind).get(name))
-        .map(line -> parsed.get(kind).computeIfAbsent(name, unparsed -> OptionRowParser.parse(line)));
+        .map(line ->
+            parsed.get(kind).computeIfAbsent(name, unparsed -> OptionRowParser.parse(line)));
   }
 
   /** Returns all properties of a kind, sorted by name. */

@@ -17,7 +17,8 @@ final class OptionHistory {
   OptionHistory() {
     for (String line : Resources.readLines(OptionHistory.class, "options.tsv")) {
       String key = line.charAt(0) + OptionRowParser.parseName(line);
-      releases.merge(key, OptionRowParser.parseReleaseRanges(line), (one, other) -> one + "," + other);
+      releases.merge(
+          key, OptionRowParser.parseReleaseRanges(line), (one, other) -> one + "," + other);
     }
     for (String line : Resources.readLines(OptionHistory.class, "client-options.tsv")) {
       int tab = line.indexOf('\t');

@@ -49,7 +49,8 @@ public record ParsedJaasConfig(List<Section> sections, Optional<SyntaxError> syn
         case "OAUTHBEARER" -> "oauthbearer.OAuthBearer";
         default -> "scram.Scram";
       };
-      return new LoginModuleEntry("org.apache.kafka.common.security." + type + "LoginModule", options);
+      return new LoginModuleEntry(
+          "org.apache.kafka.common.security." + type + "LoginModule", options);
     }
 
     /** Formats this module as a {@code sasl.jaas.config} value. */

@@ -11,7 +11,8 @@ import java.util.Optional;
  * a node exits at startup if a class cannot be loaded.
  */
 public final class PluggableClasses {
-  private static final String OAUTH_PACKAGE_PREFIX = "org.apache.kafka.common.security.oauthbearer.";
+  private static final String OAUTH_PACKAGE_PREFIX =
+      "org.apache.kafka.common.security.oauthbearer.";
 
   /** One row per class, with the releases that contain the class. */
   private static final List<String[]> ROWS =

@@ -51,8 +51,8 @@ record PluginOptions(OptionCatalogue catalogue, Map<String, String> nodeConfig) 
   /** Returns whether the config refers to a third-party class, whose properties are unknown. */
   boolean hasThirdPartyPlugin() {
     return nodeConfig.keySet().stream()
-        .anyMatch(
-            name -> isPluginClassProperty(name) && PluggableClasses.hasThirdPartyClass(nodeConfig.get(name)));
+        .anyMatch(name -> isPluginClassProperty(name)
+            && PluggableClasses.hasThirdPartyClass(nodeConfig.get(name)));
   }
 
   private boolean isPluginClassProperty(String name) {

@@ -35,8 +35,8 @@ public final class PrincipalRules {
         return Optional.of(subject);
       }
       try {
-        Matcher matcher =
-            Pattern.compile(pattern).matcher(ReadCountingCharSequence.withReadLimit(subject, MAX_REGEX_STEPS));
+        Matcher matcher = Pattern.compile(pattern)
+            .matcher(ReadCountingCharSequence.withReadLimit(subject, MAX_REGEX_STEPS));
         if (!matcher.matches()) {
           return Optional.empty();
         }

@@ -41,7 +41,8 @@ public final class StartupConfigChecks {
   private final Predicate<String> written;
   private final List<FailedCheck> rejections = new ArrayList<>();
 
-  private StartupConfigChecks(Function<String, Optional<Long>> values, Predicate<String> isExplicit) {
+  private StartupConfigChecks(
+      Function<String, Optional<Long>> values, Predicate<String> isExplicit) {
     this.values = values;
     this.written = isExplicit;
   }
@@ -68,7 +69,8 @@ public final class StartupConfigChecks {
     long smaller = numberOrDefault(order.smaller(), Long.MIN_VALUE);
     long larger = numberOrDefault(order.larger(), Long.MAX_VALUE);
     if (smaller > larger && !(order.isUnboundedBelowOne() && larger <= 0)) {
-      recordFailureIfExplicit("the first must not be above the second", order.smaller(), order.larger());
+      recordFailureIfExplicit(
+          "the first must not be above the second", order.smaller(), order.larger());
     }
   }
 
@@ -77,12 +79,14 @@ public final class StartupConfigChecks {
         .filter(written)
         .findFirst()
         .filter(option -> numberOrDefault(option, 1) == 0)
-        .ifPresent(option -> recordFailureIfExplicit("write at least 1, or -1 for unlimited retention", option));
+        .ifPresent(option ->
+            recordFailureIfExplicit("write at least 1, or -1 for unlimited retention", option));
     checkAtLeast("log.roll.ms", 1);
     checkAtLeast("log.roll.jitter.ms", 0);
     for (String codec : CODEC_PROPERTIES) {
       if (numberOrDefault(codec, 0) < 0 || numberOrDefault(codec, 0) > 4) {
-        recordFailureIfExplicit("write 0 for none, 1 for gzip, 2 for snappy, 3 for lz4 or 4 for zstd", codec);
+        recordFailureIfExplicit(
+            "write 0 for none, 1 for gzip, 2 for snappy, 3 for lz4 or 4 for zstd", codec);
       }
     }
     String idle = "connections.max.idle.ms";
@@ -92,14 +96,16 @@ public final class StartupConfigChecks {
     }
     String connections = "max.connections.per.ip";
     if (numberOrDefault(connections, 1) == 0 && !written.test(connections + ".overrides")) {
-      recordFailureIfExplicit("list the allowed hosts in max.connections.per.ip.overrides", connections);
+      recordFailureIfExplicit(
+          "list the allowed hosts in max.connections.per.ip.overrides", connections);
     }
     // The log cleaner threads share the buffer equally, and each needs more than 1 MiB.
     String buffer = "log.cleaner.dedupe.buffer.size";
     String threads = "log.cleaner.threads";
     if (numberOrDefault(threads, 1) < 1
         || numberOrDefault(buffer, Long.MAX_VALUE) / numberOrDefault(threads, 1) <= MEBIBYTE) {
-      recordFailureIfExplicit("leave more than 1 MiB of the buffer for each thread", buffer, threads);
+      recordFailureIfExplicit(
+          "leave more than 1 MiB of the buffer for each thread", buffer, threads);
     }
   }
 
@@ -136,20 +142,24 @@ public final class StartupConfigChecks {
     addMinMaxConstraints(orders, "group.share.", "partition.max.record.locks");
     addOrderConstraint(orders, "group.share.max.size", "group.share.max.share.sessions");
     addMinMaxConstraints(orders, "group.streams.", "task.offset.interval.ms");
-    addOrderConstraint(orders, "group.streams.num.standby.replicas", "group.streams.max.standby.replicas");
-    addOrderConstraint(orders, "group.streams.num.warmup.replicas", "group.streams.max.warmup.replicas");
+    addOrderConstraint(
+        orders, "group.streams.num.standby.replicas", "group.streams.max.standby.replicas");
+    addOrderConstraint(
+        orders, "group.streams.num.warmup.replicas", "group.streams.max.warmup.replicas");
     addOrderConstraint(orders, "replica.fetch.wait.max.ms", "replica.socket.timeout.ms");
     orders.add(new OrderConstraint("socket.request.max.bytes", "queued.max.request.bytes", true));
     return List.copyOf(orders);
   }
 
-  private static void addMinMaxConstraints(List<OrderConstraint> orders, String group, String name) {
+  private static void addMinMaxConstraints(
+      List<OrderConstraint> orders, String group, String name) {
     addOrderConstraint(orders, group + "min." + name, group + name);
     addOrderConstraint(orders, group + name, group + "max." + name);
     addOrderConstraint(orders, group + "min." + name, group + "max." + name);
   }
 
-  private static void addOrderConstraint(List<OrderConstraint> orders, String smaller, String larger) {
+  private static void addOrderConstraint(
+      List<OrderConstraint> orders, String smaller, String larger) {
     orders.add(new OrderConstraint(smaller, larger, false));
   }
 }

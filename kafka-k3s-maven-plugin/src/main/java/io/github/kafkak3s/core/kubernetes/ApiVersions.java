@@ -26,8 +26,8 @@ public final class ApiVersions {
    *
    * @param field the dotted path of the field
    * @param minor the first Kubernetes minor release that enables the field by default
-   * @param partiallyEnabledMinor an earlier minor release in which only some patch releases enable the field; 0 if
-   *     there is none
+   * @param partiallyEnabledMinor an earlier minor release in which only some patch releases enable
+   *     the field; 0 if there is none
    */
   public record GatedField(String kind, String field, int minor, int partiallyEnabledMinor) {
     private GatedField(String kind, String field, int minor) {
@@ -70,7 +70,9 @@ public final class ApiVersions {
   /** Returns the fields of a kind that the given release ignores. */
   public static List<GatedField> ignoredFields(String kind, int minor) {
     return GATED_FIELDS.stream()
-        .filter(each -> each.kind().equals(kind) && each.minor() > minor && each.partiallyEnabledMinor() != minor)
+        .filter(each -> each.kind().equals(kind)
+            && each.minor() > minor
+            && each.partiallyEnabledMinor() != minor)
         .toList();
   }
 

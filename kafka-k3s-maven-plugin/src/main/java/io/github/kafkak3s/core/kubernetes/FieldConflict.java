@@ -68,11 +68,13 @@ public record FieldConflict(
    */
   public void reportIfPresent(YamlMap map, Place mapPlace, BiConsumer<Place, String> reporter) {
     int each = reportedPath.indexOf("/*");
-    int items = each < 0 ? 1 : map.itemsAt(reportedPath.substring(0, each).split("/")).size();
+    int items =
+        each < 0 ? 1 : map.itemsAt(reportedPath.substring(0, each).split("/")).size();
     Set<String> earlier = new HashSet<>();
     for (int item = 0; item < items; item++) {
       String index = Integer.toString(item);
-      if (conditions.stream().allMatch(one -> one.holds(map.at(expandPath(one.path, index)), earlier))) {
+      if (conditions.stream()
+          .allMatch(one -> one.holds(map.at(expandPath(one.path, index)), earlier))) {
         String text = PLACEHOLDER.matcher(message).replaceAll(field -> {
           String value = map.textAt(expandPath(field.group(1), index));
           return Matcher.quoteReplacement(value.isEmpty() ? field.group(2) : value);

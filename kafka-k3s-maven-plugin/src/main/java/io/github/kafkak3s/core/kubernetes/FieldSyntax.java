@@ -25,7 +25,9 @@ public enum FieldSyntax {
   KEYS("", text -> Optional.empty()),
   /** A cron schedule. */
   SCHEDULE(
-      "not a schedule", Schedules::isValidSchedule, "expected: minute, hour, day, month and weekday"),
+      "not a schedule",
+      Schedules::isValidSchedule,
+      "expected: minute, hour, day, month and weekday"),
   /** An IP address range in CIDR notation. */
   CIDR(
       "not a range of addresses",

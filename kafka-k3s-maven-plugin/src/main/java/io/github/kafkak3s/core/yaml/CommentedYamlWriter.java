@@ -51,7 +51,9 @@ public final class CommentedYamlWriter {
       String line = key + " " + toFlowStyle(entry.getValue());
       boolean isBlock = entry.getValue() instanceof Map<?, ?> inner
           && !inner.isEmpty()
-          && (nestingDepth(inner) > MAX_INLINE_DEPTH || line.length() > WIDTH || hasNestedComments(below));
+          && (nestingDepth(inner) > MAX_INLINE_DEPTH
+              || line.length() > WIDTH
+              || hasNestedComments(below));
       if (isBlock) {
         out.append(key).append('\n');
         writeMap((Map<?, ?>) entry.getValue(), below);
@@ -88,7 +90,11 @@ public final class CommentedYamlWriter {
 
   private static int nestingDepth(Object value) {
     return value instanceof Map<?, ?> map
-        ? 1 + map.values().stream().mapToInt(CommentedYamlWriter::nestingDepth).max().orElse(0)
+        ? 1
+            + map.values().stream()
+                .mapToInt(CommentedYamlWriter::nestingDepth)
+                .max()
+                .orElse(0)
         : 0;
   }
 

@@ -37,7 +37,8 @@ public record FrontMatter(Map<String, String> values, String body) {
       return new FrontMatter(Map.of(), page);
     }
     try {
-      return new FrontMatter(parse(page.substring(0, end)), page.substring(end + CLOSING_DELIMITER.length()));
+      return new FrontMatter(
+          parse(page.substring(0, end)), page.substring(end + CLOSING_DELIMITER.length()));
     } catch (YAMLException e) {
       throw new IllegalArgumentException(file + " has invalid front matter: " + e.getMessage(), e);
     }

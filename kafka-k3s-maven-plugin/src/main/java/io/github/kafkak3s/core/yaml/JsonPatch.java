@@ -53,7 +53,9 @@ public final class JsonPatch {
         yield path.isRoot()
             ? value
             : editParent(
-                document, path, parent -> replaceChild(parent, path, key.withText(path.lastToken()), value));
+                document,
+                path,
+                parent -> replaceChild(parent, path, key.withText(path.lastToken()), value));
       }
       case "move" -> {
         JsonPointer from = parsePointer(operation, "from");
@@ -135,8 +137,8 @@ public final class JsonPatch {
   }
 
   /** Returns a copy of a map or list with an existing value replaced. */
-  private static YamlNode replaceChild(YamlNode parent, JsonPointer path, YamlScalar key, YamlNode value)
-      throws Failure {
+  private static YamlNode replaceChild(
+      YamlNode parent, JsonPointer path, YamlScalar key, YamlNode value) throws Failure {
     if (parent instanceof YamlList list) {
       List<YamlNode> items = new ArrayList<>(list.items());
       items.set(parseIndex(path, items.size()), value);
@@ -225,7 +227,8 @@ public final class JsonPatch {
     return counted;
   }
 
-  private static void requireEqualValues(YamlNode actual, YamlNode expected, JsonPointer path) throws Failure {
+  private static void requireEqualValues(YamlNode actual, YamlNode expected, JsonPointer path)
+      throws Failure {
     if (!areEqual(YamlTrees.toSortedTree(actual), YamlTrees.toSortedTree(expected))) {
       throw new Failure("the test fails: %s is %s, not %s"
           .formatted(path, describeValue(actual), describeValue(expected)));

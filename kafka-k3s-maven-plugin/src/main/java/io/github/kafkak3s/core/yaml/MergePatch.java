@@ -19,8 +19,9 @@ public final class MergePatch {
       if (value instanceof YamlScalar scalar && scalar.isNull()) {
         entries.remove(change.name());
       } else if (value instanceof YamlMap map) {
-        YamlMap under =
-            before != null && before.value() instanceof YamlMap known ? known : map.withEntries(Map.of());
+        YamlMap under = before != null && before.value() instanceof YamlMap known
+            ? known
+            : map.withEntries(Map.of());
         entries.put(
             change.name(),
             new YamlMap.Entry(before == null ? change.key() : before.key(), apply(under, map)));

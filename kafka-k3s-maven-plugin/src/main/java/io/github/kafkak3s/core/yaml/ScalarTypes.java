@@ -63,8 +63,7 @@ public final class ScalarTypes {
   }
 
   private static Optional<Type> detectNumberOrDate(String text) {
-    if (INTEGER.matcher(text.replace("_", "")).matches()
-        || FLOAT.matcher(text).matches()) {
+    if (INTEGER.matcher(text.replace("_", "")).matches() || FLOAT.matcher(text).matches()) {
       return Optional.of(Type.NUMBER);
     }
     return DATE.matcher(text).matches() ? Optional.of(Type.DATE) : Optional.empty();

@@ -76,7 +76,8 @@ final class SourceText {
     }
     int last = path.size() - 1;
     int line = path.get(last).key().line();
-    if (!isFirstOnLine(path.get(last)) || continuesOnNextLine(line, path.get(last).key().column())) {
+    if (!isFirstOnLine(path.get(last))
+        || continuesOnNextLine(line, path.get(last).key().column())) {
       return Optional.empty();
     }
     int first = last;

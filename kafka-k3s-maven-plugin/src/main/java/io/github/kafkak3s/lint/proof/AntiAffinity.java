@@ -14,7 +14,8 @@ import java.util.List;
  * pods that are already on a node.
  */
 final class AntiAffinity {
-  private static final String REQUIRED_TERMS_FIELD = "requiredDuringSchedulingIgnoredDuringExecution";
+  private static final String REQUIRED_TERMS_FIELD =
+      "requiredDuringSchedulingIgnoredDuringExecution";
   private static final int MAX_SKEW = 1_000;
 
   /**
@@ -32,7 +33,8 @@ final class AntiAffinity {
    * Returns whether {@code workload} has required anti-affinity against the pods of {@code other}.
    */
   static boolean hasAntiAffinityAgainst(Workload workload, Workload other, String topologyKey) {
-    for (YamlNode term : workload.podSpec().itemsAt("affinity", "podAntiAffinity", REQUIRED_TERMS_FIELD)) {
+    for (YamlNode term :
+        workload.podSpec().itemsAt("affinity", "podAntiAffinity", REQUIRED_TERMS_FIELD)) {
       boolean isOfKey = term.textAt("topologyKey").equals(topologyKey);
       // Skip terms that select pods in other namespaces or use matchLabelKeys or mismatchLabelKeys,
       // because this analysis does not support them.

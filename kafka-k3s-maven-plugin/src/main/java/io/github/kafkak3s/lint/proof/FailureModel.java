@@ -99,10 +99,12 @@ record FailureModel(
     for (int kind = 0; kind < podGroups.size(); kind++) {
       bits |= podGroups.get(kind).isVoter() ? 1L << kind : 0;
     }
-    sets.forEachSet(bits, all - majority + 1, pods -> visitor.visit(pods, AffectedComponent.QUORUM));
+    sets.forEachSet(
+        bits, all - majority + 1, pods -> visitor.visit(pods, AffectedComponent.QUORUM));
   }
 
-  private void visitWithFailedBroker(int[] pods, AffectedComponent cause, BreakingSetVisitor visitor) {
+  private void visitWithFailedBroker(
+      int[] pods, AffectedComponent cause, BreakingSetVisitor visitor) {
     for (int kind = 0; kind < pods.length; kind++) {
       if (podGroups.get(kind).isBroker() && pods[kind] > 0) {
         visitor.visit(pods, cause);

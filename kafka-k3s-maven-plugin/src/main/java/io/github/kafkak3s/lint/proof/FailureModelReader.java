@@ -161,7 +161,11 @@ final class FailureModelReader {
   private boolean hasUnusedDefaultReplicationFactor() {
     for (KafkaNode broker : cluster.brokers()) {
       if (broker.declaredConfig().longValue("default.replication.factor").orElse(0L) != 1
-          || broker.declaredConfig().longValue("offsets.topic.replication.factor").orElse(0L) == 1
+          || broker
+                  .declaredConfig()
+                  .longValue("offsets.topic.replication.factor")
+                  .orElse(0L)
+              == 1
           || bundle.usesDefaultReplicationFactor(broker)) {
         return false;
       }
@@ -224,7 +228,8 @@ final class FailureModelReader {
         return Optional.empty();
       }
       isErased |= format.formatter() != FormatCommand.Formatter.NOTHING
-          && (format.guard() == EmptyDiskGuard.NONE || format.guard() == EmptyDiskGuard.OPEN_POLICY);
+          && (format.guard() == EmptyDiskGuard.NONE
+              || format.guard() == EmptyDiskGuard.OPEN_POLICY);
     }
     return Optional.of(isErased);
   }

@@ -19,7 +19,8 @@ record NodeAffinity(Optional<Set<String>> zones, Optional<Set<String>> nodes) {
 
   static NodeAffinity of(Workload workload) {
     NodeRequirements requirements = NodeRequirements.of(workload);
-    return new NodeAffinity(requirements.allowedValues(ZONE), requirements.allowedValues(HOSTNAME_LABEL));
+    return new NodeAffinity(
+        requirements.allowedValues(ZONE), requirements.allowedValues(HOSTNAME_LABEL));
   }
 
   boolean allowsAnyNode(List<KubernetesNode> candidates) {

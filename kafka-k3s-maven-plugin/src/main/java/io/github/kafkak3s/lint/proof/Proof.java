@@ -134,7 +134,8 @@ public record Proof(
         .orElse("");
   }
 
-  static Map<Capability, Map<FailureType, MinimalFailure>> computeSmallestFailures(FailureModel model) {
+  static Map<Capability, Map<FailureType, MinimalFailure>> computeSmallestFailures(
+      FailureModel model) {
     Map<Capability, Map<FailureType, MinimalFailure>> breaks = new EnumMap<>(Capability.class);
     for (Capability promise : Capability.values()) {
       breaks.put(promise, Prover.findSmallestFailures(model, promise));

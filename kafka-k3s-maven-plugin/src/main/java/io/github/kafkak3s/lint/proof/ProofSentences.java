@@ -65,7 +65,8 @@ final class ProofSentences {
     return smallest.cause().isQuorum() ? "" : " (" + smallest.cause().description() + ")";
   }
 
-  private static boolean shouldReportFailureType(FailureType failure, Map<FailureType, MinimalFailure> failuresByType) {
+  private static boolean shouldReportFailureType(
+      FailureType failure, Map<FailureType, MinimalFailure> failuresByType) {
     MinimalFailure pods = failuresByType.get(FailureType.POD);
     MinimalFailure smallest = failuresByType.get(failure);
     if (smallest == null || pods == null || failure == FailureType.POD) {
@@ -95,7 +96,8 @@ final class ProofSentences {
 
   private static String describeOutage(List<Capability> promises) {
     List<String> subjects = promises.stream()
-        .map(promise -> promise == Capability.CONTROL ? LEADER_ELECTION_PHRASE : promise.displayName())
+        .map(promise ->
+            promise == Capability.CONTROL ? LEADER_ELECTION_PHRASE : promise.displayName())
         .toList();
     return MinimalFailure.joinNames(subjects)
         + (promises.equals(List.of(Capability.CONTROL)) ? " stops" : " stop");

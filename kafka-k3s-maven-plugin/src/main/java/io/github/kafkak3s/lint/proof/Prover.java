@@ -28,7 +28,8 @@ final class Prover {
   }
 
   /** Returns the smallest failure of each type, omitting unknown results. */
-  static Map<FailureType, MinimalFailure> findSmallestFailures(FailureModel model, Capability promise) {
+  static Map<FailureType, MinimalFailure> findSmallestFailures(
+      FailureModel model, Capability promise) {
     Map<FailureType, MinimalFailure> known = new EnumMap<>(FailureType.class);
     if (!model.canEvaluate(promise)) {
       return known;

@@ -43,7 +43,8 @@ public record TopicGroup(String name, int replicas, int minIsr) {
    * @param runningMinIsr the {@code min.insync.replicas} in effect on the running cluster, which
    *     overrides the manifests
    */
-  public static Optional<List<TopicGroup>> of(KafkaCluster cluster, Optional<Integer> runningMinIsr) {
+  public static Optional<List<TopicGroup>> of(
+      KafkaCluster cluster, Optional<Integer> runningMinIsr) {
     return of(cluster, runningMinIsr, List.of(), true);
   }
 
@@ -96,7 +97,8 @@ public record TopicGroup(String name, int replicas, int minIsr) {
         : Optional.of(Collections.max(least).intValue());
   }
 
-  private static Optional<List<TopicGroup>> of(KafkaCluster cluster, int minIsr, boolean hasDefaults) {
+  private static Optional<List<TopicGroup>> of(
+      KafkaCluster cluster, int minIsr, boolean hasDefaults) {
     List<TopicGroup> topics = new ArrayList<>();
     for (KafkaNode node : cluster.nodes()) {
       Optional<Long> factor = readReplicaCount(node.declaredConfig(), REPLICATION_FACTOR_PROPERTY);
@@ -105,7 +107,8 @@ public record TopicGroup(String name, int replicas, int minIsr) {
       }
       // A broker's default.replication.factor applies only to auto-created topics.
       if (hasDefaults
-          && (node.isController() || node.declaredConfig().booleanValue(AUTO_CREATE).orElse(true))) {
+          && (node.isController()
+              || node.declaredConfig().booleanValue(AUTO_CREATE).orElse(true))) {
         addIfDistinct(new TopicGroup(DEFAULT_TOPICS_NAME, factor.get().intValue(), minIsr), topics);
       }
     }

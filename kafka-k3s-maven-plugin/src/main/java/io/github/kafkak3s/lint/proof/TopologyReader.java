@@ -71,7 +71,8 @@ final class TopologyReader {
       runsOn[kind] = allowedNodeGroupMask(affinities.get(workload), groups);
       for (int other = 0; other < count; other++) {
         int others = podGroups.get(other).workload();
-        byNode[kind] |= haveAntiAffinity(workload, others, NodeAffinity.HOSTNAME_LABEL) ? 1L << other : 0;
+        byNode[kind] |=
+            haveAntiAffinity(workload, others, NodeAffinity.HOSTNAME_LABEL) ? 1L << other : 0;
         byZone[kind] |= haveAntiAffinity(workload, others, NodeAffinity.ZONE) ? 1L << other : 0;
       }
     }
@@ -94,7 +95,8 @@ final class TopologyReader {
     }
     Map<NodeGroupKey, List<KubernetesNode>> groups = new LinkedHashMap<>();
     for (KubernetesNode node : nodes) {
-      NodeGroupKey group = new NodeGroupKey(node.zone().orElse(UNSPECIFIED), byName ? node.name() : UNSPECIFIED);
+      NodeGroupKey group =
+          new NodeGroupKey(node.zone().orElse(UNSPECIFIED), byName ? node.name() : UNSPECIFIED);
       groups.computeIfAbsent(group, each -> new ArrayList<>()).add(node);
     }
     for (NodeAffinity affinity : affinities) {

@@ -8,7 +8,8 @@ final class CheckstyleFormat {
   private CheckstyleFormat() {}
 
   static String write(LintReport report, ReportContext tool) {
-    XmlWriter xml = XmlWriter.newDocument().openElement("checkstyle", "version", "10.0").newLine();
+    XmlWriter xml =
+        XmlWriter.newDocument().openElement("checkstyle", "version", "10.0").newLine();
     tool.groupByFile(report).forEach((file, findings) -> {
       xml.openElement("file", "name", file).newLine();
       for (Finding finding : findings) {

@@ -69,7 +69,8 @@ public final class FindingFormatter {
       texts.add("  " + withPathPrefix(related.place()) + ": " + related.text());
     }
     if (others.size() > MAX_RELATED_LOCATIONS) {
-      texts.add("  … and " + NumberFormat.countWithNoun(others.size() - MAX_RELATED_LOCATIONS, "more place"));
+      texts.add("  … and "
+          + NumberFormat.countWithNoun(others.size() - MAX_RELATED_LOCATIONS, "more place"));
     }
     return texts.stream().map(Texts::escapeInvisible).toList();
   }

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.lint.report;
 
-import io.github.kafkak3s.core.diagnostics.RuleCategory;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.diagnostics.RuleCategory;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,8 +25,8 @@ final class FindingRanking {
    * The startup phases in order: objects are applied, the image initializes, Kafka starts, the
    * quorum forms.
    */
-  private static final List<RuleCategory> STARTUP_PHASES =
-      List.of(RuleCategory.REFERENCES, RuleCategory.IMAGE, RuleCategory.OPTIONS, RuleCategory.QUORUM);
+  private static final List<RuleCategory> STARTUP_PHASES = List.of(
+      RuleCategory.REFERENCES, RuleCategory.IMAGE, RuleCategory.OPTIONS, RuleCategory.QUORUM);
 
   private final Map<String, Finding> causes = new HashMap<>();
   private final List<Finding> findings = new ArrayList<>();
@@ -68,7 +68,8 @@ final class FindingRanking {
 
     int startupPhase() {
 
-      int step = STARTUP_PHASES.indexOf(RuleCategory.forRuleId(rootCause().rule().id()));
+      int step =
+          STARTUP_PHASES.indexOf(RuleCategory.forRuleId(rootCause().rule().id()));
       return step < 0 ? STARTUP_PHASES.size() : step;
     }
   }
@@ -110,7 +111,8 @@ final class FindingRanking {
   Finding rootCauseOf(Finding finding) {
     Finding root = finding;
     for (int i = 0; i < MAX_CAUSE_CHAIN_LENGTH; i++) {
-      Finding cause = causes.getOrDefault(ruleAndDirectoryKey(root.cause(), root), causes.get(root.cause()));
+      Finding cause =
+          causes.getOrDefault(ruleAndDirectoryKey(root.cause(), root), causes.get(root.cause()));
       if (cause == null) {
         return root;
       }

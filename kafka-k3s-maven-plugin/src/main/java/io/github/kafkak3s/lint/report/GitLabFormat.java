@@ -28,7 +28,10 @@ final class GitLabFormat {
         "severity", toGitLabSeverity(finding.severity()),
         "location",
             Json.object(
-                "path", tool.repositoryPathOf(finding), "lines", Json.object("begin", ReportContext.line(finding))));
+                "path",
+                tool.repositoryPathOf(finding),
+                "lines",
+                Json.object("begin", ReportContext.line(finding))));
   }
 
   /**

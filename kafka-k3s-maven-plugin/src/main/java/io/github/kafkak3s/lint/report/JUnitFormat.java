@@ -64,17 +64,21 @@ final class JUnitFormat {
     String line = Integer.toString(ReportContext.line(finding));
     String name = finding.identity().object() + " line " + line;
     String id = finding.rule().id();
-    xml.openElement("testcase", "classname", id, "name", name, "file", file, "line", line, "time", "0")
+    xml.openElement(
+            "testcase", "classname", id, "name", name, "file", file, "line", line, "time", "0")
         .newLine();
     if (finding.severity() == Severity.ERROR) {
-      xml.openElement("failure", "message", finding.message(), "type", finding.rule().slug())
+      xml.openElement(
+              "failure", "message", finding.message(), "type", finding.rule().slug())
           .text(file + ":" + line + ": " + ReportContext.fullMessage(finding))
           .newLine()
           .text(ReportContext.rulePageUrl(finding.rule()))
           .closeElement("failure");
     } else {
       xml.emptyElement(
-          "skipped", "message", finding.severity().label() + ": " + ReportContext.fullMessage(finding));
+          "skipped",
+          "message",
+          finding.severity().label() + ": " + ReportContext.fullMessage(finding));
     }
     xml.closeElement("testcase");
   }

@@ -64,7 +64,8 @@ public final class LintConsole {
     static GroupingKey of(Finding finding) {
       return finding.severity() == Severity.INFO
           ? ofRule(finding)
-          : new GroupingKey(finding.severity(), finding.rule().id(), finding.consequence(), finding.help());
+          : new GroupingKey(
+              finding.severity(), finding.rule().id(), finding.consequence(), finding.help());
     }
 
     static GroupingKey ofRule(Finding finding) {
@@ -97,8 +98,8 @@ public final class LintConsole {
         showsAll || report.isFailure() && report.counts().get(Severity.ERROR) == 0;
     Map<Boolean, List<Finding>> findings = report.findings().stream()
         .filter(finding -> showsAll || finding.severity() != Severity.INFO)
-        .collect(
-            Collectors.partitioningBy(finding -> showsProduction || !isProductionOnlyWarning(finding)));
+        .collect(Collectors.partitioningBy(
+            finding -> showsProduction || !isProductionOnlyWarning(finding)));
     this.order = new FindingRanking(findings.get(true));
     Collection<List<Finding>> groups = groupFindingsBy(GroupingKey::of);
     this.isBrief = !showsAll && groups.size() > MAX_DETAILED;
@@ -146,7 +147,8 @@ public final class LintConsole {
    */
   private void addBriefReport() {
     int groups = 0;
-    for (List<Finding> group : groupFindingsBy(finding -> GroupingKey.ofRule(order.rootCauseOf(finding)))) {
+    for (List<Finding> group :
+        groupFindingsBy(finding -> GroupingKey.ofRule(order.rootCauseOf(finding)))) {
       if (lines.size() >= MAX_BRIEF_LINES) {
         return;
       }

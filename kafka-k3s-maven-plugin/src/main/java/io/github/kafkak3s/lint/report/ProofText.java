@@ -89,7 +89,8 @@ public final class ProofText {
       return cluster + " may not survive the loss of a node";
     }
     int zones = toleratedFailures(FailureType.ZONE).orElse(0);
-    return cluster + " survives the loss of " + describeFailureCount(nodes.getAsInt(), FailureType.NODE)
+    return cluster + " survives the loss of "
+        + describeFailureCount(nodes.getAsInt(), FailureType.NODE)
         + (zones > 0 ? ", and of " + describeFailureCount(zones, FailureType.ZONE) : "");
   }
 
@@ -154,8 +155,8 @@ public final class ProofText {
    */
   private void addColocatedPods() {
     findFirstFailure(FailureType.NODE, 1)
-        .ifPresent(smallest ->
-            addWrappedLine(MinimalFailure.joinNames(smallest.pods()) + " can run on the same node"));
+        .ifPresent(smallest -> addWrappedLine(
+            MinimalFailure.joinNames(smallest.pods()) + " can run on the same node"));
   }
 
   /**

@@ -64,7 +64,8 @@ public record ReportContext(
   /** Groups the findings by file path, relative to the repository root. */
   Map<String, List<Finding>> groupByFile(LintReport report) {
     return report.findings().stream()
-        .collect(Collectors.groupingBy(this::repositoryPathOf, LinkedHashMap::new, Collectors.toList()));
+        .collect(
+            Collectors.groupingBy(this::repositoryPathOf, LinkedHashMap::new, Collectors.toList()));
   }
 
   /**

@@ -53,7 +53,8 @@ final class SarifFormat {
             .map(rule -> ruleToJson(rule, tool, found.contains(rule)))
             .toList());
     // Omit the absolute path: it is private and would make reports differ between machines.
-    Map<String, Object> root = Json.object("description", messageToJson("The root of the checkout"));
+    Map<String, Object> root =
+        Json.object("description", messageToJson("The root of the checkout"));
     Map<String, Object> run = Json.object(
         "tool", Json.object("driver", driver),
         "automationDetails", Json.object("id", tool.sarifCategory()),
@@ -72,8 +73,10 @@ final class SarifFormat {
     return Json.object("text", text);
   }
 
-  private static Map<String, Object> ruleToJson(Rule rule, ReportContext tool, boolean hasFindings) {
-    Map<String, Object> help = messageToJson(rule.summary() + ": see " + ReportContext.rulePageUrl(rule));
+  private static Map<String, Object> ruleToJson(
+      Rule rule, ReportContext tool, boolean hasFindings) {
+    Map<String, Object> help =
+        messageToJson(rule.summary() + ": see " + ReportContext.rulePageUrl(rule));
     if (hasFindings) {
       // Embed documentation only for rules with findings, to keep the file small.
       tool.pages().apply(rule).ifPresent(text -> help.put("markdown", text));
@@ -114,13 +117,16 @@ final class SarifFormat {
     if (!related.isEmpty()) {
       map.put("relatedLocations", related);
     }
-    map.put("partialFingerprints", Json.object(FINGERPRINT_KEY, finding.identity().fingerprint()));
+    map.put(
+        "partialFingerprints", Json.object(FINGERPRINT_KEY, finding.identity().fingerprint()));
     return map;
   }
 
   private static Map<String, Object> locationToJson(Place place, ReportContext tool) {
     Map<String, Object> physical = Json.object(
-        "artifactLocation", Json.object("uri", encodeUri(tool.repositoryPathOf(place)), "uriBaseId", SOURCE_ROOT_ID),
+        "artifactLocation",
+            Json.object(
+                "uri", encodeUri(tool.repositoryPathOf(place)), "uriBaseId", SOURCE_ROOT_ID),
         "region",
             Json.object(
                 "startLine", Math.max(1, place.line()),

@@ -114,8 +114,8 @@ final class AtomicFileWriter {
 
   private void stageInTemporaryFile(OutputComparison.ComparedFile item) throws IOException {
     Path target = item.path();
-    Path temporary =
-        target.resolveSibling(GeneratedFileMarkers.temporaryName(target.getFileName().toString(), run));
+    Path temporary = target.resolveSibling(
+        GeneratedFileMarkers.temporaryName(target.getFileName().toString(), run));
     staged.put(temporary, item);
     writeTemporaryFile(temporary, item.compiledText());
   }
@@ -128,7 +128,8 @@ final class AtomicFileWriter {
     Files.write(temporary, text.getBytes(StandardCharsets.UTF_8), CREATE_NEW, WRITE);
   }
 
-  private static void renameToTarget(Path temporary, OutputComparison.ComparedFile item) throws IOException {
+  private static void renameToTarget(Path temporary, OutputComparison.ComparedFile item)
+      throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
         Files.move(temporary, item.path(), ATOMIC_MOVE, REPLACE_EXISTING);

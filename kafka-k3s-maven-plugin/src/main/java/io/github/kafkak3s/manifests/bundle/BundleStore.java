@@ -70,7 +70,8 @@ public record BundleStore(Path output, String displayName) {
           UNWRITABLE_OUTPUT,
           Place.ofFile(write.currentFileName()),
           "this cannot be %s: %s; %s"
-              .formatted(write.currentOperation(), YamlSource.describeError(e), write.describeProgress()),
+              .formatted(
+                  write.currentOperation(), YamlSource.describeError(e), write.describeProgress()),
           write.writtenFiles().isEmpty()
               ? "nothing was changed; fix the cause and run it again"
               : "every file is complete; fix the cause and run it again");

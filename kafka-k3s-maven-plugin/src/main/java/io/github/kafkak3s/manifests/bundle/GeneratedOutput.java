@@ -8,11 +8,13 @@ import java.util.Set;
  * All files that one run writes to the output directory.
  *
  * @param bundles the compiled clusters, each with its own directory
- * @param imageListText the content of {@code images.txt}, which lists the images of all environments
- * @param includesAllEnvironments whether all environments were compiled; if so, any other bundle on disk is
- *     obsolete
+ * @param imageListText the content of {@code images.txt}, which lists the images of all
+ *     environments
+ * @param includesAllEnvironments whether all environments were compiled; if so, any other bundle on
+ *     disk is obsolete
  */
-public record GeneratedOutput(List<Bundle> bundles, String imageListText, boolean includesAllEnvironments) {
+public record GeneratedOutput(
+    List<Bundle> bundles, String imageListText, boolean includesAllEnvironments) {
   /**
    * The name of the file that lists the container images. This file has no generated-file header,
    * because K3s would try to pull the header line as an image.

@@ -110,8 +110,8 @@ public final class LineDiff {
     int newLine = 1;
     int last = -1; // The index of the last line that was added to the diff output.
     for (int i = 0; i < lines.size(); i++) {
-      List<Line> near =
-          lines.subList(Math.max(0, i - CONTEXT_LINES), Math.min(lines.size(), i + CONTEXT_LINES + 1));
+      List<Line> near = lines.subList(
+          Math.max(0, i - CONTEXT_LINES), Math.min(lines.size(), i + CONTEXT_LINES + 1));
       if (near.stream().anyMatch(line -> line.sign() != ' ')) {
         if (last != i - 1 || i == 0) {
           out.add("@@ -" + oldLine + " +" + newLine + " @@");

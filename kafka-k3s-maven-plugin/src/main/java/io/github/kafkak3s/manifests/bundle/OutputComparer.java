@@ -48,8 +48,8 @@ final class OutputComparer {
       if (!attributes.get().isDirectory()) {
         // The output directory must not be a symbolic link, so that files are written to the
         // configured path. Its parent directories may be symbolic links.
-        return new OutputComparison(List.of(
-            new OutputComparison.ComparedFile(output, displayName, stateOfNonDirectory(attributes.get()), "")));
+        return new OutputComparison(List.of(new OutputComparison.ComparedFile(
+            output, displayName, stateOfNonDirectory(attributes.get()), "")));
       }
       present = listFileNames(output);
     }
@@ -106,7 +106,8 @@ final class OutputComparer {
    */
   private void findObsoleteEntries(Set<String> entriesOnDisk, GeneratedOutput generatedOutput)
       throws IOException {
-    Set<String> known = new HashSet<>(Set.of(GeneratedOutput.GITOPS_DIRECTORY, GeneratedOutput.IMAGE_LIST_FILE));
+    Set<String> known =
+        new HashSet<>(Set.of(GeneratedOutput.GITOPS_DIRECTORY, GeneratedOutput.IMAGE_LIST_FILE));
     for (Bundle bundle : generatedOutput.bundles()) {
       known.add(bundle.directory());
     }
@@ -129,7 +130,8 @@ final class OutputComparer {
   private boolean containsGeneratedFiles(Path directory) throws IOException {
     for (String file : listFileNames(directory)) {
       Path path = directory.resolve(file);
-      if (Files.isRegularFile(path, NOFOLLOW_LINKS) && GeneratedFileMarkers.hasHeader(readHeaderBytes(path))) {
+      if (Files.isRegularFile(path, NOFOLLOW_LINKS)
+          && GeneratedFileMarkers.hasHeader(readHeaderBytes(path))) {
         return true;
       }
     }
@@ -161,7 +163,9 @@ final class OutputComparer {
     }
     boolean isEqual =
         attributes.size() == expected.length && Arrays.equals(Files.readAllBytes(path), expected);
-    return isEqual ? FileState.UNCHANGED : stateOfChangedFile(readHeaderBytes(path), isGeneratedByName);
+    return isEqual
+        ? FileState.UNCHANGED
+        : stateOfChangedFile(readHeaderBytes(path), isGeneratedByName);
   }
 
   /**
@@ -183,7 +187,8 @@ final class OutputComparer {
     if (GeneratedFileMarkers.isTemporary(file)) {
       return FileState.LEFTOVER;
     }
-    if (Files.isRegularFile(path, NOFOLLOW_LINKS) && GeneratedFileMarkers.hasHeader(readHeaderBytes(path))) {
+    if (Files.isRegularFile(path, NOFOLLOW_LINKS)
+        && GeneratedFileMarkers.hasHeader(readHeaderBytes(path))) {
       return FileState.STALE;
     }
     if (file.startsWith(".argocd-source") && file.endsWith(".yaml")) {

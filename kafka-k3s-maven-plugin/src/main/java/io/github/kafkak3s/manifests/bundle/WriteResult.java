@@ -9,7 +9,8 @@ import java.util.List;
  * @param unchangedCount the number of files that were already up to date
  * @param removedFiles the display names of the obsolete and temporary files that were deleted
  */
-public record WriteResult(List<String> writtenFiles, int unchangedCount, List<String> removedFiles) {
+public record WriteResult(
+    List<String> writtenFiles, int unchangedCount, List<String> removedFiles) {
   public WriteResult {
     writtenFiles = List.copyOf(writtenFiles);
     removedFiles = List.copyOf(removedFiles);

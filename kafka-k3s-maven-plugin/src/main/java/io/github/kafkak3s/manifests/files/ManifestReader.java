@@ -42,7 +42,8 @@ public final class ManifestReader {
    * @param displayName the path to show in messages, or an empty string to make locations relative
    *     to the directory
    */
-  public static List<ManifestSet> readBundles(Path directory, String displayName, Findings findings) {
+  public static List<ManifestSet> readBundles(
+      Path directory, String displayName, Findings findings) {
     List<ManifestSource> sources = ManifestSource.findBundles(directory, displayName, findings);
     SiblingBundles neighbours = new SiblingBundles(sources);
     return sources.stream()
@@ -82,9 +83,11 @@ public final class ManifestReader {
               ManifestRules.DUPLICATE_OBJECT));
       ofFile
           .sorted()
-          .forEach(fault -> faults.add(UnrenderedTemplateDetector.explainIfTemplate(fault, text.getValue())));
+          .forEach(fault ->
+              faults.add(UnrenderedTemplateDetector.explainIfTemplate(fault, text.getValue())));
     }
-    ManifestSet set = ManifestSet.of(directory, new KustomizeInputFiles(texts, documents, data, ignored));
+    ManifestSet set =
+        ManifestSet.of(directory, new KustomizeInputFiles(texts, documents, data, ignored));
     Map<String, String[]> lines = new HashMap<>();
     Map<String, Boolean> isRead = new HashMap<>();
     for (Finding fault : faults.sorted()) {
@@ -95,7 +98,8 @@ public final class ManifestReader {
               set.usesKustomize(),
               lines.computeIfAbsent(
                   fault.place().file(), file -> LINE_BREAK.split(texts.get(file), -1)))
-          : toRuleFinding(ManifestRules.NOT_A_MANIFEST, fault).withConsequence(REJECTED_FILE_CONSEQUENCE);
+          : toRuleFinding(ManifestRules.NOT_A_MANIFEST, fault)
+              .withConsequence(REJECTED_FILE_CONSEQUENCE);
       boolean stopsBuild = finding.severity() == Severity.ERROR
           && isRead.computeIfAbsent(fault.place().file(), set::isReadByKustomize);
       findings.add(stopsBuild ? finding.withImpact(Impact.NOT_APPLIED) : finding);
@@ -132,6 +136,8 @@ public final class ManifestReader {
 
   /** Reports read errors as KK1008 findings. */
   static void reportReadErrors(Findings readErrors, Findings findings) {
-    readErrors.sorted().forEach(fault -> findings.add(toRuleFinding(ManifestRules.NOT_A_MANIFEST, fault)));
+    readErrors
+        .sorted()
+        .forEach(fault -> findings.add(toRuleFinding(ManifestRules.NOT_A_MANIFEST, fault)));
   }
 }

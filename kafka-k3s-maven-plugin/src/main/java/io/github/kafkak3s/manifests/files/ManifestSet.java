@@ -10,8 +10,8 @@ import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.manifests.kustomize.KustomizeBuild;
 import io.github.kafkak3s.manifests.kustomize.KustomizeFiles;
-import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome;
 import io.github.kafkak3s.manifests.kustomize.KustomizeInputFiles;
+import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome;
 import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -107,14 +107,14 @@ public record ManifestSet(
       Set<String> helping = new HashSet<>();
       Set<String> taken = new HashSet<>();
       for (K8sObject kustomization : kustomizations) {
-        KustomizeFiles files =
-            KustomizeFiles.of(FileNames.parentDirectory(kustomization.file()), kustomization.node());
+        KustomizeFiles files = KustomizeFiles.of(
+            FileNames.parentDirectory(kustomization.file()), kustomization.node());
         helping.addAll(files.auxiliaryFiles());
         taken.addAll(files.includedResources());
       }
       helping.removeAll(taken);
-      objects.forEach((file, ofFile) ->
-          ofFile.removeIf(object -> !taken.contains(file) && ToolConfigDetector.isToolConfig(object)));
+      objects.forEach((file, ofFile) -> ofFile.removeIf(
+          object -> !taken.contains(file) && ToolConfigDetector.isToolConfig(object)));
       objects.keySet().removeAll(helping);
       otherDocuments.removeIf(stray -> helping.contains(stray.file()));
       KustomizeBuild.Result built =
@@ -185,8 +185,8 @@ public record ManifestSet(
     return FileNames.isKustomization(file)
         || kustomizations.stream()
             .map(each -> KustomizeFiles.of(FileNames.parentDirectory(each.file()), each.node()))
-            .anyMatch(
-                files -> files.includedResources().contains(file) || files.auxiliaryFiles().contains(file));
+            .anyMatch(files -> files.includedResources().contains(file)
+                || files.auxiliaryFiles().contains(file));
   }
 
   /** Returns all objects, including objects in files that no kustomization lists. */
@@ -229,7 +229,8 @@ public record ManifestSet(
    *
    * @param texts the content of the files that define those objects, by file name
    */
-  ManifestSet withImportedObjects(Collection<K8sObject> importedObjects, SortedMap<String, String> texts) {
+  ManifestSet withImportedObjects(
+      Collection<K8sObject> importedObjects, SortedMap<String, String> texts) {
     List<K8sObject> all = new ArrayList<>(objects);
     all.addAll(importedObjects);
     return copyWith(all, kustomizeOutcome, texts);
@@ -309,7 +310,9 @@ public record ManifestSet(
     for (String field : fields.split(" ", -1)) {
       YamlNode one = first.node().at(field.split("/", -1));
       YamlNode other = later.node().at(field.split("/", -1));
-      if (one != null && other != null && !Objects.equals(YamlTrees.toSortedTree(one), YamlTrees.toSortedTree(other))) {
+      if (one != null
+          && other != null
+          && !Objects.equals(YamlTrees.toSortedTree(one), YamlTrees.toSortedTree(other))) {
         return first;
       }
     }

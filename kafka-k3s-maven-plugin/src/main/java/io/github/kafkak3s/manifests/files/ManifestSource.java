@@ -53,7 +53,8 @@ public final class ManifestSource {
    * @param displayName the path to show in messages, or an empty string to make locations relative
    *     to the directory
    */
-  public static List<ManifestSource> findBundles(Path directory, String displayName, Findings findings) {
+  public static List<ManifestSource> findBundles(
+      Path directory, String displayName, Findings findings) {
     return new ManifestTree(findings).findBundles(directory, displayName);
   }
 

@@ -85,10 +85,16 @@ public final class ManifestTree {
     Set<String> manifests = new HashSet<>();
     directories.forEach((name, directory) -> {
       for (KustomizeFiles kustomization : directory.kustomizations) {
-        kustomization.includedResources().stream().filter(other -> !other.equals(name)).forEach(parts::add);
-        Stream.of(kustomization.includedResources(), kustomization.auxiliaryFiles(), kustomization.generatorInputs())
+        kustomization.includedResources().stream()
+            .filter(other -> !other.equals(name))
+            .forEach(parts::add);
+        Stream.of(
+                kustomization.includedResources(),
+                kustomization.auxiliaryFiles(),
+                kustomization.generatorInputs())
             .flatMap(Set::stream)
-            .forEach(file -> recordReference(name, file, kustomization.generatorInputs().contains(file)));
+            .forEach(file ->
+                recordReference(name, file, kustomization.generatorInputs().contains(file)));
         data.addAll(kustomization.generatorInputs());
         manifests.addAll(kustomization.includedResources());
         manifests.addAll(kustomization.auxiliaryFiles());
@@ -156,7 +162,8 @@ public final class ManifestTree {
   }
 
   /** Collects the files of a directory, except files referenced only by other kustomizations. */
-  private void collectBundleFiles(String name, SortedMap<String, Path> bundleFiles, Set<String> seen) {
+  private void collectBundleFiles(
+      String name, SortedMap<String, Path> bundleFiles, Set<String> seen) {
     Directory directory = directories.get(name);
     if (directory == null || !seen.add(name)) {
       return;
@@ -217,7 +224,8 @@ public final class ManifestTree {
         for (String base : kustomization.includedResources()) {
           Optional<Path> path = directories.containsKey(base)
               ? Optional.empty()
-              : resolveDisplayName(directory.path, name, base).filter(ManifestTree::hasKustomization);
+              : resolveDisplayName(directory.path, name, base)
+                  .filter(ManifestTree::hasKustomization);
           if (path.isPresent()) {
             visitDirectory(path.get(), base, NO_RECURSION);
             open.add(base);

@@ -2,12 +2,12 @@ package io.github.kafkak3s.manifests.files;
 
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
-import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
+import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.NetworkPolicy;
-import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
+import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
@@ -134,9 +134,15 @@ public final class SiblingBundles {
     }
     int most = Math.min(100, MAX_IMPORTED / withPods.size() + 1);
     for (String directory : selfAndAncestors(set.directory())) {
-      addApplicableObjects(partsFor.computeIfAbsent(directory, this::importableObjectsFor), set, workloads, most, found);
+      addApplicableObjects(
+          partsFor.computeIfAbsent(directory, this::importableObjectsFor),
+          set,
+          workloads,
+          most,
+          found);
       if (!directory.equals(set.directory()) && withPods.containsKey(directory)) {
-        addApplicableObjects(cachedImportableObjects(withPods.get(directory)), set, workloads, most, found);
+        addApplicableObjects(
+            cachedImportableObjects(withPods.get(directory)), set, workloads, most, found);
       }
     }
     for (GitOpsDeployer deployer : deployers()) {

@@ -36,7 +36,8 @@ final class BuildDiagnostics {
     return left >= 0;
   }
 
-  void recordProblem(KustomizeOutcome.BuildEffect effect, YamlNode node, String message, String help) {
+  void recordProblem(
+      KustomizeOutcome.BuildEffect effect, YamlNode node, String message, String help) {
     problems.add(new KustomizeOutcome.Problem(effect, node.place(), message, help));
   }
 

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * a {@code create} flag, and the {@code group}, {@code version} and {@code kind} it applies to.
  */
 record FieldSpecs(List<YamlNode> specs) {
-  private static final YamlNode BUILT_IN_SPECS = KustomizationSchema.loadYamlResource("field-specs.yaml");
+  private static final YamlNode BUILT_IN_SPECS =
+      KustomizationSchema.loadYamlResource("field-specs.yaml");
   private static final Pattern PATH_SEPARATOR = Pattern.compile("(?<!\\\\)/");
   private static final String LIST_SUFFIX = "[]";
   private static final Map<String, String> POD_SPEC_PATHS = Map.of(
@@ -45,7 +46,8 @@ record FieldSpecs(List<YamlNode> specs) {
   static boolean appliesTo(YamlNode spec, K8sObject object) {
     return matchesAnyAlternative(spec.textAt("kind"), object.kind())
         && matchesAnyAlternative(spec.textAt("group"), object.group())
-        && matchesAnyAlternative(spec.textAt("version"), BuiltResource.apiVersionWithoutGroup(object));
+        && matchesAnyAlternative(
+            spec.textAt("version"), BuiltResource.apiVersionWithoutGroup(object));
   }
 
   private static boolean matchesAnyAlternative(String names, String name) {

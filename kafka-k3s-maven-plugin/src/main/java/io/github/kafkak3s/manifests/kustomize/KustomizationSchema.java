@@ -89,7 +89,8 @@ record KustomizationSchema(BuildDiagnostics notes, boolean isStrict) {
         || value instanceof YamlScalar && type.textAt().equals("scalar")) {
       return value;
     }
-    String wanted = type instanceof YamlScalar word ? TYPE_DESCRIPTIONS.get(word.text()) : type.describeKind();
+    String wanted =
+        type instanceof YamlScalar word ? TYPE_DESCRIPTIONS.get(word.text()) : type.describeKind();
     String found = value instanceof YamlScalar scalar
         ? ScalarTypes.implicitType(scalar)
             .filter(each -> each != ScalarTypes.Type.DATE)
@@ -134,8 +135,9 @@ record KustomizationSchema(BuildDiagnostics notes, boolean isStrict) {
           .findFirst()
           .orElse(entry.name());
       YamlMap.Entry type = types.getOrDefault(field, types.get("*"));
-      YamlNode value =
-          type == null ? null : validateValue(Texts.shortenForDisplay(field), entry.value(), type.value());
+      YamlNode value = type == null
+          ? null
+          : validateValue(Texts.shortenForDisplay(field), entry.value(), type.value());
       if (type == null && isStrict) {
         String hint = NearestName.didYouMeanHint(field, types.keySet());
         reportInvalid(

@@ -59,7 +59,9 @@ public final class KustomizeBuild {
     this.files = files;
     // Size the work budget so that the output can be a few times larger than the input.
     long size = files.texts().values().stream().mapToLong(String::length).sum()
-        + files.generatorInputs().values().stream().mapToLong(bytes -> bytes.length).sum();
+        + files.generatorInputs().values().stream()
+            .mapToLong(bytes -> bytes.length)
+            .sum();
     this.notes = new BuildDiagnostics(4 * size + 100_000);
     for (K8sObject each : allKustomizations) {
       K8sObject other = kustomizations.get(directory(each));
@@ -71,8 +73,8 @@ public final class KustomizeBuild {
             BuildEffect.INVALID, each.node(), "the directory has two kustomizations", "remove one");
       }
     }
-    kustomizations.replaceAll(
-        (name, each) -> each.withYaml(new KustomizationSchema(notes, true).validateKustomization(each.node())));
+    kustomizations.replaceAll((name, each) ->
+        each.withYaml(new KustomizationSchema(notes, true).validateKustomization(each.node())));
   }
 
   private static String directory(K8sObject kustomization) {
@@ -113,7 +115,8 @@ public final class KustomizeBuild {
   }
 
   private Result buildResult(List<BuiltResource> resources, List<K8sObject> unlisted) {
-    resources.sort(Comparator.comparing(resource -> resource.object().beforeKustomize().place()));
+    resources.sort(
+        Comparator.comparing(resource -> resource.object().beforeKustomize().place()));
     List<K8sObject> all = new ArrayList<>();
     List<K8sObject> unknown = new ArrayList<>();
     Set<K8sObject> changed = new HashSet<>();
@@ -157,14 +160,17 @@ public final class KustomizeBuild {
             .forEach(each -> addTransformerConfiguration(each, layer));
       }
       runGenerators(fields, directory, layer);
-      fields.itemsAt("components").forEach(path -> includeResource(directory, (YamlScalar) path, true, layer));
+      fields
+          .itemsAt("components")
+          .forEach(path -> includeResource(directory, (YamlScalar) path, true, layer));
       new KustomizeTransformers(layer, files, kustomization).apply();
       markUnsupportedFields(fields, directory, layer);
     }
     open.remove(kustomization);
   }
 
-  private void includeResource(String directory, YamlScalar path, boolean isComponent, Layer layer) {
+  private void includeResource(
+      String directory, YamlScalar path, boolean isComponent, Layer layer) {
     String name = FileNames.resolve(directory, path.text());
     K8sObject other = kustomizations.get(name);
     String lists = "the kustomization lists " + Texts.shortenForDisplay(path.text());
@@ -181,7 +187,8 @@ public final class KustomizeBuild {
         layer.addExternalSource(
             path,
             KustomizeInputFiles.describeUnavailablePath(path),
-            new KustomizeOutcome.ExternalSource(path.text(), name.contains("secret") ? "Secret" : ""));
+            new KustomizeOutcome.ExternalSource(
+                path.text(), name.contains("secret") ? "Secret" : ""));
       }
       layer.isIncomplete |= files.documents().getOrDefault(name, List.of()).isEmpty();
       for (K8sObject object : objects.getOrDefault(name, List.of())) {
@@ -202,7 +209,8 @@ public final class KustomizeBuild {
     } else if (open.size() >= MAX_DEPTH || !notes.spendBudget(COST_PER_KUSTOMIZATION)) {
       // Stop here to prevent exponential growth. For example, ten levels that each include the next
       // level twice would produce 1,024 copies.
-      layer.addExternalSource(path, "so many nested kustomizations", new KustomizeOutcome.ExternalSource("", ""));
+      layer.addExternalSource(
+          path, "so many nested kustomizations", new KustomizeOutcome.ExternalSource("", ""));
     } else {
       if (other.hasKind("Component") != isComponent) {
         notes.recordBuildError(
@@ -261,7 +269,8 @@ public final class KustomizeBuild {
     for (String field : List.of("configMapGenerator", "secretGenerator")) {
       for (YamlNode entry : fields.itemsAt(field)) {
         if (entry.textAt("name").isEmpty()) {
-          notes.recordBuildError(fields.byName().get(field).key(), "a generator has no name", "add name:");
+          notes.recordBuildError(
+              fields.byName().get(field).key(), "a generator has no name", "add name:");
         } else if (layer.spendBudgetPerObject(entry, 1)) {
           new KustomizeGenerator(layer, files, (YamlMap) entry, field.startsWith("secret"))
               .generateObject(fields);

@@ -12,12 +12,14 @@ import java.util.regex.Pattern;
 /**
  * The files and directories that a kustomization references.
  *
- * @param includedResources the included resources: manifest files and directories of other kustomizations
+ * @param includedResources the included resources: manifest files and directories of other
+ *     kustomizations
  * @param auxiliaryFiles the files that modify objects but define none: patches, replacements,
  *     transformers and configurations
  * @param generatorInputs the generator inputs, whose content becomes a ConfigMap or Secret
  */
-public record KustomizeFiles(Set<String> includedResources, Set<String> auxiliaryFiles, Set<String> generatorInputs) {
+public record KustomizeFiles(
+    Set<String> includedResources, Set<String> auxiliaryFiles, Set<String> generatorInputs) {
   /** Matches a Git repository that is written without a URL scheme. */
   private static final Pattern SCHEMELESS_GIT_URL =
       Pattern.compile("(?s)[\\w-]++\\.[\\w.-]++/.*(?://|\\?).*|github\\.com/.*");
@@ -36,7 +38,8 @@ public record KustomizeFiles(Set<String> includedResources, Set<String> auxiliar
    * @param directory the directory that contains the kustomization
    */
   public static KustomizeFiles of(String directory, YamlMap kustomization) {
-    YamlMap fields = new KustomizationSchema(new BuildDiagnostics(0), true).validateKustomization(kustomization);
+    YamlMap fields =
+        new KustomizationSchema(new BuildDiagnostics(0), true).validateKustomization(kustomization);
     KustomizeFiles files =
         new KustomizeFiles(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
     for (YamlNode path : itemsOfFields(fields, "resources", "bases", "components")) {

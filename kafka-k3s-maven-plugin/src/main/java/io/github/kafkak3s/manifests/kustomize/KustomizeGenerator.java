@@ -60,7 +60,8 @@ final class KustomizeGenerator {
     findInputFile(path, isSecret || path.text().matches("(.*/)?\\.env[^/]*")).ifPresent(file -> {
       String text = new String(files.bytes(file), UTF_8);
       if (!Arrays.equals(text.getBytes(UTF_8), files.bytes(file))) {
-        recordGeneratorError("reads %s, which is not UTF-8".formatted(path.text()), "save the file as UTF-8");
+        recordGeneratorError(
+            "reads %s, which is not UTF-8".formatted(path.text()), "save the file as UTF-8");
         isUnknown = true;
         return;
       }
@@ -95,7 +96,8 @@ final class KustomizeGenerator {
     findInputFile(path, false).ifPresent(file -> {
       byte[] bytes = files.bytes(file);
       String value = new String(bytes, UTF_8);
-      addDataEntry(path.withText(key), isSecret ? path : YamlScalar.ofDataEntry(file, 0, key, value), bytes);
+      addDataEntry(
+          path.withText(key), isSecret ? path : YamlScalar.ofDataEntry(file, 0, key, value), bytes);
     });
   }
 
@@ -104,7 +106,8 @@ final class KustomizeGenerator {
    * between checkouts.
    */
   private Optional<String> findInputFile(YamlScalar path, boolean isPrivate) {
-    Optional<String> file = files.findFile(layer, FileNames.parentDirectory(entry.file()), path, isPrivate);
+    Optional<String> file =
+        files.findFile(layer, FileNames.parentDirectory(entry.file()), path, isPrivate);
     if (file.isPresent()
         && (isSecret && files.gitIgnoredFiles().contains(file.get())
             || !layer.notes.spendBudget(files.bytes(file.get()).length))) {
@@ -144,12 +147,18 @@ final class KustomizeGenerator {
   void generateObject(YamlMap kustomization) {
     YamlMap node = withValueAtPath(entry.withEntries(Map.of()), name.withText("v1"), "apiVersion");
     node = withValueAtPath(node, name.withText(isSecret ? "Secret" : "ConfigMap"), "kind");
-    node = withValueAtPath(withValueAtPath(node, name, "metadata", "name"), entry.at("namespace"), "metadata", "namespace");
+    node = withValueAtPath(
+        withValueAtPath(node, name, "metadata", "name"),
+        entry.at("namespace"),
+        "metadata",
+        "namespace");
     if (isSecret) {
       node = withValueAtPath(node, entry.get("type").orElse(name.withText("Opaque")), "type");
     }
-    node = withValueAtPath(node, texts.isEmpty() && !isSecret ? null : entry.withEntries(texts), "data");
-    node = withValueAtPath(node, binaries.isEmpty() ? null : entry.withEntries(binaries), "binaryData");
+    node = withValueAtPath(
+        node, texts.isEmpty() && !isSecret ? null : entry.withEntries(texts), "data");
+    node = withValueAtPath(
+        node, binaries.isEmpty() ? null : entry.withEntries(binaries), "binaryData");
     boolean isHashed = true;
     for (YamlNode options :
         Arrays.asList(kustomization.at("generatorOptions"), entry.at("options"))) {
@@ -183,7 +192,8 @@ final class KustomizeGenerator {
     String behavior = entry.textAt("behavior");
     boolean isNew = !behavior.equals("merge") && !behavior.equals("replace");
     List<String> id = BuiltResource.resourceId(object);
-    List<BuiltResource> found = layer.findResources(other -> BuiltResource.resourceId(other).equals(id));
+    List<BuiltResource> found =
+        layer.findResources(other -> BuiltResource.resourceId(other).equals(id));
     BuiltResource resource = found.isEmpty() ? new BuiltResource(object) : found.get(0);
     if (found.isEmpty()) {
       layer.resources.add(resource);
@@ -230,7 +240,10 @@ final class KustomizeGenerator {
         new TreeMap<>(Map.of("kind", object.kind(), "name", "", "data", ""));
     for (String field :
         List.of("data", "type", object.hasKind("Secret") ? "stringData" : "binaryData")) {
-      object.node().get(field).ifPresent(value -> content.put(field, YamlTrees.toSortedTree(value)));
+      object
+          .node()
+          .get(field)
+          .ifPresent(value -> content.put(field, YamlTrees.toSortedTree(value)));
     }
     char[] hash = HexFormat.of()
         .formatHex(Checksum.of(toGoJson(content).getBytes(UTF_8)), 0, 5)

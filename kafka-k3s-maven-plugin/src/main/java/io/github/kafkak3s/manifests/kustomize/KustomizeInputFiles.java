@@ -59,7 +59,8 @@ public record KustomizeInputFiles(
         YamlLimits.MANIFESTS,
         faults);
     if (parsed.isEmpty()) {
-      layer.notes.recordBuildError(scalar, "the inline text is empty or invalid YAML", "correct it");
+      layer.notes.recordBuildError(
+          scalar, "the inline text is empty or invalid YAML", "correct it");
     }
     return parsed;
   }
@@ -98,7 +99,8 @@ public record KustomizeInputFiles(
           lists + "is not in the repository",
           "create the file before you apply the directory");
     } else if (!isThere) {
-      layer.notes.recordBuildError(path, lists + "does not exist", "add the file, or remove the line");
+      layer.notes.recordBuildError(
+          path, lists + "does not exist", "add the file, or remove the line");
     }
     return Optional.of(name).filter(each -> isThere);
   }

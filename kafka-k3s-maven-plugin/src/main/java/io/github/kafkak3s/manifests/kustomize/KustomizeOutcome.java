@@ -14,7 +14,8 @@ import java.util.Set;
  * @param unresolvedChanges the objects with changes that could not be evaluated, mapped to the
  *     cause
  * @param unresolved all constructs that could not be evaluated, in kustomization order
- * @param externalSources the unresolved constructs that add objects, mapped to the source of those objects
+ * @param externalSources the unresolved constructs that add objects, mapped to the source of those
+ *     objects
  * @param objectsWithUnknownKeys the generated ConfigMaps and Secrets whose keys are unknown; they
  *     are still applied
  * @param unlistedObjects the objects in files that no kustomization lists; they are not applied

@@ -19,11 +19,13 @@ import java.util.Map;
  * @param isComponent whether the kustomization is a component, whose patch targets may be absent
  *     from a build
  */
-record KustomizePatches(Layer layer, KustomizeInputFiles files, String directory, boolean isComponent) {
+record KustomizePatches(
+    Layer layer, KustomizeInputFiles files, String directory, boolean isComponent) {
   private static final String IDENTIFY_TARGET_HELP =
       "use apiVersion, kind, name and namespace from the object's own file";
   private static final String JSON_VALUE = "\"(?:[^\"\\\\]++|\\\\.)*+\"?|true|false|null";
-  private static final String INVALID_JSON_SYNTAX = "(?s).*(?:[^-+.\\deE\\s\\[\\]{}:,]|,\\s*+[\\]}]).*";
+  private static final String INVALID_JSON_SYNTAX =
+      "(?s).*(?:[^-+.\\deE\\s\\[\\]{}:,]|,\\s*+[\\]}]).*";
 
   /**
    * Applies an entry of {@code patches}, {@code patchesJson6902} or {@code patchesStrategicMerge}.
@@ -47,7 +49,8 @@ record KustomizePatches(Layer layer, KustomizeInputFiles files, String directory
     boolean isInline = path == null && (text != entry || KustomizeFiles.isInline(text));
     List<YamlNode> parts = files.documents(layer, directory, path == null ? text : path, isInline);
     if (text != entry) {
-      rejectEmptyOrMalformedPatch(entry, path == null ? text.textAt() : files.text(directory, path));
+      rejectEmptyOrMalformedPatch(
+          entry, path == null ? text.textAt() : files.text(directory, path));
     }
     if (hasTarget && parts.size() > 1 && parts.get(0) instanceof YamlMap) {
       layer.notes.recordBuildError(
@@ -65,7 +68,8 @@ record KustomizePatches(Layer layer, KustomizeInputFiles files, String directory
             "list each document as a patch of its own");
       }
       if (part instanceof YamlMap && isJson6902(entry)) {
-        layer.notes.recordBuildError(entry, "the patch is not a JSON patch", "move the entry to patches:");
+        layer.notes.recordBuildError(
+            entry, "the patch is not a JSON patch", "move the entry to patches:");
       } else if (part instanceof YamlList && part != parts.get(0)) {
         layer.notes.recordProblem(
             BuildEffect.IGNORED, part, "the JSON patch continues after ---", "remove the ---");
@@ -80,7 +84,8 @@ record KustomizePatches(Layer layer, KustomizeInputFiles files, String directory
         layer.notes.markUnresolved(layer.resources, entry, "a list of patches");
       } else if (part.textAt("kind").isEmpty()
           || part.textAt("metadata", "name").isEmpty()) {
-        layer.notes.recordBuildError(part, "the patch has no kind or no metadata.name", IDENTIFY_TARGET_HELP);
+        layer.notes.recordBuildError(
+            part, "the patch has no kind or no metadata.name", IDENTIFY_TARGET_HELP);
       } else {
         K8sObject patch = new K8sObject((YamlMap) part);
         (hasTarget ? findPatchTargets(entry) : findObjectsNamedByPatch(patch))
@@ -91,8 +96,10 @@ record KustomizePatches(Layer layer, KustomizeInputFiles files, String directory
 
   private void rejectEmptyOrMalformedPatch(YamlNode entry, String text) {
     if (!text.isBlank() && text.lines().allMatch(line -> line.matches("\\s*+(#.*|---)?"))) {
-      layer.notes.recordProblem(BuildEffect.REJECTED_BY_RELEASE, entry, "the patch is empty", "remove the entry");
-    } else if (text.startsWith("[") && text.replaceAll(JSON_VALUE, "0").matches(INVALID_JSON_SYNTAX)) {
+      layer.notes.recordProblem(
+          BuildEffect.REJECTED_BY_RELEASE, entry, "the patch is empty", "remove the entry");
+    } else if (text.startsWith("[")
+        && text.replaceAll(JSON_VALUE, "0").matches(INVALID_JSON_SYNTAX)) {
       String help = "put all strings in double quotes, and remove comments and trailing commas";
       layer.notes.recordBuildError(entry, "the patch begins with [, but is not JSON", help);
     }
@@ -104,7 +111,8 @@ record KustomizePatches(Layer layer, KustomizeInputFiles files, String directory
 
   private List<BuiltResource> findObjectsNamedByPatch(K8sObject patch) {
     List<String> id = BuiltResource.resourceId(patch);
-    List<BuiltResource> found = layer.findResources(object -> BuiltResource.resourceId(object).equals(id));
+    List<BuiltResource> found =
+        layer.findResources(object -> BuiltResource.resourceId(object).equals(id));
     String namespace = patch.namespace();
     String what = "the patch is for %s %s, which the kustomization "
         .formatted(
@@ -211,7 +219,8 @@ record KustomizePatches(Layer layer, KustomizeInputFiles files, String directory
     YamlNode whole = operation instanceof YamlMap map && map.at("value") == null
         ? map.withEntry(map.emptyText().withText("value"), map.emptyText().withPlainText(""))
         : YamlEdits.editLegacyBooleans(
-            operation, word -> word.emptyText().withPlainText("" + word.textAt().matches("(?i)y|yes|on")));
+            operation,
+            word -> word.emptyText().withPlainText("" + word.textAt().matches("(?i)y|yes|on")));
     return YamlEdits.editAtPath(
         YamlEdits.editAtPath(
             whole, YamlEdits.textEdit(old -> path.substring(0, last) + end), "path"),
@@ -247,7 +256,9 @@ record KustomizePatches(Layer layer, KustomizeInputFiles files, String directory
     resource.replaceWith(YamlEdits.editAtPath(
         merged,
         metadata -> restoreOriginalEntry(
-            isRenamed ? metadata : restoreOriginalEntry(metadata, named, "name"), named, "namespace"),
+            isRenamed ? metadata : restoreOriginalEntry(metadata, named, "name"),
+            named,
+            "namespace"),
         "metadata"));
   }
 

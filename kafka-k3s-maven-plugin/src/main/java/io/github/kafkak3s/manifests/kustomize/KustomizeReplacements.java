@@ -34,7 +34,8 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
    * @param isExact whether a filter such as {@code [name=a]} requires an exact match, as it does in
    *     a replacement's source, rather than a regular expression match
    */
-  private record FieldPathEditor(YamlScalar locationNode, boolean isExact, UnaryOperator<YamlNode> edit) {
+  private record FieldPathEditor(
+      YamlScalar locationNode, boolean isExact, UnaryOperator<YamlNode> edit) {
     /**
      * Returns {@code node} with the values at the path edited. A null node represents an absent
      * field.
@@ -53,7 +54,9 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
       }
       YamlMap.Entry old = map.byName().get(step);
       return old == null
-          ? locationNode == null ? map : map.withEntry(locationNode.withText(step), editAtPath(null, rest))
+          ? locationNode == null
+              ? map
+              : map.withEntry(locationNode.withText(step), editAtPath(null, rest))
           : map.withEntry(old.key(), editAtPath(old.value(), rest));
     }
 
@@ -154,7 +157,8 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
   private void applyReplacement(YamlNode entry) {
     YamlNode source = entry.at("source");
     if (source == null && entry.at("sourceValue") == null || entry.at("targets") == null) {
-      layer.notes.recordBuildError(entry, "a replacement needs source and targets", "add what is missing");
+      layer.notes.recordBuildError(
+          entry, "a replacement needs source and targets", "add what is missing");
       return;
     }
     Optional<YamlNode> value = source == null
@@ -227,7 +231,8 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
    * Writes a value to a target field. An existing field keeps its type; a new field is typed like
    * an unquoted YAML scalar.
    */
-  private void writeTargetField(BuiltResource resource, YamlScalar path, YamlNode value, YamlNode target) {
+  private void writeTargetField(
+      BuiltResource resource, YamlScalar path, YamlNode value, YamlNode target) {
     if (!layer.spendBudgetPerObject(target, 0)) {
       return;
     }
@@ -248,7 +253,8 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
         parts.add(Math.max(0, Math.min(at, parts.size())), text);
         text = String.join(delimiter, parts);
       }
-      boolean isText = old instanceof YamlScalar scalar && YamlTrees.toSortedTree(scalar) instanceof String;
+      boolean isText =
+          old instanceof YamlScalar scalar && YamlTrees.toSortedTree(scalar) instanceof String;
       if (old instanceof YamlScalar scalar && !isText && !keepsFieldType(scalar, path, text)) {
         layer.notes.recordBuildError(
             path,
@@ -267,7 +273,9 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
     try {
       // Copying an object into itself doubles its size each time, so subtract the size of the
       // result from the work budget.
-      int size = value instanceof YamlScalar ? value.textAt().length() : JsonPatch.sizeWithinLimits(changed);
+      int size = value instanceof YamlScalar
+          ? value.textAt().length()
+          : JsonPatch.sizeWithinLimits(changed);
       if (layer.notes.spendBudget(found.size() * (size / 10L + 1))) {
         resource.replaceWith(changed);
       } else {
@@ -285,7 +293,8 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
   private static boolean keepsFieldType(YamlScalar old, YamlScalar path, String text) {
     return path.text().startsWith("metadata.annotations")
         || old.isNull() == old.withPlainText(text).isNull()
-            && ScalarTypes.implicitType(old).equals(ScalarTypes.implicitType(old.withPlainText(text)));
+            && ScalarTypes.implicitType(old)
+                .equals(ScalarTypes.implicitType(old.withPlainText(text)));
   }
 
   /** Registers an entry of {@code vars}. Its value is read at the end of the build. */

@@ -36,7 +36,8 @@ record KustomizeTransformers(Layer layer, KustomizeInputFiles files, K8sObject k
         fields.at("commonLabels"),
         FieldSpecs.of(
             layer, "labels", "templateLabels", "volumeClaimTemplateLabels", "commonLabels"));
-    addLabelsOrAnnotations(fields.at("commonAnnotations"), FieldSpecs.of(layer, "commonAnnotations"));
+    addLabelsOrAnnotations(
+        fields.at("commonAnnotations"), FieldSpecs.of(layer, "commonAnnotations"));
     applyToEachEntry(patches::apply, "patchesJson6902");
     applyToEachEntry(this::applyReplicas, "replicas");
     applyToEachEntry(this::applyImageOverride, "images", "imageTags");
@@ -66,7 +67,8 @@ record KustomizeTransformers(Layer layer, KustomizeInputFiles files, K8sObject k
       resource.saveNameAndNamespace();
       K8sObject object = resource.object();
       if (!BuiltResource.effectiveNamespace(object).isEmpty()) {
-        resource.replaceWith(YamlEdits.setAtPath(object.node(), key, namespace, "metadata", "namespace"));
+        resource.replaceWith(
+            YamlEdits.setAtPath(object.node(), key, namespace, "metadata", "namespace"));
       }
       if (object.hasKind("RoleBinding") || object.hasKind("ClusterRoleBinding")) {
         resource.replaceWith(YamlEdits.editAtPath(
@@ -221,8 +223,8 @@ record KustomizeTransformers(Layer layer, KustomizeInputFiles files, K8sObject k
       all = new KustomizationSchema(layer.notes, false).validateDocuments("transformer", all);
       all.stream()
           .filter(each -> each.textAt("metadata", "name").isEmpty())
-          .forEach(
-              each -> layer.notes.recordBuildError(each, "the transformer has no name", "add metadata.name"));
+          .forEach(each -> layer.notes.recordBuildError(
+              each, "the transformer has no name", "add metadata.name"));
     }
     for (YamlNode each : all.isEmpty() ? List.of(path) : all) {
       FieldSpecs specs = new FieldSpecs(each.itemsAt("fieldSpecs"));

@@ -42,12 +42,14 @@ final class Layer {
   void addVar(YamlNode entry, BuiltResource source) {
     String name = entry.textAt("name");
     if (vars.keySet().stream().anyMatch(other -> other.textAt("name").equals(name))) {
-      notes.recordBuildError(entry, "the variable %s is declared twice".formatted(name), "use replacements");
+      notes.recordBuildError(
+          entry, "the variable %s is declared twice".formatted(name), "use replacements");
     }
     vars.put(entry, source);
   }
 
-  void addExternalSource(YamlNode node, String description, KustomizeOutcome.ExternalSource source) {
+  void addExternalSource(
+      YamlNode node, String description, KustomizeOutcome.ExternalSource source) {
     notes.markUnresolved(List.of(), node, description);
     notes.external.put(new UnresolvedConstruct(node.place(), description), source);
     isIncomplete = true;
@@ -57,7 +59,8 @@ final class Layer {
    * Reports that a kustomization entry matches no object. Reports nothing if the layer is
    * incomplete, because the object may be in a resource that could not be read.
    */
-  void reportNoMatch(KustomizeOutcome.BuildEffect effect, YamlNode node, String message, String help) {
+  void reportNoMatch(
+      KustomizeOutcome.BuildEffect effect, YamlNode node, String message, String help) {
     if (!isIncomplete) {
       notes.recordProblem(effect, node, message, help);
     }

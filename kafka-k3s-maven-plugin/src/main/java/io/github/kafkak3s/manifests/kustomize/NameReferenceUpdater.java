@@ -85,7 +85,8 @@ final class NameReferenceUpdater {
     if (reference instanceof YamlMap map && !object.namespace().equals(map.textAt("namespace"))) {
       YamlScalar key = map.byName().get("name").key();
       YamlNode namespace = object.namespace().isEmpty() ? null : key.withText(object.namespace());
-      return YamlEdits.editAtPath(YamlEdits.setAtPath(map, key, namespace, "namespace"), renamed, "name");
+      return YamlEdits.editAtPath(
+          YamlEdits.setAtPath(map, key, namespace, "namespace"), renamed, "name");
     }
     return renamed.apply(YamlEdits.editAtPath(reference, renamed, "name"));
   }

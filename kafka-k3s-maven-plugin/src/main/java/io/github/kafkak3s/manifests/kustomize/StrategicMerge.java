@@ -114,14 +114,15 @@ record StrategicMerge(BuiltResource resource, BuildDiagnostics notes) {
       List<YamlNode> items = new ArrayList<>(list.items());
       // A list item that contains only "$patch: replace" means that the patch replaces the whole
       // list.
-      boolean isReplaced = items.removeIf(
-          item -> item instanceof YamlMap map && map.entries().size() == 1 && hasReplaceDirective(map));
+      boolean isReplaced = items.removeIf(item ->
+          item instanceof YamlMap map && map.entries().size() == 1 && hasReplaceDirective(map));
       List<YamlNode> old =
           base instanceof YamlList there && !isReplaced ? there.items() : List.of();
       if (!requireMergeKeys(field, mergeKeyOf(field), items) && !old.isEmpty()) {
         return base;
       }
-      return (old.isEmpty() ? list : (YamlList) base).withItems(mergeListsByKey(mergeKeyOf(field), old, items));
+      return (old.isEmpty() ? list : (YamlList) base)
+          .withItems(mergeListsByKey(mergeKeyOf(field), old, items));
     }
     // Kustomize keeps the quoting of the old value, so patching "3" with 1 produces the string "1".
     boolean isQuoted = base instanceof YamlScalar old
@@ -214,7 +215,9 @@ record StrategicMerge(BuiltResource resource, BuildDiagnostics notes) {
       return "";
     }
     if (field.equals("ports")) {
-      return object.hasKind("Service") ? "port" : object.asWorkload().isPresent() ? "containerPort" : "";
+      return object.hasKind("Service")
+          ? "port"
+          : object.asWorkload().isPresent() ? "containerPort" : "";
     }
     return MERGE_KEYS.getOrDefault(field, "");
   }

@@ -73,7 +73,9 @@ final class YamlEdits {
   static UnaryOperator<YamlNode> textEdit(UnaryOperator<String> edit) {
     return node -> {
       String text = edit.apply(node.textAt());
-      return node instanceof YamlScalar old && !text.equals(old.textAt()) ? old.withText(text) : node;
+      return node instanceof YamlScalar old && !text.equals(old.textAt())
+          ? old.withText(text)
+          : node;
     };
   }
 
@@ -107,9 +109,11 @@ final class YamlEdits {
     }
     return map.at(path[0]) instanceof YamlMap there
         ? map.withEntry(
-            map.byName().get(path[0]).key(), setAtPath(there, key, value, withoutFirstSegment(path)))
+            map.byName().get(path[0]).key(),
+            setAtPath(there, key, value, withoutFirstSegment(path)))
         : map.withEntry(
-            key.withText(path[0]), setAtPath(map.withEntries(Map.of()), key, value, withoutFirstSegment(path)));
+            key.withText(path[0]),
+            setAtPath(map.withEntries(Map.of()), key, value, withoutFirstSegment(path)));
   }
 
   private static String[] withoutFirstSegment(String[] path) {

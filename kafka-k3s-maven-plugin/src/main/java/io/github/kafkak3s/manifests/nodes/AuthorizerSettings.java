@@ -30,7 +30,8 @@ public record AuthorizerSettings(KafkaNodeConfig options) {
   /** Returns whether there is definitely no authorizer, so all clients have full access. */
   public boolean isAbsent() {
     return !isConfigured()
-        && (options.isComplete() || options.findExplicitOrImageDefault(CLASS_NAME_PROPERTY).isPresent());
+        && (options.isComplete()
+            || options.findExplicitOrImageDefault(CLASS_NAME_PROPERTY).isPresent());
   }
 
   /** Returns whether even unauthenticated clients have access without an ACL; false if unknown. */

@@ -31,7 +31,8 @@ public final class ClusterReader {
   /**
    * A group of workloads, with the data used to decide which cluster they belong to.
    *
-   * @param quorumMembers the configured quorum members, identified by pod if the pod is in the bundle
+   * @param quorumMembers the configured quorum members, identified by pod if the pod is in the
+   *     bundle
    * @param quorumHosts the resolved hosts of the quorum members
    */
   private record WorkloadGroup(
@@ -56,7 +57,9 @@ public final class ClusterReader {
             servers.add(voter.host() + ":" + voter.port());
           }
         }
-        servers.addAll(node.declaredConfig().listValue(DynamicQuorum.BOOTSTRAP_SERVERS_PROPERTY).orElse(List.of()));
+        servers.addAll(node.declaredConfig()
+            .listValue(DynamicQuorum.BOOTSTRAP_SERVERS_PROPERTY)
+            .orElse(List.of()));
         Optional<NodeProperty> zooKeeper = node.declaredConfig().findExplicit("zookeeper.connect");
         if (zooKeeper.isPresent() && zooKeeper.get().value().isPresent()) {
           servers.add(zooKeeper.get().value().get());
@@ -68,7 +71,8 @@ public final class ClusterReader {
         PodIdentity own =
             host.kind() == ResolvedHost.Kind.LOOPBACK ? nodes.get(0).pod() : null;
         PodIdentity pod = host.pod().orElse(own);
-        group.quorumMembers.add(pod == null ? server : pod.workload().object().id() + "-" + pod.index());
+        group.quorumMembers.add(
+            pod == null ? server : pod.workload().object().id() + "-" + pod.index());
       }
       return group;
     }
@@ -99,7 +103,9 @@ public final class ClusterReader {
      */
     boolean mayReferTo(WorkloadGroup controllers) {
       if (!K8sObject.mayBeSameNamespace(namespace, controllers.namespace)
-          || !clusterLabel.isEmpty() && !controllers.clusterLabel.isEmpty() && !clusterLabel.equals(controllers.clusterLabel)) {
+          || !clusterLabel.isEmpty()
+              && !controllers.clusterLabel.isEmpty()
+              && !clusterLabel.equals(controllers.clusterLabel)) {
         return false;
       }
       if (quorumMembers.isEmpty()) {

@@ -8,9 +8,9 @@ import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ConfigFile.Properties;
+import io.github.kafkak3s.manifests.start.NamespaceInference;
 import io.github.kafkak3s.manifests.start.ProcessLaunch;
 import io.github.kafkak3s.manifests.start.ResolvedPod;
-import io.github.kafkak3s.manifests.start.NamespaceInference;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,7 +52,8 @@ final class ConfigSources {
     return collectConfig(true, unreadFile);
   }
 
-  private KafkaNodeConfigBuilder collectConfig(boolean isDeclared, Optional<ConfigFile> unreadFile) {
+  private KafkaNodeConfigBuilder collectConfig(
+      boolean isDeclared, Optional<ConfigFile> unreadFile) {
     KafkaNodeConfigBuilder options = new KafkaNodeConfigBuilder(
         node.mainLaunch().environment(),
         isDeclared,
@@ -124,9 +125,10 @@ final class ConfigSources {
     if (!addPropertiesFileIfPresent(options)) {
       options.markIncomplete();
       node.propertiesFilePath()
-          .map(path -> SampleConfig.propertiesAt(path, node.container(), node.mainLaunch(), catalogue))
-          .ifPresent(
-              sample -> options.addImageDefaults(sample, node.mainLaunch().program().place()));
+          .map(path ->
+              SampleConfig.propertiesAt(path, node.container(), node.mainLaunch(), catalogue))
+          .ifPresent(sample ->
+              options.addImageDefaults(sample, node.mainLaunch().program().place()));
       recordUnresolved(node.propertiesFilePath()
           .map(path -> "the file " + path + ", which is not in the bundle")
           .orElse("the properties file that Kafka is started with"));

@@ -67,7 +67,8 @@ public record DetectedRelease(KafkaRelease release, boolean isKnown) {
 
   /** Returns whether the image tag names a release older than the threshold. */
   static boolean isBefore(Threshold threshold, ImageRef image) {
-    String[] numbers = image.tag().map(DetectedRelease::extractVersion).orElse("").split("[.]");
+    String[] numbers =
+        image.tag().map(DetectedRelease::extractVersion).orElse("").split("[.]");
     int line = numbers.length < 2 ? -1 : Digits.parseOrMinusOne(numbers[1], 3);
     // Convert a Confluent Platform version to the Kafka version: for example, 7.6 is Kafka 3.6.
     int tagged = parseMajorVersion(numbers[0]);

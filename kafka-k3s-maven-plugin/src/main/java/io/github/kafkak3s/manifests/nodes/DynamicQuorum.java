@@ -20,11 +20,17 @@ public final class DynamicQuorum {
    * from before a scale-up, but that list is never longer than the list of bootstrap servers.
    */
   public static boolean isUsedBy(KafkaNode node) {
-    int voters =
-        node.declaredConfig().listValue("controller.quorum.voters").map(List::size).orElse(0);
+    int voters = node.declaredConfig()
+        .listValue("controller.quorum.voters")
+        .map(List::size)
+        .orElse(0);
     return node.workload().podLabels().containsKey(KafkaCluster.CLUSTER_NAME_LABEL)
         && node.declaredConfig().findExplicit(BOOTSTRAP_SERVERS_PROPERTY).isPresent()
-        && node.declaredConfig().listValue(BOOTSTRAP_SERVERS_PROPERTY).map(List::size).orElse(0) >= voters;
+        && node.declaredConfig()
+                .listValue(BOOTSTRAP_SERVERS_PROPERTY)
+                .map(List::size)
+                .orElse(0)
+            >= voters;
   }
 
   /**

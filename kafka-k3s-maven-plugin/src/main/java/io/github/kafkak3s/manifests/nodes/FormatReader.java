@@ -4,18 +4,18 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.nodes.FormatCommand.Formatter;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.EmptyDiskGuard;
+import io.github.kafkak3s.manifests.nodes.FormatCommand.Formatter;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ConfigFile.Properties;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import io.github.kafkak3s.manifests.start.Environment;
 import io.github.kafkak3s.manifests.start.LocatedWord;
 import io.github.kafkak3s.manifests.start.ProcessLaunch;
 import io.github.kafkak3s.manifests.start.ProcessLaunch.FormatCall;
 import io.github.kafkak3s.manifests.start.ResolvedPod;
-import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -150,7 +150,8 @@ record FormatReader(
     }
     String path = call.configPath().get();
     LocatedText text = launch.files().get(path);
-    KafkaNodeConfigBuilder builder = new KafkaNodeConfigBuilder(launch.environment(), false, Optional.empty());
+    KafkaNodeConfigBuilder builder =
+        new KafkaNodeConfigBuilder(launch.environment(), false, Optional.empty());
     if (text == null) {
       builder.markIncomplete();
       builder.addImageDefaults(
@@ -165,7 +166,9 @@ record FormatReader(
     return Optional.of(new FormatTarget(
         path,
         call.container(),
-        KafkaNode.nodeIdProperty(options).flatMap(NodeProperty::value).flatMap(KafkaNodeConfig::parseLong),
+        KafkaNode.nodeIdProperty(options)
+            .flatMap(NodeProperty::value)
+            .flatMap(KafkaNodeConfig::parseLong),
         new LogDirectoryReader(node.pod().workload(), call.container(), set, node.runs())
             .read(options, false)));
   }
@@ -204,7 +207,8 @@ record FormatReader(
       return Optional.empty();
     }
     Properties properties = Properties.of(text);
-    KafkaNodeConfigBuilder options = new KafkaNodeConfigBuilder(launch.environment(), false, Optional.empty());
+    KafkaNodeConfigBuilder options =
+        new KafkaNodeConfigBuilder(launch.environment(), false, Optional.empty());
     if (properties.mayHaveUnknownProperties()) {
       options.markIncomplete();
     }

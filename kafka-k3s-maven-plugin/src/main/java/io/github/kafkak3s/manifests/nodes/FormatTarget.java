@@ -21,15 +21,16 @@ public record FormatTarget(
   public boolean includesLogDirectoryOf(KafkaNode node) {
     return directories.stream()
         .anyMatch(formatted -> node.logDirectories().stream()
-            .anyMatch(
-                used -> volumeLocationKey(formatted, container).equals(volumeLocationKey(used, node.container()))));
+            .anyMatch(used -> volumeLocationKey(formatted, container)
+                .equals(volumeLocationKey(used, node.container()))));
   }
 
   /**
    * Returns a key that identifies a directory in every container, even if the containers mount its
    * volume at different paths.
    */
-  private static List<String> volumeLocationKey(LogDirectory directory, Container mountingContainer) {
+  private static List<String> volumeLocationKey(
+      LogDirectory directory, Container mountingContainer) {
     return directory
         .mount()
         .map(mount -> List.of(

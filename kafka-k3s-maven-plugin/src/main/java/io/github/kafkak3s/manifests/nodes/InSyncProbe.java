@@ -28,13 +28,15 @@ public final class InSyncProbe {
   }
 
   public static boolean isAgentJvmOption(String option) {
-    return option.startsWith("-javaagent:") && option.contains(AGENT_OPTION_TEMPLATE.substring(AGENT_OPTION_TEMPLATE.indexOf("/")));
+    return option.startsWith("-javaagent:")
+        && option.contains(AGENT_OPTION_TEMPLATE.substring(AGENT_OPTION_TEMPLATE.indexOf("/")));
   }
 
   /** Returns whether the node's readiness probe is the generated in-sync probe. */
   public static boolean isUsedBy(KafkaNode node) {
     List<String> words = node.container().node().textsAt("readinessProbe", "exec", "command");
-    return isAgentProbeCommand(words) || words.stream().anyMatch(word -> isLegacyProbeScript(node, word));
+    return isAgentProbeCommand(words)
+        || words.stream().anyMatch(word -> isLegacyProbeScript(node, word));
   }
 
   private static boolean isAgentProbeCommand(List<String> words) {

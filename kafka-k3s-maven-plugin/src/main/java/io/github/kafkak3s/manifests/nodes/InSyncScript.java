@@ -12,10 +12,12 @@ import java.util.stream.Collectors;
  *
  * @param configDirectory the directory that contains {@code <pod>.properties}
  * @param scratchDirectory a writable directory
- * @param processStatFile a file such as {@code /proc/1/stat}, whose 22nd field changes on every restart
+ * @param processStatFile a file such as {@code /proc/1/stat}, whose 22nd field changes on every
+ *     restart
  * @param topicsCommand the {@code kafka-topics} command line, including connection arguments
  */
-public record InSyncScript(String configDirectory, String scratchDirectory, String processStatFile, String topicsCommand) {
+public record InSyncScript(
+    String configDirectory, String scratchDirectory, String processStatFile, String topicsCommand) {
   /** The script's ConfigMap key and file name. */
   public static final String FILE_NAME = "in-sync.sh";
 

@@ -27,7 +27,8 @@ public record JaasSource(
   public static final String DEFAULT_SECTION = "KafkaServer";
 
   public static String jaasPropertyName(NodeListener listener, String mechanism) {
-    return listener.prefixedPropertyName(mechanism.toLowerCase(Locale.ROOT) + "." + JAAS_CONFIG_PROPERTY);
+    return listener.prefixedPropertyName(
+        mechanism.toLowerCase(Locale.ROOT) + "." + JAAS_CONFIG_PROPERTY);
   }
 
   /**

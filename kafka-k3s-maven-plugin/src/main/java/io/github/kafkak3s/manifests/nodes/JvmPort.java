@@ -62,7 +62,8 @@ public record JvmPort(JvmComponent owner, int number, EnvVariable variable) {
         addPortIfValid(JvmComponent.JMX, text.trim(), variable, ports);
       } else if (JVM_OPTION_VARIABLES.contains(variable.name())) {
         addMatchedPorts(JvmComponent.JMX, JMX_PORT_OPTION.matcher(text), variable, ports);
-        addMatchedPorts(JvmComponent.AGENT, JMX_EXPORTER_AGENT_OPTION.matcher(text), variable, ports);
+        addMatchedPorts(
+            JvmComponent.AGENT, JMX_EXPORTER_AGENT_OPTION.matcher(text), variable, ports);
         addMatchedPorts(JvmComponent.DEBUGGER, JDWP_AGENT_OPTION.matcher(text), variable, ports);
       }
     }
@@ -87,13 +88,15 @@ public record JvmPort(JvmComponent owner, int number, EnvVariable variable) {
         && !List.of("KAFKA_JMX_PORT", "EXTRA_ARGS").contains(variable.name());
   }
 
-  private static void addMatchedPorts(JvmComponent owner, Matcher matcher, EnvVariable variable, List<JvmPort> ports) {
+  private static void addMatchedPorts(
+      JvmComponent owner, Matcher matcher, EnvVariable variable, List<JvmPort> ports) {
     while (matcher.find()) {
       addPortIfValid(owner, matcher.group(1), variable, ports);
     }
   }
 
-  private static void addPortIfValid(JvmComponent owner, String number, EnvVariable variable, List<JvmPort> ports) {
+  private static void addPortIfValid(
+      JvmComponent owner, String number, EnvVariable variable, List<JvmPort> ports) {
     if (Ports.parsePort(number) > 0) {
       ports.add(new JvmPort(owner, Ports.parsePort(number), variable));
     }

@@ -69,7 +69,9 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
   /** Returns whether the roles, ID and configuration of every node are known. */
   public boolean isFullyAnalyzed() {
     for (KafkaNode node : nodes) {
-      if (!node.declaredConfig().isComplete() || node.roles().isEmpty() || node.nodeId().isEmpty()) {
+      if (!node.declaredConfig().isComplete()
+          || node.roles().isEmpty()
+          || node.nodeId().isEmpty()) {
         return false;
       }
     }
@@ -103,7 +105,8 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
 
   /** Returns whether the cluster has a dynamic quorum with known voters. */
   public boolean hasDynamicQuorum() {
-    return voters.isPresent() && voters.get().property().name().equals(DynamicQuorum.BOOTSTRAP_SERVERS_PROPERTY);
+    return voters.isPresent()
+        && voters.get().property().name().equals(DynamicQuorum.BOOTSTRAP_SERVERS_PROPERTY);
   }
 
   /** Returns whether the cluster has a single node, as is typical for development. */

@@ -17,10 +17,10 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ContainerRun;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import io.github.kafkak3s.manifests.start.Environment;
 import io.github.kafkak3s.manifests.start.KafkaStartMethod;
 import io.github.kafkak3s.manifests.start.ResolvedPod;
-import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -41,8 +41,8 @@ import java.util.regex.Pattern;
  * @param formatCommand how the node's disk is formatted
  * @param unreadFiles the mounted Kafka properties files that no pod of the workload reads; empty if
  *     the startup could not be analyzed
- * @param declaredConfig the intended configuration: environment, arguments and a mounted properties file,
- *     even if that file is never read
+ * @param declaredConfig the intended configuration: environment, arguments and a mounted properties
+ *     file, even if that file is never read
  * @param effectiveConfig the configuration that Kafka actually receives
  * @param nodeId the declared node ID, or empty if unknown or unset
  * @param roles the declared roles, inferred from voters and listeners if {@code process.roles} is
@@ -68,7 +68,8 @@ public record KafkaNode(
     List<ContainerRun> runs) {
 
   private static final Pattern DATA_MOUNT_PATH = Pattern.compile(".*(data|logs?)(/.*)?");
-  private static final Pattern VARIABLE_REFERENCE = Pattern.compile("[$][{(]?([A-Za-z_][A-Za-z0-9_]*)");
+  private static final Pattern VARIABLE_REFERENCE =
+      Pattern.compile("[$][{(]?([A-Za-z_][A-Za-z0-9_]*)");
 
   /** Two nodes are equal if they represent the same pod. */
   @Override
@@ -146,7 +147,8 @@ public record KafkaNode(
   public boolean usesBuiltInSslEngineFactory(NodeListener listener) {
     return declaredConfig
         .findFirstExplicit(List.of(
-            listener.prefixedPropertyName(CertificateReload.ENGINE_FACTORY_PROPERTY), CertificateReload.ENGINE_FACTORY_PROPERTY))
+            listener.prefixedPropertyName(CertificateReload.ENGINE_FACTORY_PROPERTY),
+            CertificateReload.ENGINE_FACTORY_PROPERTY))
         .map(option -> option.value().orElse("?").trim().matches("|org\\.apache\\.kafka\\..*"))
         .orElse(true);
   }
@@ -155,7 +157,9 @@ public record KafkaNode(
    * Returns whether the node reloads renewed certificates without a restart, as generated pods do.
    */
   public boolean reloadsCertificates() {
-    return declaredConfig.value(CertificateReload.ENGINE_FACTORY_PROPERTY).equals(Optional.of(CertificateReload.ENGINE_FACTORY_CLASS));
+    return declaredConfig
+        .value(CertificateReload.ENGINE_FACTORY_PROPERTY)
+        .equals(Optional.of(CertificateReload.ENGINE_FACTORY_CLASS));
   }
 
   /**
@@ -362,7 +366,8 @@ public record KafkaNode(
   }
 
   private Optional<NodeProperty> advertisedListenersProperty() {
-    Optional<NodeProperty> advertised = declaredConfig.findExplicitOrImageDefault("advertised.listeners");
+    Optional<NodeProperty> advertised =
+        declaredConfig.findExplicitOrImageDefault("advertised.listeners");
     return advertised.isPresent() ? advertised : declaredConfig.findOrDefault("listeners");
   }
 

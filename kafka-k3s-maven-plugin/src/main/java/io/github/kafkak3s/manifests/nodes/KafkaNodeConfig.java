@@ -18,25 +18,28 @@ import java.util.Optional;
 /**
  * The declared or effective configuration of one Kafka node. Immutable.
  *
- * <p>{@link KafkaNode#declaredConfig} is the intended configuration. It includes a mounted properties
- * file even if that file is never read. Most rules use it, so that mistakes are found before they
- * take effect. {@link KafkaNode#effectiveConfig} is the configuration that Kafka actually receives. Use
- * it to decide whether a node can start.
+ * <p>{@link KafkaNode#declaredConfig} is the intended configuration. It includes a mounted
+ * properties file even if that file is never read. Most rules use it, so that mistakes are found
+ * before they take effect. {@link KafkaNode#effectiveConfig} is the configuration that Kafka
+ * actually receives. Use it to decide whether a node can start.
  *
  * <ul>
- *   <li>Value with defaults applied: {@link #value}, {@link #longValue}, {@link #booleanValue}, {@link #listValue}
+ *   <li>Value with defaults applied: {@link #value}, {@link #longValue}, {@link #booleanValue},
+ *       {@link #listValue}
  *   <li>Value with its location and origin: {@link #findOrDefault}
  *   <li>Value for one listener: {@link #findForListener}
  *   <li>Explicit settings only: {@link #findExplicit}, {@link #findFirstExplicit}
- *   <li>Explicit settings and image defaults: {@link #findExplicitOrImageDefault}, {@link #allProperties}
+ *   <li>Explicit settings and image defaults: {@link #findExplicitOrImageDefault},
+ *       {@link #allProperties}
  *   <li>Whether a property is definitely unset: {@link #isDefinitelyUnset}
  *   <li>Location for reporting a missing property: {@link #placeOfAbsent}
  *   <li>Whether all sources could be read: {@link #complete}
  *   <li>Properties and types of the release: {@link #catalogue}
  * </ul>
  *
- * <p>An empty result may mean "unknown", in which case a rule must not report anything. Use {@link
- * #isDefinitelyUnset}, not {@code findExplicit(name).isEmpty()}, to prove that a property is unset.
+ * <p>An empty result may mean "unknown", in which case a rule must not report anything. Use
+ * {@link #isDefinitelyUnset}, not {@code findExplicit(name).isEmpty()}, to prove that a property is
+ * unset.
  */
 public final class KafkaNodeConfig {
   private final Map<String, NodeProperty> facts;
@@ -150,8 +153,8 @@ public final class KafkaNodeConfig {
   /** Returns the upper-case name of the inter-broker listener, or empty if unknown. */
   public Optional<String> interBrokerListener() {
     String name = "inter.broker.listener.name";
-    Optional<String> text =
-        value(findExplicitOrImageDefault(name).isPresent() ? name : "security.inter.broker.protocol");
+    Optional<String> text = value(
+        findExplicitOrImageDefault(name).isPresent() ? name : "security.inter.broker.protocol");
     return text.isPresent()
         ? Optional.of(text.get().trim().toUpperCase(Locale.ROOT))
         : Optional.empty();

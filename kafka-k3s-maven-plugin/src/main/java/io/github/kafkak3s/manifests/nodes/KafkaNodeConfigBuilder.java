@@ -6,11 +6,11 @@ import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ConfigFile.Entry;
 import io.github.kafkak3s.manifests.start.ConfigFile.Properties;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import io.github.kafkak3s.manifests.start.Environment;
 import io.github.kafkak3s.manifests.start.LocatedWord;
-import io.github.kafkak3s.manifests.start.Placeholders;
 import io.github.kafkak3s.manifests.start.NamespaceInference;
-import io.github.kafkak3s.manifests.start.EnvVariable;
+import io.github.kafkak3s.manifests.start.Placeholders;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -39,7 +39,8 @@ final class KafkaNodeConfigBuilder {
    *     even if nothing expands them at run time
    * @param namespace the inferred namespace of the pod, if the manifest does not specify it
    */
-  KafkaNodeConfigBuilder(Environment environment, boolean isDeclared, Optional<NamespaceInference> namespace) {
+  KafkaNodeConfigBuilder(
+      Environment environment, boolean isDeclared, Optional<NamespaceInference> namespace) {
     this.environment = environment;
     this.isMeant = isDeclared;
     this.namespace = namespace;
@@ -58,11 +59,12 @@ final class KafkaNodeConfigBuilder {
         complete = false;
         continue;
       }
-      Optional<EnvVariable> variable = Placeholders.findReferencedVariable(entry.value(), environment);
+      Optional<EnvVariable> variable =
+          Placeholders.findReferencedVariable(entry.value(), environment);
       put(new NodeProperty(
           entry.name(),
           resolvePlaceholders(ShellText.ofRaw(entry.value()), hasEnvProvider),
-          entry.value().replace(ConfigFile.UNKNOWN_PART, "<unknown>"),
+          entry.value().replace(ConfigFile.UNKNOWN_PART, ShellText.PLACEHOLDER),
           entry.place(),
           variable.isPresent() ? variable.get().valuePlace() : entry.place(),
           origin,
@@ -145,7 +147,7 @@ final class KafkaNodeConfigBuilder {
         put(new NodeProperty(
             text.substring(0, equals).trim(),
             resolvePlaceholders(ShellText.ofRaw(value), false),
-            value.replace(ConfigFile.UNKNOWN_PART, "<unknown>"),
+            value.replace(ConfigFile.UNKNOWN_PART, ShellText.PLACEHOLDER),
             pair.place(),
             pair.place(),
             PropertyOrigin.ARGUMENT,

@@ -32,7 +32,8 @@ public record NodeListener(
    * Returns whether the listener advertises a loopback address, as is needed for port forwarding.
    */
   public boolean isAdvertisedAsLocalhost() {
-    return advertisedAddress.isPresent() && HostSyntax.isLoopback(advertisedAddress.get().host());
+    return advertisedAddress.isPresent()
+        && HostSyntax.isLoopback(advertisedAddress.get().host());
   }
 
   public boolean isSasl() {

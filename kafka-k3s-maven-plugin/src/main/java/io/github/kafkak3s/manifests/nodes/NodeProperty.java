@@ -30,7 +30,8 @@ public record NodeProperty(
     Optional<EnvVariable> variable) {
 
   static NodeProperty ofDefault(String name, String value, Place place, PropertyOrigin origin) {
-    return new NodeProperty(name, ShellText.of(value), value, place, place, origin, Optional.empty());
+    return new NodeProperty(
+        name, ShellText.of(value), value, place, place, origin, Optional.empty());
   }
 
   NodeProperty withText(ShellText newText) {

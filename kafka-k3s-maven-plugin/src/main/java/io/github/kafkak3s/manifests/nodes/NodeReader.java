@@ -15,12 +15,12 @@ import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ConfigObjectCache;
-import io.github.kafkak3s.manifests.start.KafkaStartMethod;
-import io.github.kafkak3s.manifests.start.Placeholders;
-import io.github.kafkak3s.manifests.start.ResolvedPod;
-import io.github.kafkak3s.manifests.start.PodStartupTracer;
-import io.github.kafkak3s.manifests.start.NamespaceInference;
 import io.github.kafkak3s.manifests.start.EnvVariable;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
+import io.github.kafkak3s.manifests.start.NamespaceInference;
+import io.github.kafkak3s.manifests.start.Placeholders;
+import io.github.kafkak3s.manifests.start.PodStartupTracer;
+import io.github.kafkak3s.manifests.start.ResolvedPod;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -146,8 +146,8 @@ public final class NodeReader {
             || property.variable().get().source() == EnvVariable.Source.CONFIG_MAP);
     boolean isProvided = Placeholders.findReferences(property.rawValue()).stream()
         .anyMatch(reference -> !reference.provider().isEmpty());
-    boolean isReadable =
-        property.name().endsWith("listeners") && !property.parseListenerAddresses().isEmpty();
+    boolean isReadable = property.name().endsWith("listeners")
+        && !property.parseListenerAddresses().isEmpty();
     return isPassword
         || isReadable
         || isHeld
@@ -177,14 +177,18 @@ public final class NodeReader {
     List<ConfigFile> unread = findUnreadConfigFiles(resolvedPod, filesInUse);
     Optional<ConfigFile> readFile = resolvedPod.propertiesFileInUse();
     ConfigSources views = new ConfigSources(resolvedPod, catalogue, namespace);
-    KafkaNodeConfig effective =
-        views.collectEffectiveConfig().build(catalogue, placeForMissingProperty(resolvedPod, readFile));
-    Optional<ConfigFile> unreadFile =
-        resolvedPod.propertiesFileText().isPresent() || KafkaNode.hasKraftOrZooKeeperConfig(effective)
-            ? Optional.empty()
-            : intendedConfigFile(resolvedPod, unread);
-    KafkaNodeConfig declared = withSampleNodeId(views.collectDeclaredConfig(unreadFile), resolvedPod, catalogue)
-        .build(catalogue, placeForMissingProperty(resolvedPod, readFile.isPresent() ? readFile : unreadFile));
+    KafkaNodeConfig effective = views
+        .collectEffectiveConfig()
+        .build(catalogue, placeForMissingProperty(resolvedPod, readFile));
+    Optional<ConfigFile> unreadFile = resolvedPod.propertiesFileText().isPresent()
+            || KafkaNode.hasKraftOrZooKeeperConfig(effective)
+        ? Optional.empty()
+        : intendedConfigFile(resolvedPod, unread);
+    KafkaNodeConfig declared = withSampleNodeId(
+            views.collectDeclaredConfig(unreadFile), resolvedPod, catalogue)
+        .build(
+            catalogue,
+            placeForMissingProperty(resolvedPod, readFile.isPresent() ? readFile : unreadFile));
     unknowns.addAll(resolvedPod.unresolved());
     unknowns.addAll(views.unresolved());
 
@@ -192,8 +196,8 @@ public final class NodeReader {
     Optional<Integer> nodeId = idFact.isPresent() && idFact.get().value().isPresent()
         ? parseNodeId(idFact.get().value().get())
         : Optional.empty();
-    List<NodeListener> listeners =
-        ListenerReader.read(declared, findListenersAdvertisingPodIp(resolvedPod, declared, unreadFile));
+    List<NodeListener> listeners = ListenerReader.read(
+        declared, findListenersAdvertisingPodIp(resolvedPod, declared, unreadFile));
     Set<Role> roles = resolvedPod.image().hasKnownEntrypoint() || declared.isComplete()
         ? RoleReader.read(declared, nodeId, resolvedPod.podName(), listeners)
         : RoleReader.inferRolesOfCustomImage(declared, resolvedPod);
@@ -222,7 +226,10 @@ public final class NodeReader {
       KafkaNodeConfigBuilder options, ResolvedPod resolvedPod, OptionCatalogue catalogue) {
     if (!resolvedPod.pod().workload().object().hasKind("StatefulSet")
         && options.get("node.id").filter(id -> id.value().isEmpty()).isPresent()) {
-      starts.traceKafkaContainers(new PodIdentity(resolvedPod.pod().workload(), PodIdentity.SAMPLE_POD_INDEX)).stream()
+      starts
+          .traceKafkaContainers(
+              new PodIdentity(resolvedPod.pod().workload(), PodIdentity.SAMPLE_POD_INDEX))
+          .stream()
           .filter(example -> example.container().equals(resolvedPod.container()))
           .flatMap(example -> new ConfigSources(example, catalogue, namespace)
               .collectEffectiveConfig().get("node.id").stream())
@@ -277,7 +284,8 @@ public final class NodeReader {
         : Optional.empty();
   }
 
-  private static List<ConfigFile> findUnreadConfigFiles(ResolvedPod resolvedPod, Set<String> filesInUse) {
+  private static List<ConfigFile> findUnreadConfigFiles(
+      ResolvedPod resolvedPod, Set<String> filesInUse) {
     List<ConfigFile> unread = new ArrayList<>();
     if (resolvedPod.startMethod().mechanism() != KafkaStartMethod.Mechanism.UNKNOWN) {
       for (ConfigFile file : resolvedPod.files().kafkaPropertiesFiles()) {

@@ -16,7 +16,8 @@ public final class ReadinessAnalyzer {
    * The probes that must pass before a pod is ready. The startup probe counts because the readiness
    * probe starts only after the startup probe has passed.
    */
-  private static final List<String> READINESS_GATING_PROBES = List.of("startupProbe", "readinessProbe");
+  private static final List<String> READINESS_GATING_PROBES =
+      List.of("startupProbe", "readinessProbe");
 
   private ReadinessAnalyzer() {}
 
@@ -46,8 +47,8 @@ public final class ReadinessAnalyzer {
     }
     for (Voter voter : node.voters().get().voters()) {
       ResolvedHost host = dns.resolve(voter.host(), node.pod());
-      Optional<Service> service =
-          host.service().filter(each -> !each.publishesNotReadyAddresses() && node.isSelectedBy(each));
+      Optional<Service> service = host.service()
+          .filter(each -> !each.publishesNotReadyAddresses() && node.isSelectedBy(each));
       if (service.isPresent() && host.resolvesToServiceOrPod()) {
         return service;
       }
@@ -57,7 +58,8 @@ public final class ReadinessAnalyzer {
 
   private static boolean usesBrokerPort(KafkaNode node, Probe probe) {
     for (NodeListener listener : node.listeners()) {
-      if (!listener.isController() && usesPort(node, probe, listener.bindAddress().port())) {
+      if (!listener.isController()
+          && usesPort(node, probe, listener.bindAddress().port())) {
         return true;
       }
     }

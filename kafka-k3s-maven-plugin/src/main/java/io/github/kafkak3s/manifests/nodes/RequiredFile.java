@@ -1,7 +1,7 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.manifests.start.Environment;
 import io.github.kafkak3s.manifests.start.EnvVariable;
+import io.github.kafkak3s.manifests.start.Environment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,8 @@ public record RequiredFile(String path, EnvVariable variable) {
   }
 
   private static void addSslStoreFiles(Environment environment, List<RequiredFile> files) {
-    boolean isSsl = environment.knownValue("KAFKA_ADVERTISED_LISTENERS").orElse("").contains("SSL://");
+    boolean isSsl =
+        environment.knownValue("KAFKA_ADVERTISED_LISTENERS").orElse("").contains("SSL://");
     if (!isSsl || !environment.isDefinitelyUnset("KAFKA_SSL_KEYSTORE_LOCATION")) {
       return;
     }

@@ -2,8 +2,8 @@ package io.github.kafkak3s.manifests.nodes;
 
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.Voter;
-import io.github.kafkak3s.manifests.start.ResolvedPod;
 import io.github.kafkak3s.manifests.start.EnvVariable;
+import io.github.kafkak3s.manifests.start.ResolvedPod;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -40,8 +40,10 @@ final class RoleReader {
   }
 
   private static Set<Role> configuredRoles(KafkaNodeConfig options) {
-    return parseRoles(
-        options.findExplicitOrImageDefault("process.roles").flatMap(NodeProperty::value).orElse(""));
+    return parseRoles(options
+        .findExplicitOrImageDefault("process.roles")
+        .flatMap(NodeProperty::value)
+        .orElse(""));
   }
 
   private static Set<Role> parseRoles(String text) {
@@ -57,7 +59,10 @@ final class RoleReader {
   }
 
   static Set<Role> read(
-      KafkaNodeConfig options, Optional<Integer> nodeId, String podName, List<NodeListener> listeners) {
+      KafkaNodeConfig options,
+      Optional<Integer> nodeId,
+      String podName,
+      List<NodeListener> listeners) {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     Optional<NodeProperty> written = options.findExplicitOrImageDefault("process.roles");
     if (written.isPresent()) {

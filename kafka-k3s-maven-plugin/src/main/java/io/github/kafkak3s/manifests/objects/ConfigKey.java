@@ -48,7 +48,8 @@ public record ConfigKey(
         String key = entry.name();
         keys.put(
             key,
-            new ConfigKey(object, key, entry.keyPlace(), scalar, text.map(object::expandVaultPlaceholders)));
+            new ConfigKey(
+                object, key, entry.keyPlace(), scalar, text.map(object::expandVaultPlaceholders)));
       }
     }
   }

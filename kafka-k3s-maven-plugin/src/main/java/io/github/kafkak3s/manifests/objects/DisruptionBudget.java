@@ -40,8 +40,9 @@ public record DisruptionBudget(K8sObject object, Selector selector) {
       OptionalInt away = PodCountParser.parse(maxUnavailable(), pods, true);
       return away.isEmpty() ? away : OptionalInt.of(Math.min(pods, away.getAsInt()));
     }
-    OptionalInt stay =
-        minAvailable().isEmpty() ? OptionalInt.of(pods) : PodCountParser.parse(minAvailable(), pods, true);
+    OptionalInt stay = minAvailable().isEmpty()
+        ? OptionalInt.of(pods)
+        : PodCountParser.parse(minAvailable(), pods, true);
     return stay.isEmpty() ? stay : OptionalInt.of(Math.max(0, pods - stay.getAsInt()));
   }
 

@@ -41,7 +41,8 @@ public record IssuerReference(String group, String kind, String name, String nam
    */
   public Optional<K8sObject> findIn(List<K8sObject> objects) {
     return objects.stream()
-        .filter(each -> !isExternal() && each.hasKind(kind) && each.group().equals(CERT_MANAGER_API_GROUP))
+        .filter(each ->
+            !isExternal() && each.hasKind(kind) && each.group().equals(CERT_MANAGER_API_GROUP))
         .filter(each -> each.name().equals(name))
         .filter(
             each -> isClusterIssuer() || K8sObject.mayBeSameNamespace(each.namespace(), namespace))

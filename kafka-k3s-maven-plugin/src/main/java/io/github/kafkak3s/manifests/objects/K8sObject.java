@@ -186,12 +186,14 @@ public final class K8sObject {
 
   /** Returns whether the object has an Argo CD sync option, such as {@code Prune=false}. */
   public boolean hasSyncOption(String option) {
-    return node.textAt("metadata", "annotations", ARGO_CD_SYNC_OPTIONS_ANNOTATION).contains(option);
+    return node.textAt("metadata", "annotations", ARGO_CD_SYNC_OPTIONS_ANNOTATION)
+        .contains(option);
   }
 
   /** Returns whether this is a Flux resource or has a Flux annotation. */
   public boolean usesFlux() {
-    return group().endsWith(".toolkit.fluxcd.io") || hasAnnotationWithPrefix("kustomize.toolkit.fluxcd.io/");
+    return group().endsWith(".toolkit.fluxcd.io")
+        || hasAnnotationWithPrefix("kustomize.toolkit.fluxcd.io/");
   }
 
   /**

@@ -69,7 +69,11 @@ public record ObjectReference(
           "storageClassName");
     }
     collector.addFieldReference(
-        ReferencePurpose.PEERS, "serviceName", "Service", workload.object().node().at("spec"), "serviceName");
+        ReferencePurpose.PEERS,
+        "serviceName",
+        "Service",
+        workload.object().node().at("spec"),
+        "serviceName");
     return List.copyOf(references);
   }
 
@@ -83,12 +87,27 @@ public record ObjectReference(
   private record Collector(List<ObjectReference> found) {
     void addPodReferences(YamlMap spec) {
       for (YamlNode secret : spec.itemsAt("imagePullSecrets")) {
-        addReference(ReferencePurpose.IMAGE_PULL, "imagePullSecrets", "Secret", secret.textAt("name"), "", false, secret);
+        addReference(
+            ReferencePurpose.IMAGE_PULL,
+            "imagePullSecrets",
+            "Secret",
+            secret.textAt("name"),
+            "",
+            false,
+            secret);
       }
       addFieldReference(
-          ReferencePurpose.ACCOUNT, "serviceAccountName", "ServiceAccount", spec, "serviceAccountName");
+          ReferencePurpose.ACCOUNT,
+          "serviceAccountName",
+          "ServiceAccount",
+          spec,
+          "serviceAccountName");
       addFieldReference(
-          ReferencePurpose.PRIORITY, "priorityClassName", "PriorityClass", spec, "priorityClassName");
+          ReferencePurpose.PRIORITY,
+          "priorityClassName",
+          "PriorityClass",
+          spec,
+          "priorityClassName");
     }
 
     void addVolumeReferences(YamlNode volume) {
@@ -112,7 +131,8 @@ public record ObjectReference(
       boolean isOptional = source.textAt("optional").equals("true");
       addReference(ReferencePurpose.FILES, referrer, kind, name, "", isOptional, volume);
       for (YamlNode item : source.itemsAt("items")) {
-        addReference(ReferencePurpose.FILES, referrer, kind, name, item.textAt("key"), isOptional, item);
+        addReference(
+            ReferencePurpose.FILES, referrer, kind, name, item.textAt("key"), isOptional, item);
       }
     }
 
@@ -135,11 +155,19 @@ public record ObjectReference(
       if (reference != null) {
         boolean isOptional = reference.textAt("optional").equals("true");
         String key = reference.textAt("key");
-        addReference(ReferencePurpose.VARIABLES, referrer, kind, reference.textAt("name"), key, isOptional, entry);
+        addReference(
+            ReferencePurpose.VARIABLES,
+            referrer,
+            kind,
+            reference.textAt("name"),
+            key,
+            isOptional,
+            entry);
       }
     }
 
-    void addFieldReference(ReferencePurpose use, String referrer, String kind, YamlNode parent, String field) {
+    void addFieldReference(
+        ReferencePurpose use, String referrer, String kind, YamlNode parent, String field) {
       if (parent instanceof YamlMap map && map.byName().containsKey(field)) {
         addReference(
             use,
@@ -162,7 +190,8 @@ public record ObjectReference(
         YamlNode node) {
       if (!name.isEmpty()) {
         Optional<String> onlyKey = key.isEmpty() ? Optional.empty() : Optional.of(key);
-        found.add(new ObjectReference(use, referrer, kind, name, onlyKey, isOptional, node.place()));
+        found.add(
+            new ObjectReference(use, referrer, kind, name, onlyKey, isOptional, node.place()));
       }
     }
   }

@@ -47,7 +47,8 @@ public record PersistentVolume(K8sObject object) {
   public boolean mayBindToPvc(String name, YamlNode spec) {
     String asked = spec.textAt("volumeName");
     String reserved = object.node().textAt("spec", "claimRef", "name");
-    return (spec.textAt(STORAGE_CLASS_FIELD).equals(storageClass()) || spec.at(STORAGE_CLASS_FIELD) == null && !asked.isEmpty())
+    return (spec.textAt(STORAGE_CLASS_FIELD).equals(storageClass())
+            || spec.at(STORAGE_CLASS_FIELD) == null && !asked.isEmpty())
         && (asked.isEmpty() || asked.equals(object.name()))
         && (reserved.isEmpty() || reserved.equals(name));
   }

@@ -48,10 +48,13 @@ public record PodIdentity(Workload workload, int index) {
 
   /** Returns the pod name, or empty if Kubernetes generates it. */
   Optional<String> name() {
-    String end = (workload.object().hasKind("Deployment") ? "-5d8c7b9f64-" : "-") + SAMPLE_RANDOM_SUFFIX;
+    String end =
+        (workload.object().hasKind("Deployment") ? "-5d8c7b9f64-" : "-") + SAMPLE_RANDOM_SUFFIX;
     return workload.object().hasKind("StatefulSet") || workload.object().hasKind("Pod")
         ? Optional.of(workload.podName(index))
-        : index == SAMPLE_POD_INDEX ? Optional.of(workload.object().name() + end) : Optional.empty();
+        : index == SAMPLE_POD_INDEX
+            ? Optional.of(workload.object().name() + end)
+            : Optional.empty();
   }
 
   /**
@@ -63,7 +66,9 @@ public record PodIdentity(Workload workload, int index) {
       return Optional.empty();
     }
     String written = workload.podSpec().textAt("hostname");
-    return written.isEmpty() || workload.object().hasKind("StatefulSet") ? name() : Optional.of(written);
+    return written.isEmpty() || workload.object().hasKind("StatefulSet")
+        ? name()
+        : Optional.of(written);
   }
 
   /** Returns the value of a downward API field, if it can be derived from the manifests. */

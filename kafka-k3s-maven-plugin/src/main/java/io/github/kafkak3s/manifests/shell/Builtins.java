@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Simulates the shell's builtin commands. */
-record Builtins(RunState run, Interpreter interpreter, SimpleCommandRunner commands, Launcher launcher) {
+record Builtins(
+    RunState run, Interpreter interpreter, SimpleCommandRunner commands, Launcher launcher) {
 
   /** Runs a builtin. Returns false if the name is not a builtin. */
   boolean runIfBuiltin(String name, List<ShellField> arguments, List<Assignment> declarations) {
@@ -72,11 +73,12 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommandRunner comma
       run.state.status = ShellState.UNKNOWN_STATUS;
       return;
     }
-    run.state.status =
-        new ConditionEvaluator(run, interpreter.expansion).evaluateExitStatus(words.subList(0, end));
+    run.state.status = new ConditionEvaluator(run, interpreter.expansion)
+        .evaluateExitStatus(words.subList(0, end));
   }
 
-  private void runDeclarationBuiltin(String command, List<String> words, List<Assignment> assignments) {
+  private void runDeclarationBuiltin(
+      String command, List<String> words, List<Assignment> assignments) {
     String flags = "";
     int first = 0;
     while (first < words.size() && words.get(first).matches("[-+].*")) {
@@ -199,7 +201,8 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommandRunner comma
   }
 
   private void changeDirectory(List<String> words) {
-    String target = words.isEmpty() || words.get(0).equals("-") ? ShellText.RAW_UNKNOWN : words.get(0);
+    String target =
+        words.isEmpty() || words.get(0).equals("-") ? ShellText.RAW_UNKNOWN : words.get(0);
     run.state.directory = run.resolvePath(target);
     run.assign("PWD", run.state.directory);
     run.expectsSuccess = true;

@@ -34,7 +34,10 @@ final class Cursor {
     return new Cursor(part, firstLine, depth);
   }
 
-  /** Enters a nested construct and enforces the depth limit. Must be paired with {@link #leaveNestedConstruct}. */
+  /**
+   * Enters a nested construct and enforces the depth limit. Must be paired with
+   * {@link #leaveNestedConstruct}.
+   */
   void enterNestedConstruct() throws SyntaxException {
     if (++depth > MAX_DEPTH) {
       throw syntaxError("nested too deep");
@@ -46,8 +49,8 @@ final class Cursor {
   }
 
   /**
-   * Returns the next character after skipping line continuations, or {@link #END_OF_INPUT} at the end of
-   * input.
+   * Returns the next character after skipping line continuations, or {@link #END_OF_INPUT} at the
+   * end of input.
    */
   char peek() {
     while (at + 1 < text.length() && text.charAt(at) == '\\' && text.charAt(at + 1) == '\n') {
@@ -63,8 +66,8 @@ final class Cursor {
   }
 
   /**
-   * Returns the character at an offset from the current position, or {@link #END_OF_INPUT} past the end of
-   * input.
+   * Returns the character at an offset from the current position, or {@link #END_OF_INPUT} past the
+   * end of input.
    */
   char peekRaw(int ahead) {
     return at + ahead < text.length() ? text.charAt(at + ahead) : END_OF_INPUT;

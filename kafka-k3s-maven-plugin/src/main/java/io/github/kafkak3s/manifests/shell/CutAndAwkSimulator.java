@@ -54,7 +54,8 @@ final class CutAndAwkSimulator {
       separator = isApart ? arguments.get(1) : arguments.get(0).substring(2);
       at = isApart ? 2 : 1;
     }
-    Matcher program = AWK_PRINT_FIELD_PROGRAM.matcher(at < arguments.size() ? arguments.get(at) : "");
+    Matcher program =
+        AWK_PRINT_FIELD_PROGRAM.matcher(at < arguments.size() ? arguments.get(at) : "");
     List<String> files = arguments.subList(Math.min(at + 1, arguments.size()), arguments.size());
     // Support only single-character separators. awk treats a longer separator as a regular
     // expression, and some versions treat "t" as a tab.

@@ -20,7 +20,8 @@ record FileCommands(RunState run) {
       String from = run.resolvePath(source.raw());
       List<String> copied = new ArrayList<>();
       if (!source.isGlob() && run.fileContent(from) != null) {
-        boolean into = sources.size() > 1 || target.raw().endsWith("/") || isTargetLikelyDirectory(from, to);
+        boolean into =
+            sources.size() > 1 || target.raw().endsWith("/") || isTargetLikelyDirectory(from, to);
         copyContent(from, into ? to + "/" + ProgramClassifier.baseName(from) : to);
         copied.add(from);
       } else {
@@ -35,7 +36,8 @@ record FileCommands(RunState run) {
         }
       }
       if (moves) {
-        copied.forEach(path -> run.state.files.put(path, StreamContent.unknown(run.currentScriptLine())));
+        copied.forEach(
+            path -> run.state.files.put(path, StreamContent.unknown(run.currentScriptLine())));
       }
     }
   }

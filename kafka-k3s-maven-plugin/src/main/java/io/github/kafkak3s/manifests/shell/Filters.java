@@ -54,7 +54,9 @@ record Filters(RunState run) {
     boolean writes = name.equals("env") && !arguments.isEmpty()
         || name.equals("find") && (arguments.contains("-delete") || arguments.contains("-exec"))
         || name.equals("yq") && arguments.contains("-i");
-    return writes ? null : new Result(StreamContent.unknown(run.currentScriptLine()), ShellState.UNKNOWN_STATUS);
+    return writes
+        ? null
+        : new Result(StreamContent.unknown(run.currentScriptLine()), ShellState.UNKNOWN_STATUS);
   }
 
   private Result simulateMktemp(List<String> arguments) {
@@ -67,7 +69,8 @@ record Filters(RunState run) {
   }
 
   private Result singleLineResult(String raw) {
-    return Result.of(StreamContent.of(run.budget.chargeForText(raw) + "\n", run.currentScriptLine()));
+    return Result.of(
+        StreamContent.of(run.budget.chargeForText(raw) + "\n", run.currentScriptLine()));
   }
 
   /** Consumes the rest of standard input. */

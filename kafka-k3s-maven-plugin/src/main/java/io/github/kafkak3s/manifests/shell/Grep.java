@@ -55,7 +55,8 @@ record Grep(RunState run, Filters filters) {
         isFound ? 0 : uncertain ? ShellState.UNKNOWN_STATUS : 1);
   }
 
-  private static void addMatchedParts(Matcher matcher, ScriptLine position, StreamContent.LineBuilder out) {
+  private static void addMatchedParts(
+      Matcher matcher, ScriptLine position, StreamContent.LineBuilder out) {
     matcher.reset();
     while (matcher.find()) {
       if (matcher.end() > matcher.start()) {

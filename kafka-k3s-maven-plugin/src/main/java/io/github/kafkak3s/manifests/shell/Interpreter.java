@@ -1,5 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
+import io.github.kafkak3s.manifests.shell.Syntax.BashTest;
 import io.github.kafkak3s.manifests.shell.Syntax.Block;
 import io.github.kafkak3s.manifests.shell.Syntax.Conditional;
 import io.github.kafkak3s.manifests.shell.Syntax.FunctionDefinition;
@@ -11,7 +12,6 @@ import io.github.kafkak3s.manifests.shell.Syntax.RedirectedCommand;
 import io.github.kafkak3s.manifests.shell.Syntax.Script;
 import io.github.kafkak3s.manifests.shell.Syntax.SimpleCommand;
 import io.github.kafkak3s.manifests.shell.Syntax.Subshell;
-import io.github.kafkak3s.manifests.shell.Syntax.BashTest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -292,7 +292,8 @@ final class Interpreter {
       Map<String, StreamContent> files = new HashMap<>(run.state.files);
       executeBranches(() -> executeNode(loop.body()), () -> {});
       boolean isLast = round == SIMULATED_LOOP_ITERATIONS - 1;
-      run.state.markChangesUnknown(before, isLast ? files : run.state.files, run.currentScriptLine());
+      run.state.markChangesUnknown(
+          before, isLast ? files : run.state.files, run.currentScriptLine());
       run.state.status = ShellState.UNKNOWN_STATUS;
     }
   }
@@ -415,7 +416,8 @@ final class Interpreter {
       end--;
       endsUnknown |= raw.charAt(end) == ShellText.UNKNOWN_MARKER;
     }
-    return run.budget.chargeForText(raw.substring(0, end) + (endsUnknown ? ShellText.RAW_UNKNOWN : ""));
+    return run.budget.chargeForText(
+        raw.substring(0, end) + (endsUnknown ? ShellText.RAW_UNKNOWN : ""));
   }
 
   private StreamContent captureOutput(Block body) {
@@ -442,7 +444,8 @@ final class Interpreter {
   }
 
   /** Calls a function and then restores the variables that it declared local. */
-  void callFunction(ShellState.FunctionBody body, List<String> arguments, boolean argumentsUnknown) {
+  void callFunction(
+      ShellState.FunctionBody body, List<String> arguments, boolean argumentsUnknown) {
     if (body.node() == null) {
       run.recordUninterpretableCode("an unknown function");
       return;

@@ -16,8 +16,8 @@ import java.util.Set;
  * @param unsetVariables the variables that {@code env -u} removes
  * @param clearsEnvironment whether {@code env -i} clears the inherited environment
  * @param signalsProcessGroup whether an init wrapper forwards signals to the whole process group
- * @param shellFlags the shell's flags, if the program is a shell; with {@code -c} the script is inline,
- *     and otherwise it is a file
+ * @param shellFlags the shell's flags, if the program is a shell; with {@code -c} the script is
+ *     inline, and otherwise it is a file
  */
 public record Invocation(
     int programIndex,

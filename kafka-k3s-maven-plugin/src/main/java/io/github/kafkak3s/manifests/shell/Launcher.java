@@ -63,7 +63,8 @@ final class Launcher {
       launchNestedScript(
           script.toLocatedText(), ShellFlags.parseShebang(script.raw()), words, launchMode);
     } else if (!ShellText.isKnown(name)
-        || !filters.runIfFilter(name, SimpleCommandRunner.rawTextsOf(words.subList(1, words.size())))) {
+        || !filters.runIfFilter(
+            name, SimpleCommandRunner.rawTextsOf(words.subList(1, words.size())))) {
       recordExternalProgram(name, words, launchMode);
     } else if (name.equals("sed") && run.state.status == ShellState.UNKNOWN_STATUS) {
       run.expectsSuccess = true;
@@ -78,8 +79,9 @@ final class Launcher {
   private Map<String, ShellVariable> applyEnvChanges(Invocation invocation, List<ShellField> line) {
     Map<String, ShellVariable> variables = run.state.variables;
     Map<String, ShellVariable> before = new LinkedHashMap<>();
-    for (String name :
-        invocation.clearsEnvironment() ? List.copyOf(variables.keySet()) : invocation.unsetVariables()) {
+    for (String name : invocation.clearsEnvironment()
+        ? List.copyOf(variables.keySet())
+        : invocation.unsetVariables()) {
       before.put(name, variables.put(name, ShellVariable.UNSET));
     }
     for (int at : invocation.assignmentIndexes()) {

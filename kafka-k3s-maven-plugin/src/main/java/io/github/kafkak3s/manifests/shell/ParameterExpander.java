@@ -67,7 +67,8 @@ record ParameterExpander(RunState run, WordExpander expansion) {
     }
     return switch (name) {
       case "#" ->
-        ShellVariable.of(state.wordsUnknown ? ShellText.RAW_UNKNOWN : String.valueOf(state.words.size()));
+        ShellVariable.of(
+            state.wordsUnknown ? ShellText.RAW_UNKNOWN : String.valueOf(state.words.size()));
       case "?" ->
         ShellVariable.of(state.status >= 0 ? String.valueOf(state.status) : ShellText.RAW_UNKNOWN);
       case "0", "-", "$", "!" -> ShellVariable.of(ShellText.RAW_UNKNOWN);
@@ -114,7 +115,8 @@ record ParameterExpander(RunState run, WordExpander expansion) {
    * @param usesOperand whether the operand applies; {@code NO} appends an empty string instead, and
    *     {@code UNKNOWN} appends an unknown part
    */
-  private void appendOperand(TriState usesOperand, ParameterExpansion parameter, FieldSplitter fields) {
+  private void appendOperand(
+      TriState usesOperand, ParameterExpansion parameter, FieldSplitter fields) {
     if (usesOperand != TriState.YES) {
       fields.appendExpandedValue(
           usesOperand == TriState.NO ? "" : ShellText.RAW_UNKNOWN, parameter.quoted());
@@ -157,7 +159,8 @@ record ParameterExpander(RunState run, WordExpander expansion) {
   private String substring(ParameterExpansion parameter, String raw) {
     String[] range = expansion.expandToText(parameter.operand()).split(":", 2);
     Long from = expansion.evaluateArithmetic(range[0]);
-    Long length = range.length == 1 ? (Long) Long.MAX_VALUE : expansion.evaluateArithmetic(range[1]);
+    Long length =
+        range.length == 1 ? (Long) Long.MAX_VALUE : expansion.evaluateArithmetic(range[1]);
     if (from == null || length == null || !ShellText.isKnown(raw)) {
       return ShellText.RAW_UNKNOWN;
     }

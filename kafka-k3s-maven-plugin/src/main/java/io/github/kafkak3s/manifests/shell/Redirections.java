@@ -39,8 +39,9 @@ record Redirections(RunState run, WordExpander expansion) {
     switch (operator) {
       case "<<<" -> state.in = StreamContent.of(target + "\n", run.currentScriptLine());
       case "<" ->
-        state.in =
-            target.equals("/dev/null") ? StreamContent.EMPTY : run.fileOrUnknown(run.resolvePath(target));
+        state.in = target.equals("/dev/null")
+            ? StreamContent.EMPTY
+            : run.fileOrUnknown(run.resolvePath(target));
       case "<&", "<>" -> state.in = StreamContent.UNKNOWN_INPUT;
       default -> {
         boolean isDescriptor = operator.equals(">&") && target.matches("[0-9-]");

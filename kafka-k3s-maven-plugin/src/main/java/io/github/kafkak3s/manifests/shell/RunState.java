@@ -180,7 +180,8 @@ final class RunState {
 
   void assign(String name, String raw) {
     ShellVariable changed = variable(name).withValue(budget.chargeForText(raw));
-    state.variables.put(name, state.allexport ? changed.withExport(ShellVariable.Export.YES) : changed);
+    state.variables.put(
+        name, state.allexport ? changed.withExport(ShellVariable.Export.YES) : changed);
   }
 
   void markVariableUnknown(String name) {
@@ -229,8 +230,9 @@ final class RunState {
 
   /** Returns the absolute path, with {@code .} and {@code ..} resolved. */
   String resolvePath(String raw) {
-    String joined =
-        raw.startsWith("/") || raw.startsWith(ShellText.RAW_UNKNOWN) ? raw : state.directory + "/" + raw;
+    String joined = raw.startsWith("/") || raw.startsWith(ShellText.RAW_UNKNOWN)
+        ? raw
+        : state.directory + "/" + raw;
     if (!joined.contains("//") && !joined.contains("/.") && !joined.endsWith("/")) {
       return joined;
     }

@@ -11,13 +11,13 @@ import java.util.SortedMap;
  * The result of simulating a script in one pod.
  *
  * @param outcome how the script ends
- * @param mainProcesses the programs that become the main process: those started with {@code exec}, and
- *     long-running servers such as Kafka's start script; more than one if an unknown condition
+ * @param mainProcesses the programs that become the main process: those started with {@code exec},
+ *     and long-running servers such as Kafka's start script; more than one if an unknown condition
  *     selects between them
  * @param environment the exported variables at the end of the script; each main process has its own
  *     copy
- * @param writtenFiles the files written by the script, by path; an unknown directory is rendered by {@link
- *     ShellText#toString}
+ * @param writtenFiles the files written by the script, by path; an unknown directory is rendered by
+ *     {@link ShellText#toString}
  * @param commands the programs invoked, in order
  * @param unresolved the unsupported constructs, in order
  * @param mayHaveUnknownVariables whether unsupported code may have set variables that are not in

@@ -14,8 +14,8 @@ record Sed(RunState run, Filters filters) {
    *
    * @param replacement the replacement, or null if the command deletes the line
    * @param global whether every match in a line is replaced
-   * @param isPatternKnown whether the pattern is fully known; if not, a line that appears to match may
-   *     actually stay unchanged
+   * @param isPatternKnown whether the pattern is fully known; if not, a line that appears to match
+   *     may actually stay unchanged
    */
   record Edit(PosixRegex regex, String replacement, boolean global, boolean isPatternKnown) {}
 
@@ -100,7 +100,8 @@ record Sed(RunState run, Filters filters) {
   private String editLine(Edit edit, String line) {
     return ShellText.isKnown(line)
         ? substituteMatches(edit, line)
-        : PartlyKnownTextEditor.editPartlyKnownText(line, "", sample -> substituteMatches(edit, sample));
+        : PartlyKnownTextEditor.editPartlyKnownText(
+            line, "", sample -> substituteMatches(edit, sample));
   }
 
   private String substituteMatches(Edit edit, String line) {

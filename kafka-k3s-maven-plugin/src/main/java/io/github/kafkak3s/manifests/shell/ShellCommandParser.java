@@ -1,5 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
+import io.github.kafkak3s.manifests.shell.Syntax.BashTest;
 import io.github.kafkak3s.manifests.shell.Syntax.Block;
 import io.github.kafkak3s.manifests.shell.Syntax.Conditional;
 import io.github.kafkak3s.manifests.shell.Syntax.FunctionDefinition;
@@ -13,7 +14,6 @@ import io.github.kafkak3s.manifests.shell.Syntax.RedirectedCommand;
 import io.github.kafkak3s.manifests.shell.Syntax.Script;
 import io.github.kafkak3s.manifests.shell.Syntax.SimpleCommand;
 import io.github.kafkak3s.manifests.shell.Syntax.Subshell;
-import io.github.kafkak3s.manifests.shell.Syntax.BashTest;
 import io.github.kafkak3s.manifests.shell.Syntax.Word;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,7 +175,9 @@ final class ShellCommandParser {
     for (Redirect next = simple.parseRedirect(); next != null; next = simple.parseRedirect()) {
       redirects.add(next);
     }
-    return redirects.isEmpty() ? compound : new RedirectedCommand(compound, List.copyOf(redirects), line);
+    return redirects.isEmpty()
+        ? compound
+        : new RedirectedCommand(compound, List.copyOf(redirects), line);
   }
 
   /** Parses a compound command or function definition. Returns null if a simple command follows. */

@@ -66,7 +66,8 @@ public final class ShellSimulator {
     return buildResult(run, interpreter.exits, first);
   }
 
-  private static ScriptRun buildResult(RunState run, Interpreter.FinishedBranches exits, ShellState first) {
+  private static ScriptRun buildResult(
+      RunState run, Interpreter.FinishedBranches exits, ShellState first) {
     ShellState last = null;
     boolean fails = exits.replaced.isEmpty();
     for (ShellState each : exits.replaced) {
@@ -84,7 +85,8 @@ public final class ShellSimulator {
       }
     }
     ShellState end = last == null ? first : last;
-    ScriptOutcome how = run.unreadable ? ScriptOutcome.UNKNOWN : fails ? ScriptOutcome.FAILS : ScriptOutcome.DONE;
+    ScriptOutcome how =
+        run.unreadable ? ScriptOutcome.UNKNOWN : fails ? ScriptOutcome.FAILS : ScriptOutcome.DONE;
     return new ScriptRun(
         how,
         run.starts,

@@ -182,7 +182,9 @@ final class ShellState {
       in = StreamContent.UNKNOWN_INPUT;
     }
     directory = ShellText.mergeAlternatives(directory, other.directory);
-    status = status == other.status ? status : hasFailed() && other.hasFailed() ? NONZERO_STATUS : UNKNOWN_STATUS;
+    status = status == other.status
+        ? status
+        : hasFailed() && other.hasFailed() ? NONZERO_STATUS : UNKNOWN_STATUS;
     errexit &= other.errexit;
     nounset &= other.nounset;
     pipefail &= other.pipefail;

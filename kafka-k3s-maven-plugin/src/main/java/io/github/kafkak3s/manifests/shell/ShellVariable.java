@@ -15,7 +15,8 @@ record ShellVariable(String value, Export export, boolean maybeUnset) {
   }
 
   static final ShellVariable UNSET = new ShellVariable(null, Export.NO, false);
-  static final ShellVariable POSSIBLY_SET = new ShellVariable(ShellText.RAW_UNKNOWN, Export.MAYBE, true);
+  static final ShellVariable POSSIBLY_SET =
+      new ShellVariable(ShellText.RAW_UNKNOWN, Export.MAYBE, true);
 
   static ShellVariable of(String value) {
     return new ShellVariable(value, Export.NO, false);

@@ -130,7 +130,8 @@ record ShellWordParser(Cursor cursor) {
         parts.add(cursor.peekRaw() == Cursor.END_OF_INPUT ? escape : cursor.consumeRaw(), true);
       }
       case '{' -> {
-        Matcher braces = BRACE_EXPANSION_CANDIDATE.matcher(cursor.text).region(cursor.at, cursor.text.length());
+        Matcher braces =
+            BRACE_EXPANSION_CANDIDATE.matcher(cursor.text).region(cursor.at, cursor.text.length());
         if (braces.lookingAt()
             && BRACE_EXPANSION_SEPARATOR.matcher(braces.group()).find()) {
           cursor.at = braces.end();

@@ -140,7 +140,8 @@ final class StreamContent {
   StreamContent withSameFinalNewlineAs(StreamContent input) {
     return isEmptyOrEndsWithNewline(input) || raw.isEmpty()
         ? this
-        : new StreamContent(raw.substring(0, raw.length() - 1), raw.equals("\n") ? List.of() : positions);
+        : new StreamContent(
+            raw.substring(0, raw.length() - 1), raw.equals("\n") ? List.of() : positions);
   }
 
   static final class LineBuilder {

@@ -9,8 +9,8 @@ final class Syntax {
   /**
    * A whole script.
    *
-   * @param syntaxError the syntax error, or null if there is none; the commands before the error still
-   *     run
+   * @param syntaxError the syntax error, or null if there is none; the commands before the error
+   *     still run
    */
   record Script(Block body, String syntaxError, int syntaxErrorLine) {}
 
@@ -35,10 +35,11 @@ final class Syntax {
    *
    * @param then the command to run on success, or null
    * @param otherwise the command to run on failure, or null
-   * @param isAndOrList whether this is {@code &&} or {@code ||}; if the second command does not run,
-   *     these operators keep the exit status of the condition
+   * @param isAndOrList whether this is {@code &&} or {@code ||}; if the second command does not
+   *     run, these operators keep the exit status of the condition
    */
-  record Conditional(Node condition, Node then, Node otherwise, boolean isAndOrList) implements Node {}
+  record Conditional(Node condition, Node then, Node otherwise, boolean isAndOrList)
+      implements Node {}
 
   /** A pipeline, or a command negated with {@code !}. */
   record Pipeline(List<Node> stages, boolean negated) implements Node {}

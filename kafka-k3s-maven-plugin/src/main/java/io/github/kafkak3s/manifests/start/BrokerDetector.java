@@ -49,7 +49,8 @@ public record BrokerDetector(
 
   private static final String BITNAMI_PREFIX = "KAFKA_CFG_";
 
-  private static final Pattern BITNAMI_MOUNT_PATH = Pattern.compile("/bitnami|(/opt)?/bitnami/kafka(/.*)?");
+  private static final Pattern BITNAMI_MOUNT_PATH =
+      Pattern.compile("/bitnami|(/opt)?/bitnami/kafka(/.*)?");
 
   /** The volume types that are deleted with the pod or do not hold data. */
   private static final Set<String> NON_PERSISTENT_VOLUME_TYPES =
@@ -83,7 +84,8 @@ public record BrokerDetector(
       return named;
     }
     List<String> names = environment.all().stream().map(EnvVariable::name).toList();
-    List<String> own = names.stream().filter(KafkaImage.BITNAMI::isImageSpecificVariable).toList();
+    List<String> own =
+        names.stream().filter(KafkaImage.BITNAMI::isImageSpecificVariable).toList();
     boolean hasMount = container.mounts().stream()
         .anyMatch(mount -> BITNAMI_MOUNT_PATH.matcher(mount.path()).matches());
     // The KAFKA_CFG_ prefix is not enough, because custom images use it too. Require at least one
@@ -142,7 +144,9 @@ public record BrokerDetector(
       boolean isClaim = workload.findClaimTemplate(mount.volume()).isPresent()
           || workload.volume(mount.volume()).isEmpty();
       if (!mount.readOnly()
-          && (isClaim || !NON_PERSISTENT_VOLUME_TYPES.contains(workload.volumeSourceType(mount.volume())))) {
+          && (isClaim
+              || !NON_PERSISTENT_VOLUME_TYPES.contains(
+                  workload.volumeSourceType(mount.volume())))) {
         lasting.add(mount);
       }
     }

@@ -45,7 +45,8 @@ public final class ConfigObjectCache {
   Optional<LocatedText> text(ConfigKey key) {
     Optional<LocatedText> read = texts.get(key);
     if (read == null) {
-      read = key.text().map(text -> LocatedText.of(SecretPlaceholders.markAsUnknown(text), key::placeOfLine));
+      read = key.text()
+          .map(text -> LocatedText.of(SecretPlaceholders.markAsUnknown(text), key::placeOfLine));
       texts.put(key, read);
     }
     return read;

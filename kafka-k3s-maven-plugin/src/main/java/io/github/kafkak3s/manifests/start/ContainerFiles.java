@@ -25,7 +25,9 @@ import java.util.Optional;
  * @param unknownMounts the mounts whose content is not in the bundle
  */
 public record ContainerFiles(
-    Map<String, ConfigFile> configs, Map<String, LocatedText> contentsByPath, List<Mount> unknownMounts) {
+    Map<String, ConfigFile> configs,
+    Map<String, LocatedText> contentsByPath,
+    List<Mount> unknownMounts) {
 
   /** Collects the files that a container's volume mounts provide. */
   static ContainerFiles of(
@@ -66,7 +68,8 @@ public record ContainerFiles(
         Optional<String> place = files.toContainerPath(mount, subPath.get(), file.getKey());
         if (place.isPresent()) {
           ConfigFile original = earlierWrites.copies().get(file.getValue());
-          files.contentsByPath.put(place.get(), original == null ? file.getValue() : original.text());
+          files.contentsByPath.put(
+              place.get(), original == null ? file.getValue() : original.text());
           if (original != null) {
             files.configs.put(place.get(), original.withPathAndMount(place.get(), mount));
           }
@@ -127,7 +130,11 @@ public record ContainerFiles(
   }
 
   private record MountReader(
-      PodIdentity pod, Mount mount, String subPath, ConfigObjectCache objects, ContainerFiles files) {
+      PodIdentity pod,
+      Mount mount,
+      String subPath,
+      ConfigObjectCache objects,
+      ContainerFiles files) {
     void readVolume(YamlMap volume) {
       readVolumeSource("ConfigMap", volume.at("configMap"), "name");
       readVolumeSource("Secret", volume.at("secret"), "secretName");
@@ -178,7 +185,8 @@ public record ContainerFiles(
         return;
       }
       if (path.isPresent() && text.isEmpty()) {
-        files.contentsByPath.put(path.get(), LocatedText.of(ShellText.unknown(), configKey::placeOfLine));
+        files.contentsByPath.put(
+            path.get(), LocatedText.of(ShellText.unknown(), configKey::placeOfLine));
       }
       if (path.isPresent() && text.isPresent()) {
         files.contentsByPath.put(path.get(), text.get());

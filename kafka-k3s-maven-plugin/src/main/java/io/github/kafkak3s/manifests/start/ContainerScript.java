@@ -9,8 +9,8 @@ import io.github.kafkak3s.manifests.shell.Invocation;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.shell.ScriptInput;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
-import io.github.kafkak3s.manifests.shell.ShellSimulator;
 import io.github.kafkak3s.manifests.shell.ShellFlags;
+import io.github.kafkak3s.manifests.shell.ShellSimulator;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +38,8 @@ public record ContainerScript(String text, ScriptRun run) {
   public static Optional<ContainerScript> of(Container container, List<YamlScalar> words) {
     return parseInvocation(words)
         .filter(call -> call.hasInlineScript() && call.scriptIndex() < words.size())
-        .map(call -> simulate(container, words.get(call.scriptIndex()), call.shellFlags().orElseThrow()));
+        .map(call ->
+            simulate(container, words.get(call.scriptIndex()), call.shellFlags().orElseThrow()));
   }
 
   /** Parses a command line from a manifest. Returns empty if it has no words. */
@@ -75,7 +76,8 @@ public record ContainerScript(String text, ScriptRun run) {
             line.isEmpty() ? container.place() : line.get(0).place());
         if (containsAll(whole.text(), substrings)) {
           of(container, line)
-              .ifPresentOrElse(script -> addMatchingCommands(script, substrings, calls), () -> calls.add(whole));
+              .ifPresentOrElse(
+                  script -> addMatchingCommands(script, substrings, calls), () -> calls.add(whole));
         }
       }
       for (Container.Mount mount : container.mounts()) {
@@ -93,7 +95,8 @@ public record ContainerScript(String text, ScriptRun run) {
     return calls;
   }
 
-  private static void addMatchingCommands(ContainerScript script, String[] substrings, List<Command> calls) {
+  private static void addMatchingCommands(
+      ContainerScript script, String[] substrings, List<Command> calls) {
     script.run().commands().stream()
         .filter(command -> containsAll(command.text(), substrings))
         .forEach(calls::add);
@@ -109,7 +112,8 @@ public record ContainerScript(String text, ScriptRun run) {
     return simulate(container, file, ShellFlags.parseShebang(file.text()));
   }
 
-  private static ContainerScript simulate(Container container, YamlScalar script, ShellFlags flags) {
+  private static ContainerScript simulate(
+      Container container, YamlScalar script, ShellFlags flags) {
     Map<String, ShellText> environment = new HashMap<>();
     for (Container.EnvEntry entry : container.env()) {
       entry
@@ -121,6 +125,7 @@ public record ContainerScript(String text, ScriptRun run) {
     ScriptInput input =
         new ScriptInput(unknown, unknown, environment, name -> true, Map.of(), path -> false);
     LocatedText text = LocatedText.of(ShellText.of(script.text()), script::placeOfLine);
-    return new ContainerScript(script.text(), new ShellSimulator().run(text, flags, List.of(), input));
+    return new ContainerScript(
+        script.text(), new ShellSimulator().run(text, flags, List.of(), input));
   }
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
  * An environment variable of a container.
  *
  * @param text the value in this pod with references expanded, as far as it is known
- * @param rawValue the value as written, without expansion; an empty string if it comes from an unknown
- *     source
+ * @param rawValue the value as written, without expansion; an empty string if it comes from an
+ *     unknown source
  * @param place the location of the definition: the {@code env} entry, ConfigMap key or script line
  * @param source the origin of the variable
  */

@@ -31,7 +31,10 @@ final class EnvironmentReader {
   private boolean complete = true;
 
   private EnvironmentReader(
-      PodIdentity pod, Optional<String> podIp, ConfigObjectCache configs, List<UnresolvedConstruct> unknowns) {
+      PodIdentity pod,
+      Optional<String> podIp,
+      ConfigObjectCache configs,
+      List<UnresolvedConstruct> unknowns) {
     this.pod = pod;
     this.podIp = podIp;
     this.configs = configs;
@@ -99,7 +102,8 @@ final class EnvironmentReader {
   private void readEnvEntry(EnvEntry entry) {
     YamlNode from = entry.node().at("valueFrom");
     if (from == null || entry.node().at("value") instanceof YamlScalar) {
-      String raw = pod.workload().object().expandVaultPlaceholders(entry.literal().orElse(""));
+      String raw =
+          pod.workload().object().expandVaultPlaceholders(entry.literal().orElse(""));
       put(new EnvVariable(
           entry.name(),
           Placeholders.expandLikeKubelet(raw, name -> Optional.ofNullable(variables.get(name))),
@@ -139,6 +143,11 @@ final class EnvironmentReader {
   private static EnvVariable toVariable(
       EnvEntry entry, Optional<String> value, Place valuePlace, Source source) {
     return new EnvVariable(
-        entry.name(), SecretPlaceholders.markAsUnknown(value), value.orElse(""), entry.place(), valuePlace, source);
+        entry.name(),
+        SecretPlaceholders.markAsUnknown(value),
+        value.orElse(""),
+        entry.place(),
+        valuePlace,
+        source);
   }
 }

@@ -11,12 +11,12 @@ import io.github.kafkak3s.manifests.shell.Invocation;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.shell.ScriptInput;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
-import io.github.kafkak3s.manifests.shell.ShellSimulator;
 import io.github.kafkak3s.manifests.shell.ShellFlags;
+import io.github.kafkak3s.manifests.shell.ShellSimulator;
 import io.github.kafkak3s.manifests.shell.ShellText;
+import io.github.kafkak3s.manifests.start.EnvVariable.Source;
 import io.github.kafkak3s.manifests.start.ProcessLaunch.FormatCall;
 import io.github.kafkak3s.manifests.start.ProcessLaunch.Kind;
-import io.github.kafkak3s.manifests.start.EnvVariable.Source;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -106,8 +106,8 @@ final class LaunchTracer {
     // back to source locations.
     Map<String, YamlScalar> scalars = new HashMap<>();
     for (YamlScalar word : container.commandLine()) {
-      words.add(
-          new LocatedWord(Placeholders.expandLikeKubelet(word.textAt(), environment::get), word.place()));
+      words.add(new LocatedWord(
+          Placeholders.expandLikeKubelet(word.textAt(), environment::get), word.place()));
       scalars.putIfAbsent(word.text(), word);
     }
     if (words.isEmpty()) {
@@ -266,7 +266,8 @@ final class LaunchTracer {
       Invocation invocation, List<LocatedWord> line, Map<String, YamlScalar> scalars, int depth) {
     int at = invocation.scriptIndex();
     if (at >= line.size()) {
-      return unresolvedLaunch(line.get(invocation.programIndex()), "a shell that is given no script");
+      return unresolvedLaunch(
+          line.get(invocation.programIndex()), "a shell that is given no script");
     }
     ShellFlags flags = invocation.shellFlags().orElseThrow();
     LocatedWord word = line.get(at);
@@ -302,7 +303,8 @@ final class LaunchTracer {
       unresolved.add(new UnresolvedConstruct(gap.place(), gap.description()));
     }
     Optional<ScriptRun.MainProcess> start = run.mainProcess();
-    SortedMap<String, LocatedText> made = start.isPresent() ? start.get().files() : run.writtenFiles();
+    SortedMap<String, LocatedText> made =
+        start.isPresent() ? start.get().files() : run.writtenFiles();
     writesNothing &= run.isFullyAnalyzed();
     for (Command command : run.commands()) {
       recordIfStorageCommand(command, made.keySet());
@@ -322,7 +324,8 @@ final class LaunchTracer {
     }
     runs.add(run);
     if (run.mainProcesses().isEmpty()) {
-      boolean isFollowed = run.isFullyAnalyzed() && run.outcome() != ScriptRun.ScriptOutcome.UNKNOWN;
+      boolean isFollowed =
+          run.isFullyAnalyzed() && run.outcome() != ScriptRun.ScriptOutcome.UNKNOWN;
       return buildLaunch(
           isFollowed && !exitsBeforeStartingKafka(script, run) ? Kind.OTHER : Kind.UNKNOWN,
           program,
@@ -469,8 +472,9 @@ final class LaunchTracer {
           List.copyOf(filesWrittenLater),
           container,
           Optional.empty());
-      Optional<String> missing =
-          call.configPath().filter(path -> !writtenPaths.contains(path)).filter(this::isFileDefinitelyMissing);
+      Optional<String> missing = call.configPath()
+          .filter(path -> !writtenPaths.contains(path))
+          .filter(this::isFileDefinitelyMissing);
       formats.add(new FormatCall(
           call.program(), call.arguments(), call.filesWrittenLater(), container, missing));
     } else if (verb.equals("random-uuid")) {
@@ -491,9 +495,10 @@ final class LaunchTracer {
       Optional<EnvVariable> before = environment.get(name);
       boolean isSame = before.isPresent() && before.get().text().equals(text);
       if (!isSame && !name.equals("HOSTNAME")) {
-        Place place =
-            script.placeOfLine(lineOfLastAssignment(script.text().renderWithPlaceholder(""), name + "="));
-        changed.put(name, new EnvVariable(name, text, text.toString(), place, place, Source.SCRIPT));
+        Place place = script.placeOfLine(
+            lineOfLastAssignment(script.text().renderWithPlaceholder(""), name + "="));
+        changed.put(
+            name, new EnvVariable(name, text, text.toString(), place, place, Source.SCRIPT));
       }
     }
     return changed;

@@ -134,7 +134,8 @@ public final class Placeholders {
    * {@code $}, and undefined names are left unchanged. Unknown values become unknown parts. See
    * "Define Dependent Environment Variables" in the Kubernetes documentation.
    */
-  static ShellText expandLikeKubelet(String written, Function<String, Optional<EnvVariable>> variables) {
+  static ShellText expandLikeKubelet(
+      String written, Function<String, Optional<EnvVariable>> variables) {
     String text = SecretPlaceholders.markAsUnknown(written).raw();
     if (text.indexOf('$') < 0) {
       return ShellText.ofRaw(text);

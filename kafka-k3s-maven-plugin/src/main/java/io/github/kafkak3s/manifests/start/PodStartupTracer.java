@@ -74,7 +74,8 @@ public final class PodStartupTracer {
       }
     }
     List<ProcessLaunch> inits = new ArrayList<>();
-    VolumeWrites volumes = new VolumeWrites(new HashMap<>(), new IdentityHashMap<>(), new HashSet<>());
+    VolumeWrites volumes =
+        new VolumeWrites(new HashMap<>(), new IdentityHashMap<>(), new HashSet<>());
     for (Container init : pod.workload().initContainers()) {
       inits.add(traceContainer(pod, init, volumes, new ArrayList<>()).launch());
     }
@@ -145,7 +146,10 @@ public final class PodStartupTracer {
   }
 
   private TracedContainer traceContainer(
-      PodIdentity pod, Container container, VolumeWrites volumes, List<UnresolvedConstruct> unresolved) {
+      PodIdentity pod,
+      Container container,
+      VolumeWrites volumes,
+      List<UnresolvedConstruct> unresolved) {
     Environment environment = EnvironmentReader.read(pod, podIp, container, objects, unresolved);
     ContainerFiles files = ContainerFiles.of(pod, container, environment, objects, volumes);
     ProcessLaunch launch = LaunchTracer.traceContainer(shell, pod, container, files, environment);
@@ -209,7 +213,8 @@ public final class PodStartupTracer {
   private static boolean mayRunKafka(Container container) {
     return hasKafkaImageOrVariables(container)
         || container.commandLine().stream()
-            .anyMatch(word -> LaunchTracer.containsKafkaStartOutsideComments(ShellText.of(word.text())))
+            .anyMatch(
+                word -> LaunchTracer.containsKafkaStartOutsideComments(ShellText.of(word.text())))
         || container.image().repository().contains("kafka")
             && !container.commandWords("command").isEmpty();
   }

@@ -40,7 +40,10 @@ public record ResolvedPod(
 
   public KafkaStartMethod startMethod() {
     KafkaStartMethod.Mechanism by = switch (mainLaunch.kind()) {
-      case ENTRYPOINT -> !image.hasKnownEntrypoint() ? KafkaStartMethod.Mechanism.UNKNOWN : KafkaStartMethod.Mechanism.IMAGE;
+      case ENTRYPOINT ->
+        !image.hasKnownEntrypoint()
+            ? KafkaStartMethod.Mechanism.UNKNOWN
+            : KafkaStartMethod.Mechanism.IMAGE;
       case SERVER -> KafkaStartMethod.Mechanism.COMMAND;
       default -> KafkaStartMethod.Mechanism.UNKNOWN;
     };
@@ -91,7 +94,9 @@ public record ResolvedPod(
    */
   public Optional<LocatedText> propertiesFileText() {
     Optional<String> path = propertiesFilePath();
-    return path.isPresent() ? Optional.ofNullable(mainLaunch.files().get(path.get())) : Optional.empty();
+    return path.isPresent()
+        ? Optional.ofNullable(mainLaunch.files().get(path.get()))
+        : Optional.empty();
   }
 
   /** Returns the ConfigMap or Secret file that Kafka reads, even if a container copied it first. */

@@ -14,10 +14,11 @@ public final class SecretPlaceholders {
    * Plugin), {@code ref+…://} (vals), {@code op://} (1Password), and a whole value starting with
    * {@code vault:} (Bank-Vaults).
    */
-  private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile("ENC\\[[A-Z0-9_]{1,20},[^\\]\n]*+\\]"
-      + "|<path:[^>\n]*+>"
-      + "|\\b(?:ref\\+[a-z0-9]{1,40}|op)://[^\\s\"',;]*+"
-      + "|\\A(?:>>)?vault:[^\\s\"',;]*+\\z");
+  private static final Pattern PLACEHOLDER_PATTERN =
+      Pattern.compile("ENC\\[[A-Z0-9_]{1,20},[^\\]\n]*+\\]"
+          + "|<path:[^>\n]*+>"
+          + "|\\b(?:ref\\+[a-z0-9]{1,40}|op)://[^\\s\"',;]*+"
+          + "|\\A(?:>>)?vault:[^\\s\"',;]*+\\z");
 
   private SecretPlaceholders() {}
 
@@ -26,8 +27,9 @@ public final class SecretPlaceholders {
     ShellText written = ShellText.of(text);
     return hasNoPlaceholders(text)
         ? written
-        : ShellText.ofRaw(
-            PLACEHOLDER_PATTERN.matcher(written.raw()).replaceAll(ShellText.unknown().raw()));
+        : ShellText.ofRaw(PLACEHOLDER_PATTERN
+            .matcher(written.raw())
+            .replaceAll(ShellText.unknown().raw()));
   }
 
   static ShellText markAsUnknown(Optional<String> text) {

@@ -130,7 +130,10 @@ public record BaseCommit(Map<String, String> environment) {
   }
 
   private static String remoteBranchName(String branch) {
-    return "origin/" + (branch.startsWith(BRANCH_REF_PREFIX) ? branch.substring(BRANCH_REF_PREFIX.length()) : branch);
+    return "origin/"
+        + (branch.startsWith(BRANCH_REF_PREFIX)
+            ? branch.substring(BRANCH_REF_PREFIX.length())
+            : branch);
   }
 
   private Optional<String> firstEnvironmentValue(List<String> names) {

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 /**
  * The YAML files in a directory that changed since the merge base with another commit.
  *
- * @param oldContents the file contents at the merge base, keyed by path relative to the directory; empty
- *     for a new file
+ * @param oldContents the file contents at the merge base, keyed by path relative to the directory;
+ *     empty for a new file
  * @param problem why the comparison failed and how to fix it; empty on success
  */
 public record ChangedFiles(Map<String, Optional<String>> oldContents, String problem) {

@@ -18,7 +18,8 @@ public record GitCheckout(String prefix, String url, String branch) {
    * Matches scp-style addresses such as {@code git@host:shop/platform.git}, which Flux does not
    * accept. Excludes Windows drive letters.
    */
-  private static final Pattern SCP_STYLE_ADDRESS = Pattern.compile("(?:([^@:/]+)@)?([^@:/]{2,}):(?!//)/?(.+)");
+  private static final Pattern SCP_STYLE_ADDRESS =
+      Pattern.compile("(?:([^@:/]+)@)?([^@:/]{2,}):(?!//)/?(.+)");
 
   private static final Pattern URL =
       Pattern.compile("(https?|ssh)://(?:([^/]*)@)?([^/@]+)(/[^?#]*)?.*");

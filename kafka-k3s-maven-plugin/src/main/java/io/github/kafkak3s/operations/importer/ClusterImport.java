@@ -217,7 +217,8 @@ public final class ClusterImport {
    * Returns whether two bundles are equivalent, ignoring whether the value at {@code path} is
    * explicit or a default.
    */
-  private static boolean areBundlesEquivalent(ManifestModel first, ManifestModel second, List<String> path) {
+  private static boolean areBundlesEquivalent(
+      ManifestModel first, ManifestModel second, List<String> path) {
     if (!path.contains(KafkaYamlComposer.CONFIG)) {
       return first.set().texts().equals(second.set().texts());
     }
@@ -225,7 +226,8 @@ public final class ClusterImport {
     boolean isForAll = path.get(1).equals(KafkaYamlComposer.CONFIG);
     Predicate<KafkaNode> counts = node -> !isForAll || node.isBroker();
     List<KafkaNode> nodes = first.firstNodePerWorkload().stream().filter(counts).toList();
-    List<KafkaNode> others = second.firstNodePerWorkload().stream().filter(counts).toList();
+    List<KafkaNode> others =
+        second.firstNodePerWorkload().stream().filter(counts).toList();
     boolean isSame = nodes.size() == others.size();
     for (int i = 0; i < nodes.size() && isSame; i++) {
       isSame = effectiveSettings(nodes.get(i), others.get(i))

@@ -69,7 +69,8 @@ final class ConsumedFields {
       }
       matches.stream()
           .filter(value -> pathAndValue.length == 1
-              || CommentedYamlWriter.toFlowStyle(YamlTrees.toSortedTree(value)).equals(pathAndValue[1]))
+              || CommentedYamlWriter.toFlowStyle(YamlTrees.toSortedTree(value))
+                  .equals(pathAndValue[1]))
           .forEach(read::add);
     }
   }

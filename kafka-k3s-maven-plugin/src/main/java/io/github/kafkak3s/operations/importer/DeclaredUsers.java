@@ -54,8 +54,8 @@ final class DeclaredUsers {
       boolean isForClients =
           !listener.lookingAt() || listeners.stream().anyMatch(listener.group(1)::equalsIgnoreCase);
       if (option.name().endsWith(JaasSource.JAAS_CONFIG_PROPERTY) && isForClients) {
-        users.addUsersFromJaas(
-            ParsedJaasConfig.parsePropertyValue(option.text().raw().replace('\0', UNKNOWN_TEXT_PLACEHOLDER)));
+        users.addUsersFromJaas(ParsedJaasConfig.parsePropertyValue(
+            option.text().raw().replace('\0', UNKNOWN_TEXT_PLACEHOLDER)));
       }
     }
     for (ConfigFile file : node.files()) {
@@ -93,7 +93,8 @@ final class DeclaredUsers {
       names.add(String.valueOf(UNKNOWN_TEXT_PLACEHOLDER));
     }
     for (Section section : jaas.map(ParsedJaasConfig::sections).orElse(List.of())) {
-      boolean isOfKafka = section.name().isEmpty() || section.name().endsWith(JaasSource.DEFAULT_SECTION);
+      boolean isOfKafka =
+          section.name().isEmpty() || section.name().endsWith(JaasSource.DEFAULT_SECTION);
       for (LoginModuleEntry module : isOfKafka ? section.modules() : List.<LoginModuleEntry>of()) {
         module.options().keySet().stream()
             .filter(name -> name.startsWith(JAAS_USER_PREFIX))

@@ -102,7 +102,8 @@ public record ImportedCluster(
 
   /** Returns whether the log directory of every Kafka node is known. */
   boolean hasKnownLogDirectories() {
-    return nodes.stream().noneMatch(node -> node.poolProperties().disk().logDir().isEmpty());
+    return nodes.stream()
+        .noneMatch(node -> node.poolProperties().disk().logDir().isEmpty());
   }
 
   /** Returns {@code namespace/name}, or only the name if there is no namespace. */

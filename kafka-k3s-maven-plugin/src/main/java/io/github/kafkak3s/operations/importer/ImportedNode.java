@@ -54,7 +54,8 @@ record ImportedNode(
   record Disk(
       String size, String storageClass, int volumes, String logDir, int user, String comment) {
     private static final String DEFAULT_SIZE = "10Gi";
-    private static final String COPY_TOPICS_ADVICE = "copy the topics before you stop the old cluster.";
+    private static final String COPY_TOPICS_ADVICE =
+        "copy the topics before you stop the old cluster.";
 
     /**
      * Merges volumes into the single size and storage class that kafka.yaml supports.
@@ -80,7 +81,9 @@ record ImportedNode(
       return different.size() == 1
           ? ""
           : " The volumes had different " + fieldName + ": " + String.join(", ", different)
-              + (lostDir.isEmpty() ? "." : ". kafka.yaml has one for all, so " + COPY_TOPICS_ADVICE);
+              + (lostDir.isEmpty()
+                  ? "."
+                  : ". kafka.yaml has one for all, so " + COPY_TOPICS_ADVICE);
     }
 
     /** Returns a disk of unknown size. */

@@ -87,7 +87,9 @@ final class KafkaYamlComposer {
     cluster
         .topics()
         .forEach((name, topic) -> draft.putMapEvenIfEmpty(topic, List.of(SPEC, "topics", name)));
-    cluster.comments().forEach((path, texts) -> texts.forEach(text -> draft.addComment(text, path)));
+    cluster
+        .comments()
+        .forEach((path, texts) -> texts.forEach(text -> draft.addComment(text, path)));
     return draft;
   }
 
@@ -267,7 +269,9 @@ final class KafkaYamlComposer {
       boolean isExposed = !listener.expose().isEmpty();
       if (isExposed || !isDefault) {
         int port = isExposed ? reservePort(listener.port(), taken) : listener.port();
-        String name = names.add(chooseListenerName(listener)) ? chooseListenerName(listener) : "CLIENT_" + port;
+        String name = names.add(chooseListenerName(listener))
+            ? chooseListenerName(listener)
+            : "CLIENT_" + port;
         draft.put(buildListenerFields(listener, port, isTls), SPEC, LISTENERS, name);
       }
     }
@@ -275,7 +279,8 @@ final class KafkaYamlComposer {
     moveInternalListener("CONTROLLER", "controllers", CONTROLLER_PORT + offset, ports, taken);
   }
 
-  private Map<String, Object> buildListenerFields(ImportedListener listener, int port, boolean isTls) {
+  private Map<String, Object> buildListenerFields(
+      ImportedListener listener, int port, boolean isTls) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("port", port);
     fields.put("for", "clients");

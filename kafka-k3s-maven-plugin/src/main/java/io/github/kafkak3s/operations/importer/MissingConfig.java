@@ -21,7 +21,8 @@ import java.util.Set;
 
 /** Sources of Kafka configuration that the imported manifests reference but do not contain. */
 final class MissingConfig {
-  private static final Set<String> PERSISTENT_VOLUME_TYPES = Set.of("persistentVolumeClaim", "hostPath", "nfs");
+  private static final Set<String> PERSISTENT_VOLUME_TYPES =
+      Set.of("persistentVolumeClaim", "hostPath", "nfs");
 
   private final ManifestModel bundle;
 
@@ -54,13 +55,16 @@ final class MissingConfig {
 
   private void checkMountForMissingConfig(Mount mount, KafkaNode node) {
     Workload pod = node.workload();
-    if (PERSISTENT_VOLUME_TYPES.contains(pod.volumeSourceType(mount.volume())) && !node.isDataMount(mount)) {
+    if (PERSISTENT_VOLUME_TYPES.contains(pod.volumeSourceType(mount.volume()))
+        && !node.isDataMount(mount)) {
       onDisks.add(mount.path());
     }
     for (ObjectReference reference :
         ObjectReference.findInVolumes(pod.volume(mount.volume()).stream().toList())) {
       boolean isKeystore = reference.kind().equals("Secret") && containsKeystore(mount, node);
-      if (reference.purpose() == ObjectReference.ReferencePurpose.FILES && !isKeystore && isMissing(reference, node)) {
+      if (reference.purpose() == ObjectReference.ReferencePurpose.FILES
+          && !isKeystore
+          && isMissing(reference, node)) {
         addMissingReference(reference, mount.place());
       }
     }

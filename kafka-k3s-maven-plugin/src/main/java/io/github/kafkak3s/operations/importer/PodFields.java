@@ -41,7 +41,8 @@ final class PodFields {
         fields.put(name, YamlTrees.toSortedTree(value));
       }
     }
-    if (!(fields.get(GRACE_PERIOD_FIELD) instanceof Long seconds && seconds > DEFAULT_GRACE_PERIOD_SECONDS)) {
+    if (!(fields.get(GRACE_PERIOD_FIELD) instanceof Long seconds
+        && seconds > DEFAULT_GRACE_PERIOD_SECONDS)) {
       fields.remove(GRACE_PERIOD_FIELD);
     }
     return fields;

@@ -145,10 +145,12 @@ final class ReplacedWorkloads {
     // not reported if another workload shares the ConfigMap, so report the volume in that case.
     workload.volumes().stream()
         .filter(volume -> volume.at("configMap") != null)
-        .filter(volume -> shared.stream().noneMatch(object ->
-            object.hasKind("ConfigMap") && object.name().equals(volume.textAt("configMap", "name"))))
+        .filter(volume -> shared.stream()
+            .noneMatch(object -> object.hasKind("ConfigMap")
+                && object.name().equals(volume.textAt("configMap", "name"))))
         .forEach(fields::consume);
-    Disk disk = imported.nodes().get(cluster.nodes().indexOf(node)).poolProperties().disk();
+    Disk disk =
+        imported.nodes().get(cluster.nodes().indexOf(node)).poolProperties().disk();
     for (YamlNode claim : workload.claimTemplates()) {
       String name = claim.textAt("metadata", "name");
       boolean holdsRecords = node.container().mounts().stream()
@@ -186,7 +188,8 @@ final class ReplacedWorkloads {
         .anyMatch(variable -> variable.valuePlace().equals(key.scalar().place()));
     List<PropertiesText.Entry> entries =
         PropertiesText.parse(key.text().orElse("")).entries();
-    return isVariable || cluster.nodes().stream().anyMatch(node -> usesAllSettingsOf(node, key, entries));
+    return isVariable
+        || cluster.nodes().stream().anyMatch(node -> usesAllSettingsOf(node, key, entries));
   }
 
   /**
@@ -195,8 +198,9 @@ final class ReplacedWorkloads {
    */
   private static boolean usesAllSettingsOf(
       KafkaNode node, ConfigKey key, List<PropertiesText.Entry> entries) {
-    List<Optional<NodeProperty>> options =
-        entries.stream().map(entry -> node.declaredConfig().findExplicit(entry.key())).toList();
+    List<Optional<NodeProperty>> options = entries.stream()
+        .map(entry -> node.declaredConfig().findExplicit(entry.key()))
+        .toList();
     Set<Place> lines =
         entries.stream().map(entry -> key.placeOfLine(entry.line())).collect(Collectors.toSet());
     return options.stream().allMatch(Optional::isPresent)
@@ -252,7 +256,8 @@ final class ReplacedWorkloads {
             !Selector.of(policy.object().node().at("spec", "podSelector")).isEmpty())
         .forEach(policy -> objects.add(policy.object()));
     for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
-      if (reference.kind().equals("ConfigMap") || reference.purpose() == ObjectReference.ReferencePurpose.ACCOUNT) {
+      if (reference.kind().equals("ConfigMap")
+          || reference.purpose() == ObjectReference.ReferencePurpose.ACCOUNT) {
         bundle
             .set()
             .find(reference.kind(), workload.object().namespace(), reference.name())
@@ -265,7 +270,8 @@ final class ReplacedWorkloads {
   private void markSupportingObjectReplaced(K8sObject object) {
     inventory.markReplaced(object);
     YamlNode spec = object.node().at("spec");
-    fields.consumeMatching(spec, object.hasKind("Service") ? IGNORED_SERVICE_FIELDS : "selector podSelector");
+    fields.consumeMatching(
+        spec, object.hasKind("Service") ? IGNORED_SERVICE_FIELDS : "selector podSelector");
     ConfigKey.of(object).values().stream()
         .filter(this::isUsedByKafka)
         .forEach(key -> fields.consume(key.scalar()));
@@ -274,7 +280,9 @@ final class ReplacedWorkloads {
       // Report a cluster IP that was set by hand, because clients may rely on it.
       boolean isExported = object.node().at("metadata", "resourceVersion") != null;
       fields.consumeMatching(spec, isExported ? "clusterIPs?" : "clusterIPs=[None]");
-      imported.listeners().forEach(listener -> consumeExternalAccessFields(Service.of(object), listener.expose()));
+      imported
+          .listeners()
+          .forEach(listener -> consumeExternalAccessFields(Service.of(object), listener.expose()));
     }
   }
 

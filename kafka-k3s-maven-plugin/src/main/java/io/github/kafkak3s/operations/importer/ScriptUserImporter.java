@@ -133,7 +133,8 @@ final class ScriptUserImporter {
       if (word.equals(option) && i + 1 < words.size()) {
         values.add(words.get(i + 1).raw().replace('\0', DeclaredUsers.UNKNOWN_TEXT_PLACEHOLDER));
       } else if (word.startsWith(option + "=")) {
-        values.add(word.substring(option.length() + 1).replace('\0', DeclaredUsers.UNKNOWN_TEXT_PLACEHOLDER));
+        values.add(word.substring(option.length() + 1)
+            .replace('\0', DeclaredUsers.UNKNOWN_TEXT_PLACEHOLDER));
       }
     }
     return values;

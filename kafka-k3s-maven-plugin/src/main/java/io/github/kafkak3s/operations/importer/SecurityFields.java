@@ -116,7 +116,9 @@ final class SecurityFields {
 
   /** Adds a comment if a listener's clients must change their security settings. */
   private static void addCommentIfClientsMustChange(
-      ImportedListener listener, List<String> mechanisms, BiConsumer<String, List<String>> remarks) {
+      ImportedListener listener,
+      List<String> mechanisms,
+      BiConsumer<String, List<String>> remarks) {
     boolean isSame = listener.isSasl()
         ? listener.protocol().isEncrypted()
             && !listener.mechanisms().isEmpty()

@@ -40,7 +40,9 @@ public final class SourceTree {
     for (ManifestModel model : withKafka) {
       ManifestSet set = model.set();
       List<String> remarks = describeUnreadInput(set, directories);
-      Stream.concat(WorkloadClusters.readClusters(model).stream(), StrimziClusters.readClusters(set).stream())
+      Stream.concat(
+              WorkloadClusters.readClusters(model).stream(),
+              StrimziClusters.readClusters(set).stream())
           .map(cluster -> cluster.withClosingComments(remarks))
           // Kustomize overlays share the source location of their base, so identify each cluster by
           // its overlay directory.
@@ -92,7 +94,10 @@ public final class SourceTree {
     if (!files.isEmpty()) {
       remarks.add("Files with content that was not imported: " + String.join(", ", files) + ".");
     }
-    imported.kustomizeOutcome().unresolved().forEach(gap -> remarks.add(WorkloadClusters.describeUnresolvedConstruct(gap)));
+    imported
+        .kustomizeOutcome()
+        .unresolved()
+        .forEach(gap -> remarks.add(WorkloadClusters.describeUnresolvedConstruct(gap)));
     return remarks;
   }
 }

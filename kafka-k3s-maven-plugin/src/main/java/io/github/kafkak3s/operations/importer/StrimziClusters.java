@@ -120,7 +120,9 @@ final class StrimziClusters {
       addComment("For an exporter write metrics: {}.", SPEC);
     }
     Map<String, Map<String, Object>> topics = readTopics();
-    inventory.buildClosingComments().forEach(text -> addComment(text, SourceInventory.END_OF_FILE_PATH));
+    inventory
+        .buildClosingComments()
+        .forEach(text -> addComment(text, SourceInventory.END_OF_FILE_PATH));
     return new ImportedCluster(
         kafka.name(),
         kafka.namespace(),

@@ -146,7 +146,8 @@ final class StrimziListeners {
         .filter(node -> node.poolProperties().roles().contains(Role.BROKER))
         .allMatch(node -> brokers.containsKey(node.id()));
     return isKnown
-        ? ExposeFields.fromBrokerAddresses(type.equals("nodeport") ? "NodePort" : "LoadBalancer", brokers)
+        ? ExposeFields.fromBrokerAddresses(
+            type.equals("nodeport") ? "NodePort" : "LoadBalancer", brokers)
         : Map.of();
   }
 

@@ -82,6 +82,7 @@ final class StrimziUsers {
       operations.add(UserAcls.splitCamelCase(single, "-"));
     }
     boolean isDenied = source.consumeText(acl, "type").equals("deny");
-    UserAcls.addAcl(resource, pattern, operations, isDenied, source.consumeText(acl, "host"), fields);
+    UserAcls.addAcl(
+        resource, pattern, operations, isDenied, source.consumeText(acl, "host"), fields);
   }
 }

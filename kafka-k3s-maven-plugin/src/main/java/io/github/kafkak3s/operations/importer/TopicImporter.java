@@ -7,6 +7,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ContainerScript;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -34,7 +35,7 @@ final class TopicImporter {
    * evaluated.
    */
   private static final Pattern TOPICS_TOOL_ARGUMENT =
-      Pattern.compile("(--[a-z-]++)(?:[= ]++(?!--)((?:, (?!--)|\\S)++))?|<unknown>");
+      Pattern.compile("(--[a-z-]++)(?:[= ]++(?!--)((?:, (?!--)|\\S)++))?|" + ShellText.PLACEHOLDER);
 
   private static final Pattern CONFIG_ASSIGNMENT =
       Pattern.compile("[\"']?([a-z0-9.]{1,60})=([^\"';)<$]{1,200}+)(?![<$]).*");
@@ -63,11 +64,15 @@ final class TopicImporter {
   static Map<String, Map<String, Object>> readTopics(
       ManifestModel bundle, KafkaCluster cluster, BiConsumer<String, List<String>> remarks) {
     TopicImporter created = new TopicImporter(remarks);
-    bundle.topicCalls().stream().filter(call -> targetsCluster(cluster, call, bundle)).forEach(created::addTopicFromCommand);
+    bundle.topicCalls().stream()
+        .filter(call -> targetsCluster(cluster, call, bundle))
+        .forEach(created::addTopicFromCommand);
     for (KafkaNode node : cluster.nodes()) {
-      String separator = node.environment().knownValue(CREATE_TOPICS_VARIABLE + "_SEPARATOR").orElse("");
+      String separator =
+          node.environment().knownValue(CREATE_TOPICS_VARIABLE + "_SEPARATOR").orElse("");
       String pattern = "\\s|" + Pattern.quote(separator.length() == 1 ? separator : ",");
-      for (String topic : node.environment().knownValue(CREATE_TOPICS_VARIABLE).orElse("").split(pattern, -1)) {
+      for (String topic :
+          node.environment().knownValue(CREATE_TOPICS_VARIABLE).orElse("").split(pattern, -1)) {
         created.addTopicFromVariable(topic.split(":", 4));
       }
     }
@@ -79,9 +84,11 @@ final class TopicImporter {
    * Returns whether a command targets the given cluster, judging by its bootstrap server or else by
    * its namespace.
    */
-  private static boolean targetsCluster(KafkaCluster cluster, TopicCreateCommand call, ManifestModel bundle) {
-    List<KafkaCluster> targets =
-        bundle.clusters().stream().filter(each -> !call.targetsOtherCluster(each, bundle)).toList();
+  private static boolean targetsCluster(
+      KafkaCluster cluster, TopicCreateCommand call, ManifestModel bundle) {
+    List<KafkaCluster> targets = bundle.clusters().stream()
+        .filter(each -> !call.targetsOtherCluster(each, bundle))
+        .toList();
     return targets.size() == 1
         ? targets.contains(cluster)
         : bundle.clusters().size() == 1
@@ -137,7 +144,7 @@ final class TopicImporter {
       Matcher setting = CONFIG_ASSIGNMENT.matcher(value);
       if (option.equals("--config") && setting.matches()) {
         config.put(setting.group(1), KafkaYamlComposer.parseScalar(setting.group(2)));
-      } else if (IGNORED_FLAGS.contains(option) && value.contains("<unknown>")) {
+      } else if (IGNORED_FLAGS.contains(option) && value.contains(ShellText.PLACEHOLDER)) {
         unknown.add("further arguments");
       } else if (!isOptionImported(option, call)) {
         unknown.add(option);

@@ -55,10 +55,11 @@ final class WorkloadClusters {
     fields.put("version", cluster.oldestRelease().version());
     importClusterId(first, fields);
     importImage(first, fields);
-    boolean hasAuthorizer =
-        cluster.brokers().stream().anyMatch(broker -> new AuthorizerSettings(broker.declaredConfig()).isConfigured());
-    boolean isOpen =
-        cluster.brokers().stream().allMatch(broker -> new AuthorizerSettings(broker.declaredConfig()).allowsAnonymousAccess());
+    boolean hasAuthorizer = cluster.brokers().stream()
+        .anyMatch(broker -> new AuthorizerSettings(broker.declaredConfig()).isConfigured());
+    boolean isOpen = cluster.brokers().stream()
+        .allMatch(
+            broker -> new AuthorizerSettings(broker.declaredConfig()).allowsAnonymousAccess());
     WorkloadListeners source = new WorkloadListeners(bundle, cluster, this::addComment);
     List<ImportedListener> listeners = SecurityFields.addSecurityFields(
         source.read(),
@@ -70,8 +71,8 @@ final class WorkloadClusters {
         this::addComment);
     boolean hasUnknownListeners = cluster.nodes().stream()
         .map(KafkaNode::declaredConfig)
-        .anyMatch(
-            options -> !options.isComplete() && options.findExplicit("listeners").isEmpty());
+        .anyMatch(options ->
+            !options.isComplete() && options.findExplicit("listeners").isEmpty());
     if (hasUnknownListeners && !fields.containsKey("authentication")) {
       addComment(
           "It is unknown how clients authenticated: here every client may do everything. To prevent"
@@ -83,7 +84,8 @@ final class WorkloadClusters {
     List<ImportedNode> nodes = new WorkloadNodes(bundle, cluster, missing, this::addComment).read();
     missing.buildComments().forEach(text -> addComment(text, CONFIG));
     addCommentsForUnresolvedConstructs();
-    Map<String, Map<String, Object>> topics = TopicImporter.readTopics(bundle, cluster, this::addComment);
+    Map<String, Map<String, Object>> topics =
+        TopicImporter.readTopics(bundle, cluster, this::addComment);
     addCommentsForNetworkPolicies();
     ImportedCluster imported = new ImportedCluster(
         deriveClusterName(),
@@ -251,7 +253,8 @@ final class WorkloadClusters {
               : called.getOrDefault(name, Map.of()));
     }
     boolean isScram = cluster.nodes().stream()
-        .flatMap(node -> node.listeners().stream().flatMap(each -> node.saslMechanisms(each).stream()))
+        .flatMap(
+            node -> node.listeners().stream().flatMap(each -> node.saslMechanisms(each).stream()))
         .anyMatch(mechanisms -> mechanisms.stream().anyMatch(each -> each.startsWith("SCRAM")));
     if (isScram) {
       addComment(

@@ -92,7 +92,10 @@ final class WorkloadNodes {
               readResources(node),
               MemoryFields.parseMaxHeap(
                   node.environment().knownValue(MemoryFields.HEAP_VARIABLE).orElse("")),
-              node.declaredConfig().findExplicit(RACK).flatMap(NodeProperty::value).orElse(""),
+              node.declaredConfig()
+                  .findExplicit(RACK)
+                  .flatMap(NodeProperty::value)
+                  .orElse(""),
               PodFields.copyFrom(node.workload().podSpec())),
           options,
           replacedOptions));
@@ -237,11 +240,13 @@ final class WorkloadNodes {
    *     generates them
    */
   private Map<String, String> readKafkaSettings(KafkaNode node, Set<String> replaced) {
-    boolean isSecretFile =
-        node.propertiesFileInUse().filter(file -> file.source().hasKind("Secret")).isPresent();
+    boolean isSecretFile = node.propertiesFileInUse()
+        .filter(file -> file.source().hasKind("Secret"))
+        .isPresent();
     Map<String, String> options = new TreeMap<>();
     for (NodeProperty fact : node.declaredConfig().allProperties()) {
-      Optional<KafkaOption> known = node.declaredConfig().catalogue().findBrokerProperty(fact.name());
+      Optional<KafkaOption> known =
+          node.declaredConfig().catalogue().findBrokerProperty(fact.name());
       boolean isSecret = fact.variable().filter(EnvVariable::isSecret).isPresent()
           || known.filter(KafkaOption::isPassword).isPresent()
           || isSecretFile && known.isEmpty();
@@ -252,7 +257,8 @@ final class WorkloadNodes {
       if (fact.value().isPresent() && !isSecret && !isLogin) {
         options.put(fact.name(), fact.value().get());
       } else if (isLogin
-          || !fact.name().equals(RACK) && ComputedOptions.controllingFieldOf(fact.name()).isPresent()) {
+          || !fact.name().equals(RACK)
+              && ComputedOptions.controllingFieldOf(fact.name()).isPresent()) {
         replaced.add(fact.name());
       } else if (!missing.suppliesValueOf(fact)) {
         remarks.accept(

@@ -230,7 +230,16 @@ public final class Kubectl implements ClusterQueries {
         limit.dividedBy(5),
         input,
         List.of(
-            "exec", "-i", pod.pod(), "-c", pod.container(), "--", "sh", "-c", RUN_JAR_SCRIPT, pod.tool()));
+            "exec",
+            "-i",
+            pod.pod(),
+            "-c",
+            pod.container(),
+            "--",
+            "sh",
+            "-c",
+            RUN_JAR_SCRIPT,
+            pod.tool()));
   }
 
   @Override

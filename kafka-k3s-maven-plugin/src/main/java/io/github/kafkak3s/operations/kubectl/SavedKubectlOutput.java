@@ -28,7 +28,8 @@ public record SavedKubectlOutput(Path directory) implements ClusterQueries {
    * Matches the allowed file names. The check prevents path traversal, because file names are built
    * from the pod and container names in the saved output.
    */
-  private static final Pattern ALLOWED_FILE_NAME = Pattern.compile("((logs|cpu)/)?[a-z0-9][-a-z0-9.]*");
+  private static final Pattern ALLOWED_FILE_NAME =
+      Pattern.compile("((logs|cpu)/)?[a-z0-9][-a-z0-9.]*");
 
   @Override
   public QueryResult pods() {
@@ -79,12 +80,15 @@ public record SavedKubectlOutput(Path directory) implements ClusterQueries {
   }
 
   private QueryResult readIfSaved(String name) {
-    return Files.exists(directory.resolve(name)) ? readSavedFile(name) : QueryResult.failure("not saved");
+    return Files.exists(directory.resolve(name))
+        ? readSavedFile(name)
+        : QueryResult.failure("not saved");
   }
 
   @Override
   public QueryResult log(String pod, String container, boolean isPrevious) {
-    return readSavedFile("logs/" + pod + "." + container + (isPrevious ? ".previous" : "") + ".txt");
+    return readSavedFile(
+        "logs/" + pod + "." + container + (isPrevious ? ".previous" : "") + ".txt");
   }
 
   @Override

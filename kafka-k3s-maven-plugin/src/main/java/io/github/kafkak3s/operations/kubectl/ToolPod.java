@@ -24,7 +24,8 @@ public record ToolPod(String pod, String container, String tool, String options)
    * Client properties with shorter timeouts, so that a leaderless cluster is reported after 15
    * seconds instead of 60.
    */
-  private static final String TIMEOUT_PROPERTIES = "default.api.timeout.ms=15000\nrequest.timeout.ms=10000\n";
+  private static final String TIMEOUT_PROPERTIES =
+      "default.api.timeout.ms=15000\nrequest.timeout.ms=10000\n";
 
   private static final Pattern CERTIFICATE_CHAIN_PROPERTY =
       Pattern.compile("ssl\\.keystore\\.certificate\\.chain=\\$\\{\\w+:([^:}]+):([^:}]+)}");
@@ -39,8 +40,10 @@ public record ToolPod(String pod, String container, String tool, String options)
         return listener
             .protocol()
             .filter(protocol -> !protocol.isSasl())
-            .map(protocol ->
-                of(node, address, protocol.isEncrypted() ? tlsClientProperties(node) : TIMEOUT_PROPERTIES));
+            .map(protocol -> of(
+                node,
+                address,
+                protocol.isEncrypted() ? tlsClientProperties(node) : TIMEOUT_PROPERTIES));
       }
     }
     return Optional.empty();
@@ -62,7 +65,8 @@ public record ToolPod(String pod, String container, String tool, String options)
 
   /** Returns TLS client properties that authenticate with the broker's own certificate. */
   private static String tlsClientProperties(KafkaNode node) {
-    StringJoiner options = new StringJoiner("\n", TIMEOUT_PROPERTIES + "security.protocol=SSL\n", "\n");
+    StringJoiner options =
+        new StringJoiner("\n", TIMEOUT_PROPERTIES + "security.protocol=SSL\n", "\n");
     List<NodeProperty> used = node.declaredConfig().allProperties().stream()
         .filter(fact -> fact.name().startsWith("ssl.") || fact.name().startsWith("config.provider"))
         // Skip the command-line overrides that enable certificate reloading. They need node.jar,
@@ -84,7 +88,8 @@ public record ToolPod(String pod, String container, String tool, String options)
    */
   private static String filterUsedPaths(String paths, List<NodeProperty> options) {
     return Stream.of(paths.split(","))
-        .filter(path -> options.stream().anyMatch(each -> each.rawValue().contains(":" + path.strip())))
+        .filter(path ->
+            options.stream().anyMatch(each -> each.rawValue().contains(":" + path.strip())))
         .collect(Collectors.joining(","));
   }
 }

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  */
 public final class RunbookPage {
   private static final Pattern TLS_ONLY_LINE = Pattern.compile("(?m)^( *)# with tls: (.*\\R)");
-  private static final String EXAMPLE_CLUSTER_SENTENCE = "This is for the cluster `kafka` in the namespace `kafka`.";
+  private static final String EXAMPLE_CLUSTER_SENTENCE =
+      "This is for the cluster `kafka` in the namespace `kafka`.";
   private static final String SINGLE_BROKER_WARNING =
       " It has one broker, whose disk holds the only copy of every record.";
 
@@ -58,7 +59,8 @@ public final class RunbookPage {
     replacements.put(
         "(?<=kafka-k3s[.])kafka[.]kafka(?![\\w-])",
         text -> names.namespace() + "." + names.clusterName());
-    replacements.put("(?<=cluster=|cluster: |cluster `)kafka(?![\\w-])", text -> names.clusterName());
+    replacements.put(
+        "(?<=cluster=|cluster: |cluster `)kafka(?![\\w-])", text -> names.clusterName());
     replacements.put(
         "(?<![\\w.-])kafka(?=-(?:bootstrap|ca|client|exporter|provision|user)\\b)",
         text -> names.clusterName());
@@ -89,8 +91,11 @@ public final class RunbookPage {
   public static String adaptRunbook(
       String name, String page, ManifestModel cluster, Optional<String> affectedPod) {
     RunbookNameMapping names = new RunbookNameMapping(cluster, affectedPod);
-    String introduction = names.hasOneBroker() ? EXAMPLE_CLUSTER_SENTENCE + SINGLE_BROKER_WARNING : EXAMPLE_CLUSTER_SENTENCE;
-    String text = TLS_ONLY_LINE.matcher(page).replaceAll(names.toolCommands().isSecured() ? "$1$2" : "");
+    String introduction = names.hasOneBroker()
+        ? EXAMPLE_CLUSTER_SENTENCE + SINGLE_BROKER_WARNING
+        : EXAMPLE_CLUSTER_SENTENCE;
+    String text =
+        TLS_ONLY_LINE.matcher(page).replaceAll(names.toolCommands().isSecured() ? "$1$2" : "");
     return new RunbookPage(names)
         .replaceExampleNames(Stream.of(text.split("\\R{2}", -1))
             .map(paragraph -> isRunbook(name, paragraph) ? introduction : paragraph)
@@ -145,6 +150,8 @@ public final class RunbookPage {
   }
 
   private String bootstrapServerArguments() {
-    return hasOptions ? names.toolCommands().bootstrapServer() : names.toolCommands().connectionArguments(tool);
+    return hasOptions
+        ? names.toolCommands().bootstrapServer()
+        : names.toolCommands().connectionArguments(tool);
   }
 }

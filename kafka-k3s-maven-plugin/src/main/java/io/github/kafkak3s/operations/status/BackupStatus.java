@@ -116,8 +116,10 @@ final class BackupStatus {
     }
     boolean isOverdue = lastSuccess(job)
         .or(() -> Timestamps.parseField(live.get(), "metadata", "creationTimestamp"))
-        .filter(
-            since -> since.plus(interval(job).multipliedBy(2)).plus(OVERDUE_GRACE_PERIOD).isBefore(context.time()))
+        .filter(since -> since
+            .plus(interval(job).multipliedBy(2))
+            .plus(OVERDUE_GRACE_PERIOD)
+            .isBefore(context.time()))
         .isPresent();
     boolean hasFailed = job.lastRunState().equals("failed");
     List<String> startProblems = job.podStartErrors(context.live()).toList();
@@ -140,7 +142,11 @@ final class BackupStatus {
     String message = job.reportField("message");
     // A killed restore cannot update its report.
     boolean wasKilled = List.of("running", "waiting").contains(job.lastRunState())
-        && context.live().find(job.object()).filter(live -> !PodState.isConditionTrue(live, "Failed")).isEmpty();
+        && context
+            .live()
+            .find(job.object())
+            .filter(live -> !PodState.isConditionTrue(live, "Failed"))
+            .isEmpty();
     return switch (wasKilled ? "failed" : job.lastRunState()) {
       case "succeeded" ->
         Problem.warning(
@@ -179,7 +185,8 @@ final class BackupStatus {
   }
 
   private String formatAge(Optional<Instant> time) {
-    return time.map(each -> Timestamps.format(Duration.between(each, context.time()).abs()) + " ago")
+    return time.map(
+            each -> Timestamps.format(Duration.between(each, context.time()).abs()) + " ago")
         .orElse("none yet");
   }
 }

@@ -13,12 +13,14 @@ record BrokerRegistration(int id, String rack, boolean isFenced) {
   private static final Pattern ENDPOINT_ROW = Pattern.compile(
       "(?m)^([0-9]{1,9}) +\\S+ +[0-9]+ +(?:(\\S.*?) +)?(fenced|unfenced) +broker *$");
 
-  private static final Pattern CURRENT_OBSERVERS_LINE = Pattern.compile("(?m)^CurrentObservers:\\s+(.*)$");
+  private static final Pattern CURRENT_OBSERVERS_LINE =
+      Pattern.compile("(?m)^CurrentObservers:\\s+(.*)$");
   private static final Pattern OBSERVER = Pattern.compile("(?:\"id\": *|[\\[,] *)([0-9]{1,9})\\b");
 
   /** Parses the output of {@code kafka-cluster list-endpoints --include-fenced-brokers}. */
   static List<BrokerRegistration> parseAll(String text) {
-    return ENDPOINT_ROW.matcher(text)
+    return ENDPOINT_ROW
+        .matcher(text)
         .results()
         .map(row -> new BrokerRegistration(
             Integer.parseInt(row.group(1)),

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  */
 record CaProblems(StatusContext context) {
   /** Matches the line that {@code node.CertificateFiles} writes when the CA changes. */
-  private static final Pattern CA_CHANGE_LINE = Pattern.compile("(?m)^(\\S+) The CA in \\S+ changed\\b");
+  private static final Pattern CA_CHANGE_LINE =
+      Pattern.compile("(?m)^(\\S+) The CA in \\S+ changed\\b");
 
   /**
    * How long to warn after a CA change. The period is fixed because Kafka cannot detect when all
@@ -37,7 +38,10 @@ record CaProblems(StatusContext context) {
         .max(Comparator.naturalOrder())
         .filter(time -> time.plus(WARNING_PERIOD).isAfter(context.time()))
         .map(time -> Causes.of(
-            context, "changed CA", Timestamps.format(time), Timestamps.format(time.plus(WARNING_PERIOD))));
+            context,
+            "changed CA",
+            Timestamps.format(time),
+            Timestamps.format(time.plus(WARNING_PERIOD))));
   }
 
   /**

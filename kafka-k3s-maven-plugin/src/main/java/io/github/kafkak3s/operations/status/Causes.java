@@ -24,6 +24,7 @@ final class Causes {
     String severity = row.entries().iterator().next().name();
     return KnownError.createProblem(row.textAt(severity), row, List.of(values), placeholders)
         .withSeverity(Severity.valueOf(severity.toUpperCase(Locale.ROOT)))
-        .withEffect(KnownError.expandTemplate(row.textAt("happens"), List.of(values), placeholders));
+        .withEffect(
+            KnownError.expandTemplate(row.textAt("happens"), List.of(values), placeholders));
   }
 }

@@ -16,9 +16,14 @@ import java.util.regex.Pattern;
  * @param notAfter when the certificate in use expires
  */
 record CertificateInUse(
-    Instant since, String directory, Optional<String> rejectionReason, Instant notBefore, Instant notAfter) {
-  private static final Pattern STATE_LINE = Pattern.compile("(?m)^(\\S+) .*?certificate in ([^\\s:]+)"
-      + "(?: is refused: (.*)\\. New connections|:) .*, valid from (\\S+) until (\\S+)$");
+    Instant since,
+    String directory,
+    Optional<String> rejectionReason,
+    Instant notBefore,
+    Instant notAfter) {
+  private static final Pattern STATE_LINE =
+      Pattern.compile("(?m)^(\\S+) .*?certificate in ([^\\s:]+)"
+          + "(?: is refused: (.*)\\. New connections|:) .*, valid from (\\S+) until (\\S+)$");
 
   /**
    * Returns the time by which all pods have the same certificate files as this pod. Other kubelets
@@ -30,7 +35,8 @@ record CertificateInUse(
 
   /** Parses the certificate state lines in a text, ignoring all other lines. */
   static List<CertificateInUse> parseAll(String text) {
-    return STATE_LINE.matcher(text)
+    return STATE_LINE
+        .matcher(text)
         .results()
         .map(line -> new CertificateInUse(
             Timestamps.parse(line.group(1)).orElse(Instant.EPOCH),

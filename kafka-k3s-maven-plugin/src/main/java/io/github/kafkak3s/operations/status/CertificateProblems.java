@@ -81,8 +81,9 @@ record CertificateProblems(StatusContext context) {
 
   private Optional<Problem> diagnoseRejectedCertificate(
       CertificateInUse certificate, String secret) {
-    String expiry = (certificate.notAfter().isBefore(context.time()) ? "expired on " : "expires on ")
-        + Timestamps.format(certificate.notAfter());
+    String expiry =
+        (certificate.notAfter().isBefore(context.time()) ? "expired on " : "expires on ")
+            + Timestamps.format(certificate.notAfter());
     return certificate
         .rejectionReason()
         .map(reason -> Causes.of(context, "refused certificate", secret, reason, expiry)
@@ -96,7 +97,8 @@ record CertificateProblems(StatusContext context) {
    */
   private Optional<Problem> diagnoseOverdueRenewal(CertificateInUse certificate, String secret) {
     Duration left = Duration.between(context.time(), certificate.notAfter());
-    Duration quarter = Duration.between(certificate.notBefore(), certificate.notAfter()).dividedBy(4);
+    Duration quarter =
+        Duration.between(certificate.notBefore(), certificate.notAfter()).dividedBy(4);
     boolean isOfCertManager = context.certificates().stream()
         .anyMatch(each -> each.node().textAt("spec", "secretName").equals(secret));
     if (isOfCertManager

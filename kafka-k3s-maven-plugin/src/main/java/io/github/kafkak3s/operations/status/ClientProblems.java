@@ -40,8 +40,9 @@ record ClientProblems(StatusContext context) {
       Pattern logPattern, Function<List<TimedMatch>, Problem> problemFactory) {
     boolean isApplying = context
         .provisionerPods()
-        .anyMatch(pod ->
-            pod.phase().equals("Pending") && !pod.isFailing() && context.wasCreatedWithin(pod.object(), 10));
+        .anyMatch(pod -> pod.phase().equals("Pending")
+            && !pod.isFailing()
+            && context.wasCreatedWithin(pod.object(), 10));
     return context.kafkaPods().stream()
         .flatMap(pod -> context.log(pod).matchesSince(context.time().minus(LOOKBACK), logPattern))
         .sorted(Comparator.comparing(TimedMatch::time))
@@ -96,8 +97,8 @@ record ClientProblems(StatusContext context) {
           ? lastPasswordChangeTime(secret.substring(prefix.length())).filter(attempt::isAfter)
           : Optional.empty();
       if (set.isPresent()) {
-        String known =
-            "Kafka has had the password of Secret " + secret + " since " + Timestamps.format(set.get());
+        String known = "Kafka has had the password of Secret " + secret + " since "
+            + Timestamps.format(set.get());
         return Optional.of(
             client.runningSince().filter(set.get()::isAfter).isPresent()
                 ? known + ", but the client started earlier: restart the client"

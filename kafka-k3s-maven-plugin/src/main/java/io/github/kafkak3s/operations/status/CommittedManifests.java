@@ -205,8 +205,8 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /**
-   * Returns the text of {@link #APPLY_EDIT_ADVICE} with additional options for the {@code generate} goal.
-   * Each option must start with a space.
+   * Returns the text of {@link #APPLY_EDIT_ADVICE} with additional options for the {@code generate}
+   * goal. Each option must start with a space.
    */
   static String applyEditAdvice(String options) {
     return " in kafka.yaml, run mvn kafka-k3s:generate" + options + ", commit and apply";

@@ -26,7 +26,8 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
   static CoreDnsPods of(QueryResult answer) {
     List<String> lines = answer.text().lines().filter(line -> !line.isBlank()).toList();
     List<Pod> pods = new ArrayList<>();
-    List<String> names = lines.isEmpty() ? List.of() : List.of(lines.get(0).split(COLUMN_SEPARATOR));
+    List<String> names =
+        lines.isEmpty() ? List.of() : List.of(lines.get(0).split(COLUMN_SEPARATOR));
     int node = names.indexOf("NODE");
     int status = names.indexOf("STATUS");
     int ready = names.indexOf("READY");

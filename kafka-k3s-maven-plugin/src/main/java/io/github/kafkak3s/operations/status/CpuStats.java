@@ -47,7 +47,9 @@ record CpuStats(int processors, double load, double waitPercent, double throttle
   }
 
   boolean isStarved() {
-    return isThrottled() || waitPercent > STARVATION_THRESHOLD_PERCENT || load > MAX_LOAD_PER_CPU * processors;
+    return isThrottled()
+        || waitPercent > STARVATION_THRESHOLD_PERCENT
+        || load > MAX_LOAD_PER_CPU * processors;
   }
 
   @Override

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * third-party manifests.
  *
  * @param topics the declared topics, keyed by name
- * @param replicationFactors the declared replication factors, keyed by topic; the key {@code *} applies to all
- *     other topics
+ * @param replicationFactors the declared replication factors, keyed by topic; the key {@code *}
+ *     applies to all other topics
  * @param shrinkingTopics the topics whose replication factor was lowered in kafka.yaml
  * @param addedBrokers the ids of the brokers that were added to the running cluster
  * @param drainingBrokers the ids of the brokers listed in the {@code drain} field
@@ -103,7 +103,8 @@ record DeclaredState(
 
   /** Returns the replication factor that the provisioner gives a partition. */
   int replicationFactor(Partition partition) {
-    int declared = replicationFactors.getOrDefault(partition.topic(), replicationFactors.getOrDefault("*", 0));
+    int declared =
+        replicationFactors.getOrDefault(partition.topic(), replicationFactors.getOrDefault("*", 0));
     return declared > 0 && shrinkingTopics.contains(partition.topic())
         ? declared
         : Math.max(declared, partition.targetReplicas().size());

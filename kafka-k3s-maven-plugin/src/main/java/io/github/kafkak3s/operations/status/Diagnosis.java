@@ -19,7 +19,8 @@ final class Diagnosis {
   private final BackupStatus backups;
   private final ProblemCollector found = new ProblemCollector();
 
-  Diagnosis(StatusContext context, ManifestDrift differences, PendingMoves moves, BackupStatus backups) {
+  Diagnosis(
+      StatusContext context, ManifestDrift differences, PendingMoves moves, BackupStatus backups) {
     this.context = context;
     this.moves = moves;
     this.backups = backups;
@@ -79,8 +80,9 @@ final class Diagnosis {
     found.addAll(certificates.stream()
         .filter(each -> !found.hasRule(each.rule()) && !each.isError())
         .toList());
-    return withOutageError(
-        found.toMergedList().stream().map(new DiskDeletion(context)::withDataLossWarning).toList());
+    return withOutageError(found.toMergedList().stream()
+        .map(new DiskDeletion(context)::withDataLossWarning)
+        .toList());
   }
 
   /**

@@ -47,7 +47,8 @@ record DiskDeletion(StatusContext context) {
     List<Partition> only = partitionsOnlyOn(brokers);
     return only.isEmpty()
         ? ""
-        : ". No other broker has an in-sync replica of " + NameLists.joinNames(Partition.names(only))
+        : ". No other broker has an in-sync replica of "
+            + NameLists.joinNames(Partition.names(only))
             + ", so deleting the PVC loses their records. " + KEEP_RECORDS_ADVICE;
   }
 
@@ -60,12 +61,14 @@ record DiskDeletion(StatusContext context) {
     List<Partition> single =
         only.stream().filter(each -> each.replicationFactor() == 1).toList();
     if (!single.isEmpty() && pod.isServing()) {
-      return Optional.of("first move the only replica of " + NameLists.joinNames(Partition.names(single))
-          + " to another broker" + replicaMoveAdvice(pod) + ", and run this goal again");
+      return Optional.of(
+          "first move the only replica of " + NameLists.joinNames(Partition.names(single))
+              + " to another broker" + replicaMoveAdvice(pod) + ", and run this goal again");
     }
     if (!only.isEmpty()) {
-      return Optional.of("first bring another replica of " + NameLists.joinNames(Partition.names(only))
-          + " in sync: only the disk of " + pod.name() + " has all their records. " + KEEP_RECORDS_ADVICE);
+      return Optional.of("first bring another replica of "
+          + NameLists.joinNames(Partition.names(only)) + " in sync: only the disk of " + pod.name()
+          + " has all their records. " + KEEP_RECORDS_ADVICE);
     }
     boolean isBroker =
         context.committed().node(pod.name()).filter(KafkaNode::isBroker).isPresent();

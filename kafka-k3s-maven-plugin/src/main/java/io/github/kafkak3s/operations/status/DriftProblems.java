@@ -130,7 +130,8 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
         .findFirst()
         .orElse(differences.get(0));
     int more = differences.size() - 1;
-    return first.kindAndName() + ": " + first.describe() + (more == 0 ? "" : "; and " + more + " more");
+    return first.kindAndName() + ": " + first.describe()
+        + (more == 0 ? "" : "; and " + more + " more");
   }
 
   private static Problem withDifferences(Problem problem, List<FieldDifference> differences) {

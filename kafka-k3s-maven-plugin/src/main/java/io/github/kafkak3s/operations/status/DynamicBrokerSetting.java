@@ -12,9 +12,10 @@ import java.util.regex.Pattern;
  * @param broker the broker id; empty for a cluster-wide default
  */
 record DynamicBrokerSetting(String broker, String name, String value) {
-  private static final Pattern DESCRIBE_OUTPUT_LINE = Pattern.compile("Dynamic configs for broker (\\d+) are:"
-      + "|Default configs for brokers in the cluster are:"
-      + "|\\s+([a-z][\\w.-]*)=(.*) sensitive=false synonyms=\\{.*");
+  private static final Pattern DESCRIBE_OUTPUT_LINE =
+      Pattern.compile("Dynamic configs for broker (\\d+) are:"
+          + "|Default configs for brokers in the cluster are:"
+          + "|\\s+([a-z][\\w.-]*)=(.*) sensitive=false synonyms=\\{.*");
 
   /** Parses the output of {@code kafka-configs --describe --entity-type brokers}. */
   static List<DynamicBrokerSetting> parseAll(String text) {

@@ -152,7 +152,8 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       }
     });
     return keys.entrySet().stream()
-        .map(each -> ": Kafka reads " + NameLists.joinNames(List.copyOf(each.getValue())) + " of Secret "
+        .map(each -> ": Kafka reads " + NameLists.joinNames(List.copyOf(each.getValue()))
+            + " of Secret "
             + each.getKey() + ", and " + context.kubectlCommand("describe secret " + each.getKey())
             + " lists its keys")
         .collect(Collectors.joining());

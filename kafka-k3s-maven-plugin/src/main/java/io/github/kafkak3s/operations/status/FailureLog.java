@@ -68,7 +68,8 @@ final class FailureLog {
 
   private static final Pattern VOTERS = Pattern.compile("\\bvoters=\\[([0-9, ]+)]");
 
-  private static final Pattern RAFT_TRANSITION = Pattern.compile("Completed transition to (\\w+)\\(");
+  private static final Pattern RAFT_TRANSITION =
+      Pattern.compile("Completed transition to (\\w+)\\(");
   private static final Pattern TLS_ERROR = Pattern.compile("ertificate|SSL|PEM|[Kk]eystore");
 
   private static final String REJECTED_REGISTRATION =
@@ -174,7 +175,8 @@ final class FailureLog {
   Stream<TimedMatch> matchesSince(Instant start, Pattern pattern) {
     return lines.stream()
         .flatMap(line -> parseTimestamp(line).filter(start::isBefore).stream()
-            .flatMap(time -> pattern.matcher(line).results().map(found -> new TimedMatch(time, found))));
+            .flatMap(
+                time -> pattern.matcher(line).results().map(found -> new TimedMatch(time, found))));
   }
 
   /**
@@ -316,8 +318,9 @@ final class FailureLog {
 
   private static String maskedMessage(String line) {
     Matcher entry = LOG_ENTRY.matcher(line);
-    String words =
-        LOGGER_NAME_SUFFIX.matcher(entry.matches() ? entry.group(2) : line.strip()).replaceFirst("");
+    String words = LOGGER_NAME_SUFFIX
+        .matcher(entry.matches() ? entry.group(2) : line.strip())
+        .replaceFirst("");
     return SecretMask.mask(words, "", false);
   }
 

@@ -55,7 +55,8 @@ record FinalizerProblems(StatusContext context) {
         .map(finalizer -> Causes.of(
                 context, "finalizer", object.kind(), object.name(), finalizer, loss, kind)
             .withPods(findBlockedPod(object).stream().toList()))
-        .map(problem ->
-            object.hasKind("PersistentVolumeClaim") ? problem.withTrait(Trait.REPLACES_DISK) : problem);
+        .map(problem -> object.hasKind("PersistentVolumeClaim")
+            ? problem.withTrait(Trait.REPLACES_DISK)
+            : problem);
   }
 }

@@ -18,9 +18,11 @@ record GitOpsOwner(boolean isFlux, String namespace, String name) {
   static Optional<GitOpsOwner> detect(LiveObjects live) {
     for (K8sObject object : live.all()) {
       String kustomization = object.labels().getOrDefault(FLUX_LABEL_PREFIX + "name", "");
-      String application = object.annotations().getOrDefault(ARGO_CD_TRACKING_ANNOTATION, "").split(":")[0];
+      String application =
+          object.annotations().getOrDefault(ARGO_CD_TRACKING_ANNOTATION, "").split(":")[0];
       if (!kustomization.isEmpty()) {
-        String namespace = object.labels().getOrDefault(FLUX_LABEL_PREFIX + "namespace", "flux-system");
+        String namespace =
+            object.labels().getOrDefault(FLUX_LABEL_PREFIX + "namespace", "flux-system");
         return Optional.of(new GitOpsOwner(true, namespace, kustomization));
       }
       if (!application.isEmpty()) {

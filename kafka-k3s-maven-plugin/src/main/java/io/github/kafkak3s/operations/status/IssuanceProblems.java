@@ -81,8 +81,8 @@ record IssuanceProblems(StatusContext context) {
         .filter(each -> each.node()
             .textAt("metadata", "annotations", "cert-manager.io/certificate-name")
             .equals(certificate.name()))
-        .max(Comparator.comparing(
-            each -> Timestamps.parseField(each, "metadata", "creationTimestamp").orElse(Instant.MIN)))
+        .max(Comparator.comparing(each ->
+            Timestamps.parseField(each, "metadata", "creationTimestamp").orElse(Instant.MIN)))
         .filter(request -> !PodState.isConditionTrue(request, "Ready"))
         .map(request -> Causes.of(context, causeOf(request), request.name(), certificate.name())
             .withEvidence(Stream.of("Denied", "Ready")

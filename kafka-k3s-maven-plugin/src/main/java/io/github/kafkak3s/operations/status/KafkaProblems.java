@@ -80,7 +80,8 @@ record KafkaProblems(
     List<String> others =
         controllers.all().stream().filter(pod -> !empty.contains(pod)).toList();
     return Optional.of(
-        Causes.of(context, "lost disks", empty.size(), all, NameLists.joinNames(others)).withPods(empty));
+        Causes.of(context, "lost disks", empty.size(), all, NameLists.joinNames(others))
+            .withPods(empty));
   }
 
   /**
@@ -120,7 +121,10 @@ record KafkaProblems(
     boolean isTight =
         partitions.stream().anyMatch(each -> each.replicationFactor() == each.minIsr());
     Problem problem = Causes.of(
-            context, cause, NameLists.joinNames(Partition.names(partitions)), NameLists.joinNames(names))
+            context,
+            cause,
+            NameLists.joinNames(Partition.names(partitions)),
+            NameLists.joinNames(names))
         .withRule(isSingle ? "KK3503" : isTight ? "KK3501" : "");
     return Optional.of(
         starting.containsAll(names)

@@ -24,7 +24,8 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
   KafkaState queryKafkaState() {
     List<PodState> all;
     try {
-      all = committed.selectKafkaPods(StatusContext.parseNamespaceObjects(queries.pods()).pods());
+      all = committed.selectKafkaPods(
+          StatusContext.parseNamespaceObjects(queries.pods()).pods());
     } catch (ClusterUnreachableException e) {
       return KafkaState.unavailable();
     }

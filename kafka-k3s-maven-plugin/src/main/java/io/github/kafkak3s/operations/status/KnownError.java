@@ -118,7 +118,7 @@ record KnownError(Pattern pattern, YamlNode row) {
 
   static YamlMap loadTable(String name) {
     String text = Resources.readText(KnownError.class, name);
-    return (YamlMap)
-        YamlReader.readSingleDocument(name, text, YamlLimits.MANIFESTS, new Findings()).orElseThrow();
+    return (YamlMap) YamlReader.readSingleDocument(name, text, YamlLimits.MANIFESTS, new Findings())
+        .orElseThrow();
   }
 }

@@ -42,8 +42,9 @@ record KubernetesNodes(LiveObjects objects) {
   /** Returns the transition time and message of a Kubernetes node's {@code Ready} condition. */
   String readyMessage(String name) {
     return readyCondition(name)
-        .map(each -> name + " since " + Timestamps.format(Timestamps.parse(each.textAt("lastTransitionTime")))
-            + ": " + each.textAt("message"))
+        .map(each -> name + " since "
+            + Timestamps.format(Timestamps.parse(each.textAt("lastTransitionTime"))) + ": "
+            + each.textAt("message"))
         .orElse("");
   }
 

@@ -36,7 +36,8 @@ final class LiveObjects {
       return live;
     }
     Findings faults = new Findings();
-    YamlNode root = YamlReader.readSingleDocument(name, json, YamlLimits.MANIFESTS, faults).orElse(null);
+    YamlNode root =
+        YamlReader.readSingleDocument(name, json, YamlLimits.MANIFESTS, faults).orElse(null);
     if (!(root instanceof YamlMap map) || map.at("kind") == null) {
       String why =
           faults.sorted().isEmpty() ? "" : ": " + faults.sorted().get(0).message();

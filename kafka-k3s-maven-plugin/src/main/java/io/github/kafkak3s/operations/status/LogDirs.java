@@ -43,7 +43,8 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
     text.lines()
         .filter(line -> line.startsWith("{") && line.contains("\"logDirs\""))
         .flatMap(line ->
-            YamlReader.readSingleDocument("log dirs", line, YamlLimits.MANIFESTS, new Findings()).stream())
+            YamlReader.readSingleDocument("log dirs", line, YamlLimits.MANIFESTS, new Findings())
+                .stream())
         .flatMap(json -> json.itemsAt("brokers").stream())
         .forEach(broker -> disks.put(
             Digits.parseOrMinusOne(broker.textAt("broker"), 9),

@@ -21,7 +21,8 @@ import java.util.function.Function;
  * @param unknownKinds the committed kinds that could not be queried
  */
 record ManifestDrift(List<FieldDifference> all, boolean isManualChange, Set<String> unknownKinds) {
-  private static final String LAST_APPLIED_ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
+  private static final String LAST_APPLIED_ANNOTATION =
+      "kubectl.kubernetes.io/last-applied-configuration";
 
   /** The resource kinds that {@code status} always queries. */
   private static final Set<String> QUERIED_KINDS =
@@ -76,6 +77,7 @@ record ManifestDrift(List<FieldDifference> all, boolean isManualChange, Set<Stri
   /** Returns the last applied configuration, which only {@code kubectl apply} records. */
   private static Optional<YamlNode> lastAppliedConfiguration(K8sObject live) {
     return Optional.ofNullable(live.annotations().get(LAST_APPLIED_ANNOTATION))
-        .flatMap(text -> YamlReader.readSingleDocument(LAST_APPLIED_ANNOTATION, text, YamlLimits.MANIFESTS, new Findings()));
+        .flatMap(text -> YamlReader.readSingleDocument(
+            LAST_APPLIED_ANNOTATION, text, YamlLimits.MANIFESTS, new Findings()));
   }
 }

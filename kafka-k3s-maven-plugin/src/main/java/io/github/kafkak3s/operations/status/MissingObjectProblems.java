@@ -65,7 +65,8 @@ record MissingObjectProblems(StatusContext context) {
       String cause = isSecretWithInvalidBase64(written.get()) ? "not base64" : "not applied";
       return Causes.of(context, cause, kind, name, written.get().file());
     }
-    for (SecretSource maker : SecretSource.findAllIn(context.committed().bundle().set().objects())) {
+    for (SecretSource maker :
+        SecretSource.findAllIn(context.committed().bundle().set().objects())) {
       if (kind.equals("Secret") && maker.name().equals(name)) {
         K8sObject object = maker.object();
         return Optional.of(object)

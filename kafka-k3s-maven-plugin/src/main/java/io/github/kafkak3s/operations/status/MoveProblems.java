@@ -71,8 +71,8 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
     return stuck.stream()
         .map(kafka.logDirs()::largestReplicaBytes)
         .min(Comparator.naturalOrder())
-        .map(size ->
-            Causes.of(context, "no room", NameLists.joinNames(Partition.names(stuck)), Sizes.format(size)));
+        .map(size -> Causes.of(
+            context, "no room", NameLists.joinNames(Partition.names(stuck)), Sizes.format(size)));
   }
 
   private Optional<Problem> diagnoseTooFewBrokers() {
@@ -83,7 +83,8 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
     String names = NameLists.joinNames(Partition.names(stuck));
     String leaving = formatBrokerNames(
         stuck,
-        each -> each.replicas().stream().filter(moves.declaredState()::isLeaving).toList());
+        each ->
+            each.replicas().stream().filter(moves.declaredState()::isLeaving).toList());
     boolean isRemoved = stuck.stream()
         .flatMap(each -> each.replicas().stream())
         .anyMatch(moves.declaredState().removedBrokers()::contains);
@@ -95,8 +96,9 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
 
   private String formatBrokerNames(
       List<Partition> partitions, Function<Partition, List<Integer>> ids) {
-    return NameLists.joinNames(
-        context.committed().podNamesOf(partitions.stream().flatMap(each -> ids.apply(each).stream())));
+    return NameLists.joinNames(context
+        .committed()
+        .podNamesOf(partitions.stream().flatMap(each -> ids.apply(each).stream())));
   }
 
   private Optional<Problem> diagnoseStaleRegistrations() {

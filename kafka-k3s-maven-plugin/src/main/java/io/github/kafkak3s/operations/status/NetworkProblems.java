@@ -86,7 +86,8 @@ record NetworkProblems(StatusContext context) {
     objects.add(parseObject("{apiVersion: v1, kind: Namespace, metadata: {name: '-'}}"));
     List<YamlNode> nodes = objects.stream().<YamlNode>map(K8sObject::node).toList();
     ManifestSet set = ManifestSet.of("", Map.of(), Map.of("", nodes));
-    return new NetworkPolicyEvaluator(ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()));
+    return new NetworkPolicyEvaluator(
+        ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()));
   }
 
   List<Problem> diagnoseBlockedClients() {
@@ -115,8 +116,9 @@ record NetworkProblems(StatusContext context) {
   }
 
   private static K8sObject parseObject(String yaml) {
-    return new K8sObject((YamlMap)
-        YamlReader.readSingleDocument("", yaml, YamlLimits.MANIFESTS, new Findings()).orElseThrow());
+    return new K8sObject(
+        (YamlMap) YamlReader.readSingleDocument("", yaml, YamlLimits.MANIFESTS, new Findings())
+            .orElseThrow());
   }
 
   /** Returns the namespace of the live policies, because the manifests may not set a namespace. */
@@ -165,12 +167,15 @@ record NetworkProblems(StatusContext context) {
         view, service, (target, port) -> view.findDenial(source, target, port));
   }
 
-  private static Optional<PolicyDenial> findPolicyBlockingHostNetwork(NetworkPolicyEvaluator view, Service service) {
+  private static Optional<PolicyDenial> findPolicyBlockingHostNetwork(
+      NetworkPolicyEvaluator view, Service service) {
     return findBlockingPolicy(view, service, view::findDenialForHostNetwork);
   }
 
   private static Optional<PolicyDenial> findBlockingPolicy(
-      NetworkPolicyEvaluator view, Service service, BiFunction<Workload, Integer, Optional<PolicyDenial>> blocking) {
+      NetworkPolicyEvaluator view,
+      Service service,
+      BiFunction<Workload, Integer, Optional<PolicyDenial>> blocking) {
     List<PolicyDenial> blocks = view.bundle().kafkaWorkloads().stream()
         .filter(service::selects)
         .limit(1)
@@ -181,13 +186,15 @@ record NetworkProblems(StatusContext context) {
     return isOpen ? Optional.empty() : blocks.stream().findFirst();
   }
 
-  private Optional<Problem> diagnoseClient(NetworkPolicyEvaluator view, PodState client, Service service) {
+  private Optional<Problem> diagnoseClient(
+      NetworkPolicyEvaluator view, PodState client, Service service) {
     if (client.object().node().textAt("spec", "hostNetwork").equals("true")) {
       // A pod always accepts connections from its own Kubernetes node, so report a host-network
       // client only if some Kafka pod runs on another node.
       return findPolicyBlockingHostNetwork(view, service)
-          .filter(block ->
-              !context.kafkaPods(pod -> !pod.nodeName().equals(client.nodeName())).isEmpty())
+          .filter(block -> !context
+              .kafkaPods(pod -> !pod.nodeName().equals(client.nodeName()))
+              .isEmpty())
           .map(block -> Causes.of(
                   context, "blocked host network", block.policy().object().name())
               .withPods(List.of(client.name())));
@@ -259,7 +266,8 @@ record NetworkProblems(StatusContext context) {
           // Kafka nodes may only be overloaded.
           .filter(
               line -> kafka.leader().isPresent() || !line.match().group(2).startsWith("request"))
-          .map(line -> context.committed().podNameOf(Integer.parseInt(line.match().group(1))))
+          .map(line ->
+              context.committed().podNameOf(Integer.parseInt(line.match().group(1))))
           .filter(
               target -> !target.equals(pod.name()) && PodState.names(settled).contains(target))
           .forEach(

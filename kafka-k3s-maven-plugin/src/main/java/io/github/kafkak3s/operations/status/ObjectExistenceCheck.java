@@ -32,7 +32,8 @@ record ObjectExistenceCheck(List<K8sObject> missing, Set<String> unknownKinds) {
             LinkedHashMap::new,
             Collectors.toList()))
         .values()
-        .forEach(objects -> answers.put(objects, Background.run(() -> queryExistingObjects(context, objects))));
+        .forEach(objects ->
+            answers.put(objects, Background.run(() -> queryExistingObjects(context, objects))));
     List<K8sObject> missing = new ArrayList<>();
     Set<String> unknown = new TreeSet<>();
     answers.forEach((objects, future) -> {
@@ -59,7 +60,8 @@ record ObjectExistenceCheck(List<K8sObject> missing, Set<String> unknownKinds) {
         && object.node().textAt("spec", "ttlSecondsAfterFinished").isEmpty()
         && !object.annotations().containsKey("argocd.argoproj.io/hook")
         && !object.annotations().containsKey("helm.sh/hook")
-        && !(object.hasKind("Namespace") && object.name().equals(context.committed().namespace()));
+        && !(object.hasKind("Namespace")
+            && object.name().equals(context.committed().namespace()));
   }
 
   private static QueryResult queryExistingObjects(StatusContext context, List<K8sObject> objects) {

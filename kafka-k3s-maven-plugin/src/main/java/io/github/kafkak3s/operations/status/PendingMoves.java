@@ -25,7 +25,8 @@ final class PendingMoves {
    * The dynamic config that the provisioner sets on a broker to mark it as underfilled. The marker
    * is removed once the broker has received its share of replicas.
    */
-  private static final String UNDERFILLED_MARKER_CONFIG = "replica.alter.log.dirs.io.max.bytes.per.second";
+  private static final String UNDERFILLED_MARKER_CONFIG =
+      "replica.alter.log.dirs.io.max.bytes.per.second";
 
   private static final String THROTTLE_RATE_CONFIG = "follower.replication.throttled.rate";
 
@@ -112,7 +113,8 @@ final class PendingMoves {
    * marked the broker, or the broker was just added and is still empty.
    */
   private boolean isUnderfilled(int broker) {
-    return dynamicConfigValue(broker, UNDERFILLED_MARKER_CONFIG).equals(Long.toString(Long.MAX_VALUE))
+    return dynamicConfigValue(broker, UNDERFILLED_MARKER_CONFIG)
+            .equals(Long.toString(Long.MAX_VALUE))
         || declared.addedBrokers().contains(broker)
             && kafka.topics().replicasOn(broker) == 0
             && staying.stream().anyMatch(other -> kafka.topics().replicasOn(other) > 1);
@@ -189,7 +191,8 @@ final class PendingMoves {
     long throttle = throttleBytesPerSecond();
     return throttle == 0 || bytes == 0
         ? text
-        : text + ", " + Timestamps.format(Duration.ofSeconds(bytes / throttle / receivers.size() + 1))
+        : text + ", "
+            + Timestamps.format(Duration.ofSeconds(bytes / throttle / receivers.size() + 1))
             + " or more at " + Sizes.format(throttle) + "/s per broker";
   }
 }

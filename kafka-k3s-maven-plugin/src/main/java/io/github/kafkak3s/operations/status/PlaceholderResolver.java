@@ -23,7 +23,8 @@ record PlaceholderResolver(StatusContext context) {
         chooseAlternative(argument)
             + (committed.isGenerated() ? CommittedManifests.APPLY_EDIT_ADVICE : "");
       case "renew" ->
-        new PodDeletion(context).adviceAfterCertificateExpiry(Timestamps.parseCertificateDate(argument));
+        new PodDeletion(context)
+            .adviceAfterCertificateExpiry(Timestamps.parseCertificateDate(argument));
       case "nodes" -> nodesWithVerb(context.nodes().nodesWithCondition(argument), "has", "have");
       case "kubectl" ->
         "kubectl" + (committed.namespace().isEmpty() ? "" : " -n " + committed.namespace());
@@ -58,8 +59,9 @@ record PlaceholderResolver(StatusContext context) {
    */
   private String secretRefreshAdvice() {
     return "A corrected Secret reaches the pods, and this goal, within 90 seconds; at once after "
-        + context.kubectlCommand("annotate pod " + String.join(" ", PodState.names(context.kafkaPods()))
-            + " --overwrite kafka-k3s/refreshed=" + context.time().getEpochSecond());
+        + context.kubectlCommand(
+            "annotate pod " + String.join(" ", PodState.names(context.kafkaPods()))
+                + " --overwrite kafka-k3s/refreshed=" + context.time().getEpochSecond());
   }
 
   /**

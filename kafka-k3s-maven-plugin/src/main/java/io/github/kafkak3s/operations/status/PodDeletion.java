@@ -93,7 +93,8 @@ record PodDeletion(StatusContext context) {
    * uses a field manager whose changes Flux does not revert.
    */
   String restartCommand(K8sObject workload) {
-    boolean isFlux = GitOpsOwner.detect(context.live()).filter(GitOpsOwner::isFlux).isPresent();
+    boolean isFlux =
+        GitOpsOwner.detect(context.live()).filter(GitOpsOwner::isFlux).isPresent();
     return context.kubectlCommand("rollout restart " + workload.kind().toLowerCase(Locale.ROOT)
         + "/" + workload.name() + (isFlux ? " --field-manager=flux-client-side-apply" : ""));
   }
@@ -124,7 +125,8 @@ record PodDeletion(StatusContext context) {
     return isRenewed
         ? "the Secret is renewed; " + simultaneousRestartAdvice(old)
         : "renew it, then "
-            + simultaneousRestartAdvice(old.isEmpty() ? context.kafkaPods(PodState::isServing) : old);
+            + simultaneousRestartAdvice(
+                old.isEmpty() ? context.kafkaPods(PodState::isServing) : old);
   }
 
   /**
@@ -196,7 +198,9 @@ record PodDeletion(StatusContext context) {
           ? describeQuorumLoss(pod)
           : Optional.empty();
     }
-    return describeQuorumLoss(pod).or(() -> describeReplicaRisk(pod)).or(() -> findReasonReplacementWouldFail(pod));
+    return describeQuorumLoss(pod)
+        .or(() -> describeReplicaRisk(pod))
+        .or(() -> findReasonReplacementWouldFail(pod));
   }
 
   private Optional<String> describeQuorumLoss(PodState pod) {

@@ -103,8 +103,8 @@ record PodProblems(StatusContext context) {
   /** Returns whether the StatefulSet will recreate the pod. */
   private boolean willBeRecreated(PodState pod) {
     return context.workloadOf(pod).flatMap(K8sObject::asWorkload).stream()
-        .allMatch(
-            each -> pod.ordinal() < each.firstOrdinal() + LiveObjects.desiredReplicas(each.object()));
+        .allMatch(each ->
+            pod.ordinal() < each.firstOrdinal() + LiveObjects.desiredReplicas(each.object()));
   }
 
   private Problem diagnoseTerminatingPod(PodState pod) {

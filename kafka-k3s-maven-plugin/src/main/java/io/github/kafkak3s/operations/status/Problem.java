@@ -34,7 +34,8 @@ public record Problem(
   /**
    * The machine-readable part of a problem.
    *
-   * @param quotedValues the names, values and third-party messages that appear in the problem's cause
+   * @param quotedValues the names, values and third-party messages that appear in the problem's
+   *     cause
    * @param drift the differences from the committed manifests that the problem already explains
    */
   record Facts(Set<Trait> traits, List<String> quotedValues, List<FieldDifference> drift) {
@@ -151,7 +152,9 @@ public record Problem(
    */
   Problem withExplainedDifference(String kind, String name, String field) {
     return withFacts(new Facts(
-        facts.traits(), facts.quotedValues(), List.of(new FieldDifference(kind, name, field, "", ""))));
+        facts.traits(),
+        facts.quotedValues(),
+        List.of(new FieldDifference(kind, name, field, "", ""))));
   }
 
   boolean explains(FieldDifference difference) {

@@ -102,8 +102,10 @@ record ProcessProblems(StatusContext context) {
         .anyMatch(node -> SETTING_NAME
             .matcher(reason)
             .results()
-            .anyMatch(name ->
-                node.declaredConfig().catalogue().findBrokerProperty(name.group()).isPresent()));
+            .anyMatch(name -> node.declaredConfig()
+                .catalogue()
+                .findBrokerProperty(name.group())
+                .isPresent()));
   }
 
   /** Reports a missing headless Service, without which pod host names do not resolve. */
@@ -144,7 +146,8 @@ record ProcessProblems(StatusContext context) {
       return diagnoseFailure(pod, container, conflict.get());
     }
     Optional<String> warning = context.relevantWarnings(log).stream()
-        .filter(each -> !KnownError.mayBeTransient("kafka", each) || areNodeAndPeersPastStartup(pod, each))
+        .filter(each ->
+            !KnownError.mayBeTransient("kafka", each) || areNodeAndPeersPastStartup(pod, each))
         .findFirst();
     if (warning.isPresent()) {
       return diagnoseLoggedWarning(pod, container, warning.get()).withSeverity(Severity.ERROR);

@@ -105,11 +105,14 @@ record ProvisionProblems(StatusContext context) {
             && later.name().startsWith(prefix)
             && !mountedConfigMapNames(later).equals(mountedConfigMapNames(job))
             && end.isPresent()
-            && Timestamps.parseField(later, "status", "startTime").map(end.get()::isBefore).orElse(false))
+            && Timestamps.parseField(later, "status", "startTime")
+                .map(end.get()::isBefore)
+                .orElse(false))
         .findFirst()
         .map(later -> Causes.of(context, "reverted Job", job.name(), later.name())
             .withEvidence(job.name() + " completed " + Timestamps.format(end) + ", " + later.name()
-                + " started " + Timestamps.format(Timestamps.parseField(later, "status", "startTime"))));
+                + " started "
+                + Timestamps.format(Timestamps.parseField(later, "status", "startTime"))));
   }
 
   /** Returns the ConfigMaps that a Job mounts. Their names end in a hash of the desired state. */

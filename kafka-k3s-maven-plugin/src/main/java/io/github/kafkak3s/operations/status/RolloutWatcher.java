@@ -65,7 +65,8 @@ public final class RolloutWatcher {
   }
 
   /** Creates a rollout watcher that reports each state change to {@code progress}. */
-  public RolloutWatcher(CommittedManifests committed, ClusterQueries queries, Consumer<String> progress) {
+  public RolloutWatcher(
+      CommittedManifests committed, ClusterQueries queries, Consumer<String> progress) {
     this(
         committed,
         queries::namespaceObjects,
@@ -161,8 +162,9 @@ public final class RolloutWatcher {
       // Keep waiting if Kafka is slow or has no leader. Other query failures, such as a missing
       // pods/exec permission, may be permanent, so in those cases wait only if a broker is
       // draining.
-      boolean isNeeded =
-          state.isSlow() || state.isLeaderless() || !moves.declaredState().drainingBrokers().isEmpty();
+      boolean isNeeded = state.isSlow()
+          || state.isLeaderless()
+          || !moves.declaredState().drainingBrokers().isEmpty();
       return isNeeded ? Optional.of("Kafka to list its partitions") : Optional.empty();
     }
     if (moves.isPending()) {
@@ -170,14 +172,17 @@ public final class RolloutWatcher {
     }
     return state.brokers().stream()
         .map(BrokerRegistration::id)
-        .filter(id -> moves.declaredState().removedBrokers().contains(id) && state.topics().replicasOn(id) == 0)
+        .filter(id -> moves.declaredState().removedBrokers().contains(id)
+            && state.topics().replicasOn(id) == 0)
         .findFirst()
         .map(id -> "broker " + id + " to be unregistered");
   }
 
   /** Returns whether a provisioner has applied topics and users, or has given up. */
   static boolean isProvisionerDone(LiveObjects live, K8sObject provisioner) {
-    return provisioner.hasKind("Job") ? isFinished(live, provisioner) : isRolledOut(live, provisioner);
+    return provisioner.hasKind("Job")
+        ? isFinished(live, provisioner)
+        : isRolledOut(live, provisioner);
   }
 
   /** Returns whether a Job has finished. A failed Job counts, because it does not run again. */
@@ -218,7 +223,8 @@ public final class RolloutWatcher {
     pods.stream()
         .filter(pod -> !pod.isReady() || pod.hasOldRevision(liveWorkload))
         .forEach(pod -> missing.add(pod.name() + (pod.isReady() ? " (old revision)" : "")));
-    if (missing.isEmpty() && (pods.size() < replicas || !isLatestGenerationObserved(liveWorkload))) {
+    if (missing.isEmpty()
+        && (pods.size() < replicas || !isLatestGenerationObserved(liveWorkload))) {
       missing.add(liveWorkload.displayName() + " (" + pods.size() + " of " + replicas + " pods)");
     }
   }

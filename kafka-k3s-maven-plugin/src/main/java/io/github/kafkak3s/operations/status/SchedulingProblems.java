@@ -20,7 +20,8 @@ record SchedulingProblems(StatusContext context) {
       return claim.get();
     }
     if (condition.isEmpty()) {
-      return Causes.of(context, context.wasCreatedWithin(pod.object(), 1) ? "new pod" : "no scheduler");
+      return Causes.of(
+          context, context.wasCreatedWithin(pod.object(), 1) ? "new pod" : "no scheduler");
     }
     if (condition.get().textAt("reason").equals("SchedulingGated")) {
       return Causes.of(context, "scheduling gate").withEvidence(message);

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  */
 record StartProblems(StatusContext context) {
   /** The event reasons that occur only after a pod's volumes and network are ready. */
-  private static final Set<String> PROGRESS_EVENT_REASONS = Set.of("Pulling", "Pulled", "Created", "Started");
+  private static final Set<String> PROGRESS_EVENT_REASONS =
+      Set.of("Pulling", "Pulled", "Created", "Started");
 
   private static final Set<String> SETUP_FAILURE_REASONS = Set.of(
       "FailedCreatePodSandBox",

@@ -68,8 +68,8 @@ public record Status(List<Problem> problems, String summary) {
     backups.summaryLines().forEach(lines);
     List<Problem> problems = new Diagnosis(context, differences, moves, backups).findProblems();
     if (!context.logs().timedOutPods().isEmpty()) {
-      lines.accept(
-          "  not queried in time: the logs of " + NameLists.joinNames(context.logs().timedOutPods()));
+      lines.accept("  not queried in time: the logs of "
+          + NameLists.joinNames(context.logs().timedOutPods()));
     }
     return new Status(
         problems,
@@ -101,8 +101,9 @@ public record Status(List<Problem> problems, String summary) {
     KafkaState kafka = context.kafka();
     List<String> lines = new ArrayList<>();
     if (kafka.leader().isPresent()) {
-      lines.add("  quorum: leader " + context.committed().podNameOf(kafka.leader().getAsInt()) + ", "
-          + kafka.voters() + (kafka.voters() == 1 ? " voter" : " voters"));
+      lines.add(
+          "  quorum: leader " + context.committed().podNameOf(kafka.leader().getAsInt()) + ", "
+              + kafka.voters() + (kafka.voters() == 1 ? " voter" : " voters"));
     }
     if (!kafka.notQueried().isEmpty()) {
       lines.add("  quorum: unknown: " + kafka.notQueried());

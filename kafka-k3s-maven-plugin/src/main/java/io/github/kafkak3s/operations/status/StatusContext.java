@@ -61,7 +61,8 @@ record StatusContext(
       ClusterQueries queries,
       Consumer<CompletableFuture<?>> onQueriesStarted)
       throws ClusterUnreachableException {
-    CompletableFuture<KafkaState> tools = Background.run(new KafkaTools(committed, queries)::queryKafkaState);
+    CompletableFuture<KafkaState> tools =
+        Background.run(new KafkaTools(committed, queries)::queryKafkaState);
     CompletableFuture<QueryResult> namespace = Background.run(queries::namespaceObjects);
     CompletableFuture<QueryResult> cluster = Background.run(queries::clusterObjects);
     CompletableFuture<QueryResult> dns = Background.run(queries::coreDnsPods);
@@ -242,7 +243,8 @@ record StatusContext(
   boolean isTlsErrorLimitedToCliTools() {
     return kafka().hasTlsError()
         && certificatesInUse().stream()
-            .anyMatch(each -> each.rejectionReason().isPresent() && each.notAfter().isAfter(time));
+            .anyMatch(
+                each -> each.rejectionReason().isPresent() && each.notAfter().isAfter(time));
   }
 
   /**
@@ -252,10 +254,13 @@ record StatusContext(
    */
   boolean hasNewerCertificate(PodState pod, Termination failure) {
     List<CertificateInUse> all = certificatesInUse();
-    Instant created = Timestamps.parseField(pod.object(), "metadata", "creationTimestamp").orElse(Instant.MIN);
+    Instant created =
+        Timestamps.parseField(pod.object(), "metadata", "creationTimestamp").orElse(Instant.MIN);
     Instant failed = failure.startedAt().or(failure::finishedAt).orElse(time);
     return !kafka().hasTlsError()
-        && all.stream().allMatch(each -> each.rejectionReason().isEmpty() && each.notAfter().isAfter(time))
+        && all.stream()
+            .allMatch(
+                each -> each.rejectionReason().isEmpty() && each.notAfter().isAfter(time))
         && all.stream()
             .anyMatch(each ->
                 each.since().isAfter(created) && each.propagationDeadline().isAfter(failed));
@@ -291,8 +296,9 @@ record StatusContext(
    */
   List<String> relevantWarnings(FailureLog log) {
     boolean isReplacing = kafkaPods().stream()
-        .anyMatch(
-            pod -> pod.runningContainer().isPresent() && pod.isTerminating() && !isTerminationOverdue(pod));
+        .anyMatch(pod -> pod.runningContainer().isPresent()
+            && pod.isTerminating()
+            && !isTerminationOverdue(pod));
     Instant loaded = certificatesInUse().stream()
         .map(CertificateInUse::propagationDeadline)
         .reduce(latestKafkaStartTime(), BinaryOperator.maxBy(Comparator.naturalOrder()));

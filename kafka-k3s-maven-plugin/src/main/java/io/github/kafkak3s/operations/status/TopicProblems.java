@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 /**
  * Reports topics that differ from their declaration in kafka.yaml, or that have lost their records.
  */
-record TopicProblems(StatusContext context, Topics topics, PendingMoves moves, BackupStatus backups) {
+record TopicProblems(
+    StatusContext context, Topics topics, PendingMoves moves, BackupStatus backups) {
   private static final Duration LOOKBACK = Duration.ofDays(1);
 
   /**
@@ -57,7 +58,8 @@ record TopicProblems(StatusContext context, Topics topics, PendingMoves moves, B
    * Compares a declared topic with its live partitions. Missing replicas are not reported here,
    * because {@link PendingMoves} reports them as pending moves.
    */
-  private Optional<Problem> compareWithLivePartitions(DeclaredState.Topic topic, List<Partition> partitions) {
+  private Optional<Problem> compareWithLivePartitions(
+      DeclaredState.Topic topic, List<Partition> partitions) {
     String name = topic.name();
     if (topic.isAbsent()) {
       return Optional.of(Causes.of(context, "topic not deleted", name, provisionerRerunCommand()));
@@ -84,7 +86,8 @@ record TopicProblems(StatusContext context, Topics topics, PendingMoves moves, B
         // Ignore min.insync.replicas during a move, because the provisioner lowers that setting
         // while a partition has too few replicas.
         .filter(each -> !(each.getKey().equals("min.insync.replicas") && moves.isPending()))
-        .filter(each -> !areConfigValuesEqual(each.getValue(), live.getOrDefault(each.getKey(), "")))
+        .filter(
+            each -> !areConfigValuesEqual(each.getValue(), live.getOrDefault(each.getKey(), "")))
         .findFirst()
         .map(each -> Causes.of(
             context,

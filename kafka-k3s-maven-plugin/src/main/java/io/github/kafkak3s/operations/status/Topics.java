@@ -27,7 +27,8 @@ record Topics(
    */
   private static final String NO_TOPICS_MESSAGE = "The cluster has no topics.";
 
-  private static final Pattern TOPIC_HEADER_LINE = Pattern.compile("Topic: (\\S+)\\s.*?Configs: ?(.*)");
+  private static final Pattern TOPIC_HEADER_LINE =
+      Pattern.compile("Topic: (\\S+)\\s.*?Configs: ?(.*)");
 
   private static final Pattern PARTITION_LINE = Pattern.compile(
       "\\s*Topic: (\\S+)\\s+Partition: ([0-9]+)\\s+Leader: (\\S+)(\\s+Replicas: .*)");
@@ -59,7 +60,9 @@ record Topics(
       }
     }
     return new Topics(
-        !partitions.isEmpty() || text.contains(NO_TOPICS_MESSAGE), List.copyOf(partitions), configs);
+        !partitions.isEmpty() || text.contains(NO_TOPICS_MESSAGE),
+        List.copyOf(partitions),
+        configs);
   }
 
   private static Partition parsePartition(Matcher line, Map<String, String> config) {

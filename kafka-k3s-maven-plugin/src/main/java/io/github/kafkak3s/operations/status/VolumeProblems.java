@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 
 /** Explains why a PVC has no volume. */
 record VolumeProblems(StatusContext context) {
-  private static final String STORAGE_PROVISIONER_ANNOTATION = "volume.kubernetes.io/storage-provisioner";
+  private static final String STORAGE_PROVISIONER_ANNOTATION =
+      "volume.kubernetes.io/storage-provisioner";
 
   /** Returns the problem with the first unbound or deleted PVC of a pod, if there is such a PVC. */
   Optional<Problem> diagnoseVolumes(PodState pod) {
@@ -55,7 +56,8 @@ record VolumeProblems(StatusContext context) {
    */
   private String cleanupCommands(String storageClass) {
     List<String> claims = pendingPvcs(storageClass).map(K8sObject::name).toList();
-    List<PodState> pods = context.kafkaPods(pod -> pod.pvcNames().stream().anyMatch(claims::contains));
+    List<PodState> pods =
+        context.kafkaPods(pod -> pod.pvcNames().stream().anyMatch(claims::contains));
     String workloads = pods.stream()
         .flatMap(pod -> context.workloadOf(pod).stream())
         .map(K8sObject::name)

@@ -52,7 +52,8 @@ record WriteAvailability(boolean isOutage, String text) {
   private static WriteAvailability inferFromPodStates(StatusContext context, long down) {
     KafkaState kafka = context.kafka();
     List<KafkaNode> brokers = context.committed().brokers();
-    boolean isOfTools = context.isTlsErrorLimitedToCliTools() || kafka.hasUnusableCertificateFiles();
+    boolean isOfTools =
+        context.isTlsErrorLimitedToCliTools() || kafka.hasUnusableCertificateFiles();
     if (kafka.hasTlsError() && !isOfTools) {
       return outage(ONLY_CONNECTED_CLIENTS_PREFIX + "TLS rejects new connections");
     }

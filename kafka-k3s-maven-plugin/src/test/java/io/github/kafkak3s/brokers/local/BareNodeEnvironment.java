@@ -20,7 +20,8 @@ public final class BareNodeEnvironment implements AutoCloseable {
   private final DefaultLogging logging;
   private final Path hosts;
 
-  private BareNodeEnvironment(String release, RunDirectory directory, LoopbackAddresses loopback, List<String> names)
+  private BareNodeEnvironment(
+      String release, RunDirectory directory, LoopbackAddresses loopback, List<String> names)
       throws IOException {
     this.directory = directory;
     this.loopback = loopback;

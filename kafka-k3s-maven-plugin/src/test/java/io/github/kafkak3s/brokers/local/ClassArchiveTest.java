@@ -113,7 +113,8 @@ class ClassArchiveTest {
     assertEquals(1, listArchiveFiles().size());
     ClassArchive second = archive(true);
     assertEquals(List.of(), second.jvmOptionsForRecording());
-    assertTrue(runSampleProgram(second.jvmOptionsForLoading()).contains("shared objects file (top)"));
+    assertTrue(
+        runSampleProgram(second.jvmOptionsForLoading()).contains("shared objects file (top)"));
   }
 
   @Test

@@ -273,10 +273,12 @@ class FormatScriptTest {
    */
   @Test
   void storageToolFormatsOnlyEmptyDisks() throws Exception {
-    try (BareNodeEnvironment machine = BareNodeEnvironment.of(LAST_RELEASE_WITHOUT_EMPTY_DISK_CHECK, List.of("kafka-0"))) {
-      String tool = machine.buildCommandLine("-Xmx96m", "kafka.tools.StorageTool", List.of()).stream()
-          .map(word -> "'" + word + "'")
-          .collect(Collectors.joining(" ", "exec ", " \"$@\""));
+    try (BareNodeEnvironment machine =
+        BareNodeEnvironment.of(LAST_RELEASE_WITHOUT_EMPTY_DISK_CHECK, List.of("kafka-0"))) {
+      String tool =
+          machine.buildCommandLine("-Xmx96m", "kafka.tools.StorageTool", List.of()).stream()
+              .map(word -> "'" + word + "'")
+              .collect(Collectors.joining(" ", "exec ", " \"$@\""));
       InitContainer init = new InitContainer(Shell.SYSTEM, "jbod", "kafka-0", tool);
       assertTrue(init.run().startsWith("0 "));
       String identity = Files.readString(init.metaPropertiesFile("data-0"));

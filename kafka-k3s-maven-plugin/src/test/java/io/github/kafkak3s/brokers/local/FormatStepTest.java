@@ -63,7 +63,8 @@ class FormatStepTest {
 
       assertEquals(Optional.empty(), runFormatStep(plan, children, true));
       assertTrue(Files.readString(disk.resolve("meta.properties")).contains("node.id=1"));
-      assertEquals(Optional.empty(), runFormatStep(plan, children, false), "a disk that is formatted");
+      assertEquals(
+          Optional.empty(), runFormatStep(plan, children, false), "a disk that is formatted");
 
       pod.wipeDisks();
       String said = runFormatStep(plan, children, false).orElseThrow();

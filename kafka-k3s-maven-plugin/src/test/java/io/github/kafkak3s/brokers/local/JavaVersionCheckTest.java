@@ -22,8 +22,9 @@ class JavaVersionCheckTest {
   @Test
   void rejectsSaslWithOldKafkaOnJava23OrLater() throws Exception {
     List<KafkaNode> nodes = LocalBundles.loadGolden("secured").nodes();
-    LocalException refused =
-        assertThrows(LocalException.class, () -> JavaVersionCheck.requireSupportedVersion(release("3.9.0"), nodes, 25));
+    LocalException refused = assertThrows(
+        LocalException.class,
+        () -> JavaVersionCheck.requireSupportedVersion(release("3.9.0"), nodes, 25));
     assertEquals(
         "Kafka 3.9.0 cannot authenticate clients on Java 25: set JAVA_HOME to Java 17 to 22, or"
             + " use Kafka 3.9.1 or later",

@@ -84,7 +84,8 @@ class ProvisionerTest {
     assertEquals("TopicAuthorizationException", shop.produce("orders.audit", "three"));
     assertEquals("ClusterAuthorizationException", billing.produce("orders.placed", "four"));
     assertEquals("one", billing.consumeFirstRecord("orders.placed", "billing"));
-    assertEquals("GroupAuthorizationException", billing.consumeFirstRecord("orders.placed", "shop"));
+    assertEquals(
+        "GroupAuthorizationException", billing.consumeFirstRecord("orders.placed", "shop"));
     assertFalse(Files.exists(users.resolve("reports.properties")));
   }
 

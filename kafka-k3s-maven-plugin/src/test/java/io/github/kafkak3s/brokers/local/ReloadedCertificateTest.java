@@ -61,7 +61,8 @@ class ReloadedCertificateTest {
     }
   }
 
-  private static void awaitTextInFile(Path file, String text) throws IOException, InterruptedException {
+  private static void awaitTextInFile(Path file, String text)
+      throws IOException, InterruptedException {
     while (!Files.readString(file).contains(text)) {
       Thread.sleep(200);
     }

@@ -37,7 +37,8 @@ class SharedAddressNetworkTest {
   @TempDir
   Path directory;
 
-  private LocalCluster prepareCluster(String golden, String release, boolean singleNode) throws Exception {
+  private LocalCluster prepareCluster(String golden, String release, boolean singleNode)
+      throws Exception {
     ManifestModel bundle = LocalBundles.loadGolden(golden);
     return LocalCluster.prepare(
         bundle,
@@ -46,8 +47,8 @@ class SharedAddressNetworkTest {
         new LocalSettings(directory, Addressing.OWN_PORTS, Optional.empty(), singleNode));
   }
 
-  private LocalCluster prepareClusterOnFixedPorts(Path directory, String golden, String host, int port)
-      throws Exception {
+  private LocalCluster prepareClusterOnFixedPorts(
+      Path directory, String golden, String host, int port) throws Exception {
     ManifestModel bundle = LocalBundles.loadGolden(golden);
     return LocalCluster.prepare(
         bundle,
@@ -64,8 +65,8 @@ class SharedAddressNetworkTest {
   /** Returns the first of 20 consecutive free ports. */
   private static int findFreePortRange() {
     return IntStream.iterate(12_000 + (int) (ProcessHandle.current().pid() % 300) * 20, p -> p + 20)
-        .filter(first ->
-            IntStream.range(first, first + 20).allMatch(port -> LoopbackAddresses.canBind("127.0.0.1", port)))
+        .filter(first -> IntStream.range(first, first + 20)
+            .allMatch(port -> LoopbackAddresses.canBind("127.0.0.1", port)))
         .findFirst()
         .orElseThrow();
   }
@@ -101,7 +102,8 @@ class SharedAddressNetworkTest {
           .map(entry -> new Voter(entry.getKey(), "127.0.0.1", entry.getValue()).toString())
           .collect(Collectors.joining(","));
       for (LocalPod pod : cluster.pods()) {
-        assertEquals(voters, readServerProperties(pod.name()).get("controller.quorum.voters"), pod::name);
+        assertEquals(
+            voters, readServerProperties(pod.name()).get("controller.quorum.voters"), pod::name);
       }
       String servers = cluster.pods().stream()
           .flatMap(pod -> pod.endpoints().values().stream())
@@ -132,7 +134,8 @@ class SharedAddressNetworkTest {
   @Test
   void assignsFixedPortsConsecutively() throws Exception {
     int port = findFreePortRange();
-    try (LocalCluster cluster = prepareClusterOnFixedPorts(directory, "outside", "localhost", port)) {
+    try (LocalCluster cluster =
+        prepareClusterOnFixedPorts(directory, "outside", "localhost", port)) {
       Map<String, String> servers = new LinkedHashMap<>();
       int next = port;
       for (String listener : List.of("CLIENT_TLS", "LAN", "WEB", "OFFICE")) {
@@ -146,33 +149,40 @@ class SharedAddressNetworkTest {
   @Test
   void reportsUnavailablePortAndLikelyOwner(@TempDir Path other) throws Exception {
     int port = findFreePortRange();
-    try (ServerSocket container = LoopbackAddresses.tryBind("127.0.0.1", port + 1).orElseThrow()) {
+    try (ServerSocket container =
+        LoopbackAddresses.tryBind("127.0.0.1", port + 1).orElseThrow()) {
       assertEquals(
           "Port " + container.getLocalPort() + " of 127.0.0.1, for listener CLIENT of kafka-1, is"
               + " taken, perhaps by another Kafka or a container. Stop what listens there, or begin"
               + " with another port.",
           assertThrows(
-                  LocalException.class, () -> prepareClusterOnFixedPorts(directory, "smallest", "127.0.0.1", port))
+                  LocalException.class,
+                  () -> prepareClusterOnFixedPorts(directory, "smallest", "127.0.0.1", port))
               .getMessage());
     }
     // A second cluster must not get the same ports, even though the brokers of the first cluster
     // have not started yet.
-    try (LocalCluster first = prepareClusterOnFixedPorts(directory, "smallest", "127.0.0.1", port)) {
+    try (LocalCluster first =
+        prepareClusterOnFixedPorts(directory, "smallest", "127.0.0.1", port)) {
       assertEquals(3, first.pods().size());
       assertEquals(
           "Port " + port
               + " of 127.0.0.1, for listener CLIENT of kafka-0, is taken by other brokers"
               + " that start or run has started. Stop them, or begin with another port; modules that"
               + " are built at the same time need ports of their own.",
-          assertThrows(LocalException.class, () -> prepareClusterOnFixedPorts(other, "smallest", "127.0.0.1", port))
+          assertThrows(
+                  LocalException.class,
+                  () -> prepareClusterOnFixedPorts(other, "smallest", "127.0.0.1", port))
               .getMessage());
     }
-    assertTrue(
-        assertThrows(LocalException.class, () -> prepareClusterOnFixedPorts(directory, "smallest", "0.0.0.0", port))
-            .getMessage()
-            .startsWith("0.0.0.0 is not an address that clients can connect to."));
     assertTrue(assertThrows(
-            LocalException.class, () -> prepareClusterOnFixedPorts(directory, "smallest", "127.0.0.1", 65_534))
+            LocalException.class,
+            () -> prepareClusterOnFixedPorts(directory, "smallest", "0.0.0.0", port))
+        .getMessage()
+        .startsWith("0.0.0.0 is not an address that clients can connect to."));
+    assertTrue(assertThrows(
+            LocalException.class,
+            () -> prepareClusterOnFixedPorts(directory, "smallest", "127.0.0.1", 65_534))
         .getMessage()
         .startsWith("No port is left for listener CLIENT of kafka-2"));
   }
@@ -181,7 +191,8 @@ class SharedAddressNetworkTest {
   void reusesFixedPortAcrossRuns() throws Exception {
     int port = findFreePortRange();
     for (int run = 0; run < 2; run++) {
-      try (LocalCluster cluster = prepareClusterOnFixedPorts(directory, "single", "localhost", port)) {
+      try (LocalCluster cluster =
+          prepareClusterOnFixedPorts(directory, "single", "localhost", port)) {
         LocalBundles.startAndAwaitReady(cluster);
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port))) {
           assertEquals(
@@ -298,8 +309,8 @@ class SharedAddressNetworkTest {
       assertTrue(pod.plan().command().contains("-Xmx300m"));
       assertEquals(Optional.empty(), pod.start());
       LocalBundles.awaitReady(pod);
-      Map<String, Object> options =
-          new TreeMap<>(PropertiesText.parse(Files.readString(cluster.writeClientProperties("CLIENT")))
+      Map<String, Object> options = new TreeMap<>(
+          PropertiesText.parse(Files.readString(cluster.writeClientProperties("CLIENT")))
               .toMap());
       try (Admin admin = Admin.create(options)) {
         admin

@@ -41,7 +41,8 @@ public record UserClient(Properties options) {
     return produce(topic, text, Map.of());
   }
 
-  public String produceInTransaction(String topic, String text, String id) throws InterruptedException {
+  public String produceInTransaction(String topic, String text, String id)
+      throws InterruptedException {
     return produce(topic, text, Map.of("transactional.id", id));
   }
 

@@ -8,8 +8,8 @@ import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.rehearse.TimelineRecorder.Replicas;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
 import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,8 @@ class AvailabilityPredictorTest {
       Optional<Boolean> control)
       throws Exception {
     AvailabilityPredictor model = predictorFor(golden);
-    assertEquals(writes, model.predictHolds(Capability.WRITES, downPods, TOPICS, placement), "writes");
+    assertEquals(
+        writes, model.predictHolds(Capability.WRITES, downPods, TOPICS, placement), "writes");
     assertEquals(reads, model.predictHolds(Capability.READS, downPods, TOPICS, placement), "reads");
     assertEquals(
         control, model.predictHolds(Capability.CONTROL, downPods, TOPICS, placement), "control");
@@ -146,9 +147,11 @@ class AvailabilityPredictorTest {
   @Test
   void predictsNothingWhenModelHasNoResult() throws Exception {
     ManifestModel bundle = LocalBundles.loadGolden("smallest");
-    AvailabilityPredictor none = new AvailabilityPredictor(Optional.empty(), bundle.clusters().get(0));
+    AvailabilityPredictor none =
+        new AvailabilityPredictor(Optional.empty(), bundle.clusters().get(0));
     assertEquals(
-        Optional.empty(), none.predictHolds(Capability.WRITES, List.of("kafka-0"), TOPICS, Map.of()));
+        Optional.empty(),
+        none.predictHolds(Capability.WRITES, List.of("kafka-0"), TOPICS, Map.of()));
     assertEquals(Optional.empty(), none.holdsDuringRollingUpdate(Capability.WRITES, 3));
   }
 

@@ -32,7 +32,8 @@ class ClientEventParserTest {
         "partition\t9000\tdrill-0\t1\t0,1\t1",
         "partition\t9001\tdrill-1\t-1\t0,7\t");
     Timeline timeline = recorder.timeline(List.of());
-    assertEquals(List.of(new LeaderChange(4_843, ""), new LeaderChange(6_885, "k-0")), timeline.leaders());
+    assertEquals(
+        List.of(new LeaderChange(4_843, ""), new LeaderChange(6_885, "k-0")), timeline.leaders());
     assertEquals("k-0", recorder.quorumLeader());
     assertEquals(
         List.of(
@@ -41,7 +42,8 @@ class ClientEventParserTest {
             new PartitionChange(9_001, "drill-1", "", List.of())),
         timeline.partitions());
     assertFalse(recorder.replicasByPartition().get("drill-0").isFullyReplicated());
-    assertEquals(List.of("k-0", "node 7"), recorder.replicasByPartition().get("drill-1").all());
+    assertEquals(
+        List.of("k-0", "node 7"), recorder.replicasByPartition().get("drill-1").all());
     parseEventLines("partition\t9500\tdrill-0\t1\t0,1\t1,0");
     assertTrue(recorder.replicasByPartition().get("drill-0").isFullyReplicated());
   }

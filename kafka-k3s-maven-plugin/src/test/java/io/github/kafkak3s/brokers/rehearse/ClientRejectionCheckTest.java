@@ -26,8 +26,8 @@ class ClientRejectionCheckTest {
     return new RefusedClient(description, "CLIENT", Path.of(file), exception);
   }
 
-  private List<String> findUnexpectedResults(String wrongPasswordException, String unauthorizedException)
-      throws Exception {
+  private List<String> findUnexpectedResults(
+      String wrongPasswordException, String unauthorizedException) throws Exception {
     Map<String, String> exceptions =
         Map.of("wrong", wrongPasswordException, "stranger", unauthorizedException);
     fake.stubResponse("refusal", arguments -> {
@@ -40,9 +40,12 @@ class ClientRejectionCheckTest {
 
   @Test
   void passesWhenAllClientsAreRejected() throws Exception {
-    assertEquals(List.of(), findUnexpectedResults("SaslAuthenticationException", "TopicAuthorizationException"));
     assertEquals(
-        ", and 2 clients without access rejected", new ClientRejectionCheck(fake.context).summary());
+        List.of(),
+        findUnexpectedResults("SaslAuthenticationException", "TopicAuthorizationException"));
+    assertEquals(
+        ", and 2 clients without access rejected",
+        new ClientRejectionCheck(fake.context).summary());
   }
 
   @Test

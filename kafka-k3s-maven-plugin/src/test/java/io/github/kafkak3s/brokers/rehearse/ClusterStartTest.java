@@ -135,7 +135,8 @@ class ClusterStartTest {
   void failsWhenVotersDifferFromControllers() throws Exception {
     stubClusterState("1", List.of("1"), "0", "1", "2");
     assertFailsWith(
-        "the quorum that node 1 leads has the voters 1, and the controllers are 0, 1, 2", runStartStep());
+        "the quorum that node 1 leads has the voters 1, and the controllers are 0, 1, 2",
+        runStartStep());
   }
 
   @Test
@@ -168,7 +169,8 @@ class ClusterStartTest {
     fake.stubResponse(
         "quorum",
         each -> List.of(List.of("0"), List.of("0", "90"), List.of("1", "-1"), List.of("2", "80")));
-    assertFailsWith("kafka-1 runs; its disk is formatted for a different cluster id", runStartStep());
+    assertFailsWith(
+        "kafka-1 runs; its disk is formatted for a different cluster id", runStartStep());
   }
 
   @Test

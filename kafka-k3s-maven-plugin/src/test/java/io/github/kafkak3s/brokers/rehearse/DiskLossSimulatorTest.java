@@ -7,8 +7,8 @@ import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.local.PodHandle;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
 import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.Arrays;
 import java.util.List;
@@ -21,11 +21,12 @@ class DiskLossSimulatorTest {
   private FakeCluster fake;
   private AvailabilityPredictor model;
 
-  private DiskLossSimulator startClusterAndCreateSimulator(String golden, int... durability) throws Exception {
+  private DiskLossSimulator startClusterAndCreateSimulator(String golden, int... durability)
+      throws Exception {
     bundle = LocalBundles.loadGolden(golden);
     fake = new FakeCluster(bundle.clusters().get(0), 500_000);
-    model =
-        new AvailabilityPredictor(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
+    model = new AvailabilityPredictor(
+        Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
     fake.context.supervisor().start(fake.context.pods());
     fake.context.await(10_000, () -> fake.context.supervisor().areReady(fake.context.pods()));
     fake.events.clear();
@@ -108,7 +109,8 @@ class DiskLossSimulatorTest {
   void keepsDisksWithoutVerifyStep() throws Exception {
     startClusterAndCreateSimulator("smallest", 1);
     fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
-    DiskLossSimulator disks = new DiskLossSimulator(fake.context, model, durabilityGuarantees(1), false);
+    DiskLossSimulator disks =
+        new DiskLossSimulator(fake.context, model, durabilityGuarantees(1), false);
     killAndRestart(disks, "kafka-2");
     assertEquals(List.of(), podsWithEmptiedDisks());
     assertEquals(List.of(), disks.plannedPodSets());

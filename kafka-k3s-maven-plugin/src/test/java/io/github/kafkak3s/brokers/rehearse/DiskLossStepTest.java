@@ -21,8 +21,8 @@ class DiskLossStepTest {
   void createThreeNodeCluster() throws Exception {
     ManifestModel bundle = LocalBundles.loadGolden("kafka-3.9");
     fake = new FakeCluster(bundle.clusters().get(0), 500_000);
-    model =
-        new AvailabilityPredictor(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
+    model = new AvailabilityPredictor(
+        Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
     fake.context.supervisor().start(fake.context.pods());
     fake.context.await(10_000, () -> fake.context.supervisor().areReady(fake.context.pods()));
     for (int number = 0; number < 10; number++) {
@@ -40,7 +40,8 @@ class DiskLossStepTest {
   @Test
   void startsEmptyVotersFirstAndCountsLostRecords() throws Exception {
     fake.scheduleAfter(6_000, () -> isErased = true);
-    StepRunner.Result result = new DiskLossStep(fake.context, model, new Guarantees(List.of())).run();
+    StepRunner.Result result =
+        new DiskLossStep(fake.context, model, new Guarantees(List.of())).run();
     assertFalse(result.hasPassed());
     assertEquals(
         "kafka-0 and kafka-1 come back first, with empty disks: 10 of 10 acknowledged records"
@@ -58,7 +59,8 @@ class DiskLossStepTest {
   void reattachesDisksWhenFormatIsRefused() throws Exception {
     fake.pod("kafka-0").refusal = Optional.of("the cluster has already formed");
     fake.scheduleAfter(1_000, () -> fake.pod("kafka-0").refusal = Optional.empty());
-    StepRunner.Result result = new DiskLossStep(fake.context, model, new Guarantees(List.of())).run();
+    StepRunner.Result result =
+        new DiskLossStep(fake.context, model, new Guarantees(List.of())).run();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(
         List.of("kafka-0 does not start: the cluster has already formed"), result.details());

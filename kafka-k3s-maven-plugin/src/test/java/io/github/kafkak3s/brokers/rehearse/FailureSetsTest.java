@@ -22,8 +22,8 @@ class FailureSetsTest {
   private void startFakeCluster(String golden) throws Exception {
     ManifestModel bundle = LocalBundles.loadGolden(golden);
     fake = new FakeCluster(bundle.clusters().get(0), 2_000_000);
-    model =
-        new AvailabilityPredictor(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
+    model = new AvailabilityPredictor(
+        Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
     fake.stubResponse("control", each -> List.of(List.of("0", "1")));
     fake.context.supervisor().start(fake.context.pods());
     fake.context.await(10_000, () -> fake.context.supervisor().areReady(fake.context.pods()));
@@ -48,7 +48,8 @@ class FailureSetsTest {
 
   @Test
   void choosesLargestToleratedAndSmallestBreakingSet() {
-    assertEquals(List.of(List.of("kafka-0"), List.of("kafka-0", "kafka-1")), chooseFailureSets(false));
+    assertEquals(
+        List.of(List.of("kafka-0"), List.of("kafka-0", "kafka-1")), chooseFailureSets(false));
     assertEquals(List.of(List.of("kafka-0", "kafka-1")), chooseFailureSets(true));
   }
 
@@ -69,8 +70,9 @@ class FailureSetsTest {
     fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
     List<String> next = chooseFailureSets(true).get(0);
-    StepRunner.Result result =
-        createKillStep(Step.KILL, FailureSets.singlePodSets(fake.context, next), next).run();
+    StepRunner.Result result = createKillStep(
+            Step.KILL, FailureSets.singlePodSets(fake.context, next), next)
+        .run();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(
         List.of("kafka-2", "kafka-0", "kafka-1"),
@@ -96,7 +98,8 @@ class FailureSetsTest {
         30_000, () -> fake.recorder.recordPartitionState("drill-0", 0, "2,0,1", "2,0,1", 30_000));
     fake.stubResponse("control", each -> null);
     fake.context.sleepAndRestartFailedPods();
-    StepRunner.Result result = createKillStep(Step.LIMITS, chooseFailureSets(true), List.of()).run();
+    StepRunner.Result result =
+        createKillStep(Step.LIMITS, chooseFailureSets(true), List.of()).run();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals("kafka-0 is killed", fake.events.get(0).substring(0, 17));
     assertEquals(3, fake.events.size());

@@ -11,9 +11,11 @@ import java.util.concurrent.CompletionException;
  */
 public final class LiveTraffic implements AutoCloseable {
   /**
-   * The main class of the process passed to {@link #start}. It takes a client config and a start time.
+   * The main class of the process passed to {@link #start}. It takes a client config and a start
+   * time.
    */
-  public static final String CLIENT_MAIN_CLASS = "io.github.kafkak3s.brokers.local.child.RehearsalClient";
+  public static final String CLIENT_MAIN_CLASS =
+      "io.github.kafkak3s.brokers.local.child.RehearsalClient";
 
   private static final String PARTITIONS = "3";
   private static final long TIMEOUT = 60_000;
@@ -31,7 +33,8 @@ public final class LiveTraffic implements AutoCloseable {
   }
 
   /**
-   * Creates a topic and starts producing and consuming, using a process that runs {@link #CLIENT_MAIN_CLASS}.
+   * Creates a topic and starts producing and consuming, using a process that runs
+   * {@link #CLIENT_MAIN_CLASS}.
    */
   public static LiveTraffic start(Process process, Path log, String topic)
       throws InterruptedException {

@@ -20,7 +20,8 @@ class RecordLedgerTest {
     // The wait for this record is measured from the previous acknowledgement, not from its send
     // time, so it does not extend the longest gap.
     ledger.recordAcknowledgement("a-0", 2, 1_500, 4_001);
-    assertEquals(new RecordLedger.AcknowledgementGap("a-0", 1_000, 4_000), ledger.takeLongestGap(9_000));
+    assertEquals(
+        new RecordLedger.AcknowledgementGap("a-0", 1_000, 4_000), ledger.takeLongestGap(9_000));
     assertEquals(0, ledger.takeLongestGap(9_000).length());
     assertEquals(3_000, ledger.trafficStatistics(9_000).longestGap());
     assertEquals(1_000, ledger.trafficStatistics(9_000).longestGapAt());
@@ -31,7 +32,8 @@ class RecordLedgerTest {
     ledger.recordSend("a-0", 0, 100);
     ledger.recordSend("a-1", 0, 50);
     ledger.recordFailure("a-1", 0, 120, "TimeoutException");
-    assertEquals(new RecordLedger.AcknowledgementGap("a-0", 100, 7_000), ledger.takeLongestGap(7_000));
+    assertEquals(
+        new RecordLedger.AcknowledgementGap("a-0", 100, 7_000), ledger.takeLongestGap(7_000));
     assertEquals(1, ledger.trafficStatistics(7_000).failed());
   }
 
@@ -80,6 +82,7 @@ class RecordLedgerTest {
     ledger.recordAcknowledgement("a-0", 1, 10, 250);
     ledger.recordFailure("a-0", 2, 499, "");
     assertEquals(
-        List.of(new LatencyBucket(0, 1, 249, 0), new LatencyBucket(250, 1, 240, 1)), ledger.latencies());
+        List.of(new LatencyBucket(0, 1, 249, 0), new LatencyBucket(250, 1, 240, 1)),
+        ledger.latencies());
   }
 }

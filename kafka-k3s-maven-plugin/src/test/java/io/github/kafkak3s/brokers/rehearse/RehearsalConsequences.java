@@ -122,7 +122,8 @@ class RehearsalConsequences {
   }
 
   /** Asserts that a promise was broken during an event, and that the model predicted this. */
-  private static void assertPromiseBrokenAsPredicted(Rehearsal rehearsal, Capability promise, String event) {
+  private static void assertPromiseBrokenAsPredicted(
+      Rehearsal rehearsal, Capability promise, String event) {
     List<Prediction> claims = rehearsal.predictions().stream()
         .filter(claim -> claim.promise() == promise && claim.event().contains(event))
         .toList();
@@ -239,7 +240,8 @@ class RehearsalConsequences {
         () -> describe(rehearsal));
     // The update stops writes, because each zone's brokers are a separate workload and all
     // workloads are updated in parallel.
-    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update of all workloads at once");
+    assertPromiseBrokenAsPredicted(
+        rehearsal, Capability.WRITES, "an update of all workloads at once");
   }
 
   @Reproduces(
@@ -377,7 +379,8 @@ class RehearsalConsequences {
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.DISKS));
     assertEquals(Verdict.BROKEN, rehearsal.verdict(), () -> describe(rehearsal));
-    assertPromiseBrokenAsPredicted(rehearsal, Capability.DURABILITY, "come back first, with empty disks");
+    assertPromiseBrokenAsPredicted(
+        rehearsal, Capability.DURABILITY, "come back first, with empty disks");
     assertTrue(rehearsal.traffic().lost() > 0);
   }
 
@@ -435,10 +438,11 @@ class RehearsalConsequences {
                 + "3@events-2.events-peers.streaming.svc.cluster.local:9093"),
         HAND_WRITTEN_RELEASE,
         EnumSet.of(Step.FORM, Step.TOPICS));
-    assertStepFails(rehearsal, Step.FORM, "events-0 is not started, because its disk is not formatted");
+    assertStepFails(
+        rehearsal, Step.FORM, "events-0 is not started, because its disk is not formatted");
     assertStepFails(rehearsal, Step.FORM, "node id 0 must be included in the set of voters");
-    assertTrue(
-        resultOfStep(rehearsal, Step.FORM).details().stream().noneMatch(line -> line.contains("\n")));
+    assertTrue(resultOfStep(rehearsal, Step.FORM).details().stream()
+        .noneMatch(line -> line.contains("\n")));
     assertEquals(Outcome.SKIPPED, resultOfStep(rehearsal, Step.TOPICS).outcome());
   }
 

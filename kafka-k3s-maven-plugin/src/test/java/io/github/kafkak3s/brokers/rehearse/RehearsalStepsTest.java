@@ -25,7 +25,8 @@ class RehearsalStepsTest {
         new RehearsalSettings(EnumSet.of(steps[0], steps), Duration.ofMillis(limit));
     RehearsalRun drill = new RehearsalRun(
         fake.context,
-        new AvailabilityPredictor(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0)),
+        new AvailabilityPredictor(
+            Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0)),
         new Guarantees(List.of()),
         settings,
         Optional::empty);

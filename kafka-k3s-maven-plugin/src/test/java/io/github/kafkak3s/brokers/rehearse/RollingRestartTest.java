@@ -29,8 +29,8 @@ class RollingRestartTest {
 
   private void startFakeCluster(ManifestModel bundle) throws Exception {
     fake = new FakeCluster(bundle.clusters().get(0), 500_000);
-    model =
-        new AvailabilityPredictor(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
+    model = new AvailabilityPredictor(
+        Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
     fake.stubResponse("control", each -> List.of(List.of("0", "1")));
     fake.context.supervisor().start(fake.context.pods());
     fake.context.await(10_000, () -> fake.context.supervisor().areReady(fake.context.pods()));

@@ -27,7 +27,8 @@ class TopicSetupTest {
     startFakeCluster(LocalBundles.loadGolden(golden), replicas, minIsr);
   }
 
-  private void startFakeCluster(ManifestModel bundle, String replicas, String minIsr) throws Exception {
+  private void startFakeCluster(ManifestModel bundle, String replicas, String minIsr)
+      throws Exception {
     fake = new FakeCluster(bundle.clusters().get(0), 500_000);
     fake.context.supervisor().start(fake.context.pods());
     fake.stubResponse("create", arguments -> {

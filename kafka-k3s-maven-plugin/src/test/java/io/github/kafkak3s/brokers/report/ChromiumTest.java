@@ -41,7 +41,8 @@ class ChromiumTest {
   }
 
   /** Opens a page, asserts that the browser console stays empty and returns Chromium's output. */
-  private String openInChromium(Path page, String... options) throws IOException, InterruptedException {
+  private String openInChromium(Path page, String... options)
+      throws IOException, InterruptedException {
     Path out = directory.resolve("out");
     Path log = directory.resolve("log");
     List<String> command = new ArrayList<>(List.of(
@@ -91,7 +92,8 @@ class ChromiumTest {
             place.textContent = Math.round(100 * (bar.left - track.left) / track.width) + ' '
                 + Math.round(100 * bar.width / track.width);
             </script></body>""");
-    String dom = openInChromium(Files.writeString(directory.resolve("page.html"), page), "--dump-dom");
+    String dom =
+        openInChromium(Files.writeString(directory.resolve("page.html"), page), "--dump-dom");
     assertTrue(dom.contains("<p id=\"place\">26 10</p>"), dom.substring(dom.length() - 400));
   }
 }

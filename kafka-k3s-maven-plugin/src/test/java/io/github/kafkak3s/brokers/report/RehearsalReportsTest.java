@@ -93,7 +93,8 @@ class RehearsalReportsTest {
           Map<String, String> texts = renderReports(each.getKey(), each.getValue());
           try {
             Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-            assertEquals(texts, renderReports(each.getKey(), sampleRehearsalsByName().get(each.getKey())));
+            assertEquals(
+                texts, renderReports(each.getKey(), sampleRehearsalsByName().get(each.getKey())));
           } finally {
             Locale.setDefault(before);
           }
@@ -130,7 +131,8 @@ class RehearsalReportsTest {
   private static Schema schema() throws IOException {
     return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
         .getSchema(
-            Files.readString(CaseFiles.repositoryRoot().resolve("docs/rehearsal-report.schema.json")),
+            Files.readString(
+                CaseFiles.repositoryRoot().resolve("docs/rehearsal-report.schema.json")),
             InputFormat.JSON);
   }
 
@@ -148,10 +150,11 @@ class RehearsalReportsTest {
   void consoleOutputHasNoControlOrBidiCharacters() {
     sampleRehearsalsByName()
         .values()
-        .forEach(rehearsal -> RehearsalConsoleReport.renderLines(rehearsal, HTML_REPORT_PATH).forEach(line -> {
-          assertEquals(Texts.escapeInvisible(line.text()), line.text());
-          assertFalse(line.text().isBlank(), "empty line");
-        }));
+        .forEach(rehearsal -> RehearsalConsoleReport.renderLines(rehearsal, HTML_REPORT_PATH)
+            .forEach(line -> {
+              assertEquals(Texts.escapeInvisible(line.text()), line.text());
+              assertFalse(line.text().isBlank(), "empty line");
+            }));
   }
 
   @Test

@@ -13,9 +13,9 @@ import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
 import io.github.kafkak3s.brokers.rehearse.Step;
 import io.github.kafkak3s.brokers.rehearse.StepResult;
 import io.github.kafkak3s.brokers.rehearse.Timeline;
+import io.github.kafkak3s.brokers.rehearse.Timeline.ActionMarker;
 import io.github.kafkak3s.brokers.rehearse.Timeline.LatencyBucket;
 import io.github.kafkak3s.brokers.rehearse.Timeline.LeaderChange;
-import io.github.kafkak3s.brokers.rehearse.Timeline.ActionMarker;
 import io.github.kafkak3s.brokers.rehearse.Timeline.PartitionChange;
 import io.github.kafkak3s.brokers.rehearse.Timeline.Span;
 import io.github.kafkak3s.manifests.Guarantee.Capability;
@@ -32,7 +32,8 @@ public final class Rehearsals {
           + " \u2028 שלום é 😀 \n]]> --> ";
 
   private static final List<String> THREE_PODS = List.of("kafka-0", "kafka-1", "kafka-2");
-  private static final Optional<String> ONE_NODE_FAILURE_GUARANTEE = Optional.of("writes: 1 node failure");
+  private static final Optional<String> ONE_NODE_FAILURE_GUARANTEE =
+      Optional.of("writes: 1 node failure");
 
   private Rehearsals() {}
 
@@ -340,12 +341,18 @@ public final class Rehearsals {
     }
     for (Capability promise : Capability.values()) {
       events.forEach(event -> claims.add(prediction(
-          promise, event, List.of(), ONE_NODE_FAILURE_GUARANTEE, true, true, "first acknowledgement after 9.4 s")));
+          promise,
+          event,
+          List.of(),
+          ONE_NODE_FAILURE_GUARANTEE,
+          true,
+          true,
+          "first acknowledgement after 9.4 s")));
     }
     List<LatencyBucket> latencies = new ArrayList<>();
     for (long at = 8000; at < end; at += 250) {
-      latencies.add(
-          new LatencyBucket(at, 40 + (int) (at / 250 % 17), 3 + at * 7919 % 97, at % 9000 == 0 ? 1 : 0));
+      latencies.add(new LatencyBucket(
+          at, 40 + (int) (at / 250 % 17), 3 + at * 7919 % 97, at % 9000 == 0 ? 1 : 0));
     }
     List<StepResult> steps = List.of(
         new StepResult(Step.FORM, 0, 8000, PASSED, "12 pods ready", List.of()),
@@ -360,7 +367,8 @@ public final class Rehearsals {
         steps,
         claims,
         new Traffic(120_066, 120_000, 66, 120_000, 0, 9400, 61_000),
-        new Timeline(spans, List.of(new LeaderChange(5000, names.get(3))), partitions, latencies, marks),
+        new Timeline(
+            spans, List.of(new LeaderChange(5000, names.get(3))), partitions, latencies, marks),
         replacements,
         List.of());
   }
@@ -510,8 +518,8 @@ public final class Rehearsals {
           60_700, name, first.equals("kafka-2") ? second : first, List.of("kafka-0", "kafka-1")));
       changes.add(new PartitionChange(64_100, name, first, THREE_PODS));
       boolean isLed = first.equals("kafka-0");
-      changes.add(
-          new PartitionChange(71_000, name, isLed ? first : "", isLed ? List.of("kafka-0") : List.of()));
+      changes.add(new PartitionChange(
+          71_000, name, isLed ? first : "", isLed ? List.of("kafka-0") : List.of()));
       changes.add(new PartitionChange(90_000, name, "kafka-0", List.of("kafka-0", "kafka-1")));
       changes.add(new PartitionChange(91_800, name, first, THREE_PODS));
     }

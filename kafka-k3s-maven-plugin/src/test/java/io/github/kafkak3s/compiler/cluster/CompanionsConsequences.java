@@ -108,13 +108,15 @@ class CompanionsConsequences {
           public Process start(GeneratedCluster cluster, String user) throws Exception {
             String client = cluster.clientConfigFromSecret("kafka-user-" + user).toString();
             String state = directory.resolve(user).toString();
-            return cluster.launchProgram(jars, "Totals", List.of(user, client, state), logFileOf(user));
+            return cluster.launchProgram(
+                jars, "Totals", List.of(user, client, state), logFileOf(user));
           }
 
           @Override
           public boolean feedInputAndCheckOutput(GeneratedCluster cluster, String user)
               throws Exception {
-            LabClient ops = cluster.connectWithConfig(cluster.clientConfigFromSecret("kafka-user-ops"));
+            LabClient ops =
+                cluster.connectWithConfig(cluster.clientConfigFromSecret("kafka-user-ops"));
             ops.setTimeoutSeconds(1);
             ops.produce("orders", 1);
             return ops.consume("totals", "ops", 1) == 1;
@@ -210,7 +212,8 @@ class CompanionsConsequences {
     return directory.resolve(user + ".log");
   }
 
-  private void assertNeedsExactlyGeneratedAcls(String fields, ClientApplication program) throws Exception {
+  private void assertNeedsExactlyGeneratedAcls(String fields, ClientApplication program)
+      throws Exception {
     try (GeneratedCluster cluster =
         GeneratedCluster.of(LabBundles.RELEASE, KAFKA_YAML + userYaml(0, fields))) {
       List<Acl> acls = readGeneratedAcls(cluster);
@@ -238,7 +241,8 @@ class CompanionsConsequences {
    * until the broker denies that operation instead.
    */
   private void runUntilWorkingOrDenied(
-      GeneratedCluster cluster, ClientApplication program, String user, String operation) throws Exception {
+      GeneratedCluster cluster, ClientApplication program, String user, String operation)
+      throws Exception {
     Process process = program.start(cluster, user);
     try {
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);

@@ -28,11 +28,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests the migration between two clusters that docs/migrating.md describes, using the files and
- * all {@code kubectl} commands from that page. {@link #simulateKubectl} simulates each command with local
- * processes.
+ * all {@code kubectl} commands from that page. {@link #simulateKubectl} simulates each command with
+ * local processes.
  */
 class MigrationConsequences {
-  private static final Path MIGRATION_GUIDE = CaseFiles.repositoryRoot().resolve("docs/migrating.md");
+  private static final Path MIGRATION_GUIDE =
+      CaseFiles.repositoryRoot().resolve("docs/migrating.md");
   private static final String KUBECTL = "kubectl -n kafka ";
   private static final String CAUGHT_UP_MESSAGE = "caught up: 4 partitions";
 
@@ -178,7 +179,9 @@ class MigrationConsequences {
   /** Repeats a command until its output satisfies the predicate. */
   private void awaitCommandOutput(String command, Predicate<String> expected) throws Exception {
     long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(4);
-    for (String output = simulateKubectl(command); !expected.test(output); output = simulateKubectl(command)) {
+    for (String output = simulateKubectl(command);
+        !expected.test(output);
+        output = simulateKubectl(command)) {
       assertTrue(
           System.nanoTime() < end && mirror.isRunning(), command + "\n" + output + mirror.log());
       Thread.sleep(2_000);
@@ -197,7 +200,8 @@ class MigrationConsequences {
   /** Runs a {@link MigrationClient} and returns the records that it committed or read. */
   private static List<String> runClient(GeneratedCluster cluster, String secret, String... action)
       throws IOException, InterruptedException {
-    List<String> arguments = new ArrayList<>(List.of(cluster.clientConfigFromSecret(secret).toString()));
+    List<String> arguments =
+        new ArrayList<>(List.of(cluster.clientConfigFromSecret(secret).toString()));
     arguments.addAll(List.of(action));
     Path directory = cluster.machine().directory();
     Path log = Files.createTempFile(directory, "client", ".log");

@@ -32,7 +32,10 @@ class MirrorMakerAclsTest {
         expected.add(operation + " topic " + topic + ".internal");
       }
     }
-    CaseFiles.replaceContents(directory, DocumentationExamples.readExampleFiles(CaseFiles.repositoryRoot().resolve("docs/migrating.md")));
+    CaseFiles.replaceContents(
+        directory,
+        DocumentationExamples.readExampleFiles(
+            CaseFiles.repositoryRoot().resolve("docs/migrating.md")));
     Set<String> granted = KafkaCompiler.compile(
             directory, directory.resolve("kafka.yaml"), new Findings())
         .orElseThrow()

@@ -6,8 +6,8 @@ import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.brokers.local.child.ParentWatch;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -63,7 +63,8 @@ final class MirrorPod {
     String mirrorPath =
         jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     for (Map.Entry<String, String> tool : TOOL_CLASSES_BY_SCRIPT.entrySet()) {
-      List<String> java = new ArrayList<>(machine.buildCommandLine("-Xmx256m", tool.getValue(), List.of()));
+      List<String> java =
+          new ArrayList<>(machine.buildCommandLine("-Xmx256m", tool.getValue(), List.of()));
       if (tool.getKey().startsWith("connect")) {
         // Add MirrorMaker's class path as a second -cp option; the JVM uses the last one.
         java.addAll(java.indexOf(ParentWatch.class.getName()), List.of("-cp", mirrorPath));
@@ -71,7 +72,9 @@ final class MirrorPod {
       java.replaceAll(word -> "'" + word + "'");
       java.add(1, "$KAFKA_JMX_OPTS");
       String script = "#!/bin/sh\nexec " + String.join(" ", java) + " \"$@\"\n";
-      assertTrue(writeContainerFile("/opt/kafka/bin/" + tool.getKey(), script).toFile().setExecutable(true));
+      assertTrue(writeContainerFile("/opt/kafka/bin/" + tool.getKey(), script)
+          .toFile()
+          .setExecutable(true));
     }
   }
 
@@ -91,7 +94,8 @@ final class MirrorPod {
             manifests.find("ConfigMap", "", volume.textAt("configMap", "name")).orElseThrow();
         for (Map.Entry<String, String> file :
             K8sObject.toStringMap(map.node().at("data")).entrySet()) {
-          writeContainerFile(mount.path() + "/" + file.getKey(), toLocalPathsAndPort(file.getValue()));
+          writeContainerFile(
+              mount.path() + "/" + file.getKey(), toLocalPathsAndPort(file.getValue()));
         }
       }
     }

@@ -239,7 +239,8 @@ class GeneratedBundleStartupTest {
   }
 
   /** Asserts that clients work and that the internal topics get the configured replication. */
-  private static void assertServesClients(LabClient client, ExpectedTopology expected) throws Exception {
+  private static void assertServesClients(LabClient client, ExpectedTopology expected)
+      throws Exception {
     assertEquals(RECORDS, client.produce("orders", RECORDS));
     assertEquals(RECORDS, client.consume("orders", "readers", RECORDS));
     assertEquals(RECORDS, client.produceInTransaction("orders", RECORDS));

@@ -57,8 +57,8 @@ class JsonLogTest {
       assertTrue(events.size() > 50, log);
       for (String event : events) {
         Findings faults = new Findings();
-        YamlNode read =
-            YamlReader.readSingleDocument("log", event, YamlLimits.MANIFESTS, faults).orElseThrow();
+        YamlNode read = YamlReader.readSingleDocument("log", event, YamlLimits.MANIFESTS, faults)
+            .orElseThrow();
         assertEquals(List.of(), faults.sorted());
         String text = JsonLog.toText(event);
         assertTrue(text.matches("(?s)\\[[0-9-]{10} [0-9:,]{12}] [A-Z]+ .*"), text);

@@ -90,7 +90,8 @@ final class K8sModelValidator implements AutoCloseable {
       Class<?> model = loader.loadClass(MODEL_CLASS_PREFIX + kind);
       Object tree = toTree.invoke(gson, document);
       findValidatorMethod(model).invoke(null, tree);
-      collectRoundTripDifferences("", tree, toTree.invoke(gson, fromTree.invoke(gson, tree, model)), problems);
+      collectRoundTripDifferences(
+          "", tree, toTree.invoke(gson, fromTree.invoke(gson, tree, model)), problems);
     } catch (InvocationTargetException e) {
       problems.add(String.valueOf(e.getCause().getMessage()));
     } catch (ReflectiveOperationException e) {
@@ -110,7 +111,8 @@ final class K8sModelValidator implements AutoCloseable {
    * Reports values that change in a round trip through the model. Such a value has the wrong type
    * ({@code 1} instead of {@code "1"}) or is not in canonical form.
    */
-  private static void collectRoundTripDifferences(String path, Object written, Object read, List<String> problems)
+  private static void collectRoundTripDifferences(
+      String path, Object written, Object read, List<String> problems)
       throws ReflectiveOperationException {
     if (written.equals(read)) {
       return;
@@ -123,7 +125,8 @@ final class K8sModelValidator implements AutoCloseable {
     Map<String, Object> fields = childrenByPathSegment(written);
     Map<String, Object> others = childrenByPathSegment(read);
     for (Map.Entry<String, Object> field : fields.entrySet()) {
-      collectRoundTripDifferences(path + "/" + field.getKey(), field.getValue(), others.get(field.getKey()), problems);
+      collectRoundTripDifferences(
+          path + "/" + field.getKey(), field.getValue(), others.get(field.getKey()), problems);
     }
   }
 

@@ -32,7 +32,8 @@ class MetricNamesTest {
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
 
   /** Compares an exporter's metric and label names with the golden file, or updates that file. */
-  static void assertMatchesRecordedMetrics(String version, String exporterOutput) throws IOException {
+  static void assertMatchesRecordedMetrics(String version, String exporterOutput)
+      throws IOException {
     Set<String> metrics = exporterOutput
         .lines()
         .filter(line -> !line.startsWith("#"))
@@ -44,7 +45,8 @@ class MetricNamesTest {
                 .sorted()
                 .toList())
         .collect(Collectors.toCollection(TreeSet::new));
-    GoldenFiles.assertFileMatches(EXPORTED_METRICS, "# " + version + "\n" + String.join("\n", metrics) + "\n");
+    GoldenFiles.assertFileMatches(
+        EXPORTED_METRICS, "# " + version + "\n" + String.join("\n", metrics) + "\n");
   }
 
   @ParameterizedTest

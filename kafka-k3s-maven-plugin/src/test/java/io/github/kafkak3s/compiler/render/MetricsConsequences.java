@@ -75,7 +75,8 @@ class MetricsConsequences {
     runMonitoredScenario(
         release,
         true,
-        (cluster, lab) -> MetricNamesTest.assertMatchesRecordedMetrics(MonitoringFixture.exporterVersion(), lab.scrape()));
+        (cluster, lab) -> MetricNamesTest.assertMatchesRecordedMetrics(
+            MonitoringFixture.exporterVersion(), lab.scrape()));
   }
 
   @Reproduces({})
@@ -89,7 +90,8 @@ class MetricsConsequences {
       assertFalse(fired.contains("\"value\""), fired);
       lab.beginFailure("a group reads no more");
       for (int record = 0; record < UNREAD_RECORDS; record++) {
-        assertEquals(UserClient.SUCCESS, createUserClient(cluster, "shop").produce("placed", "unread"));
+        assertEquals(
+            UserClient.SUCCESS, createUserClient(cluster, "shop").produce("placed", "unread"));
       }
       lab.awaitAlert("KafkaGroupFallsBehind");
       LocalPod last = cluster.pods().get(cluster.pods().size() - 1);
@@ -126,7 +128,8 @@ class MetricsConsequences {
       LocalBundles.startAndAwaitReady(cluster);
       runProvisioner(bundle, cluster);
       assertEquals(UserClient.SUCCESS, createUserClient(cluster, "shop").produce("placed", "one"));
-      assertEquals("one", createUserClient(cluster, "billing").consumeFirstRecord("placed", "billing"));
+      assertEquals(
+          "one", createUserClient(cluster, "billing").consumeFirstRecord("placed", "billing"));
       try (MonitoringFixture lab = new MonitoringFixture(cluster, files, directory)) {
         lab.awaitQueryResult(BROKER_COUNT_QUERY_PREFIX + cluster.pods().size());
         lab.awaitQueryResult("kafka_consumer_group_lag_sum == 0");
@@ -158,7 +161,8 @@ class MetricsConsequences {
   }
 
   /** Restarts the pods one at a time, from the last to the first. */
-  private static void performRollingUpdate(LocalCluster cluster, MonitoringFixture lab) throws Exception {
+  private static void performRollingUpdate(LocalCluster cluster, MonitoringFixture lab)
+      throws Exception {
     for (int pod = cluster.pods().size() - 1; pod >= 0; pod--) {
       LocalPod each = cluster.pods().get(pod);
       each.terminate();

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
-  private static final Cluster CLUSTER_WITH_METRICS =
-      Clusters.minimalCluster("{spec: {metrics: {podMonitor: true, alerts: true, dashboard: true}}}");
+  private static final Cluster CLUSTER_WITH_METRICS = Clusters.minimalCluster(
+      "{spec: {metrics: {podMonitor: true, alerts: true, dashboard: true}}}");
 
   @Test
   void enablingMetricsLeavesOtherObjectsUnchanged() {
@@ -31,7 +31,8 @@ class MetricsTest {
       String expression = (String) Trees.valueAt(alert, "expr");
       assertTrue(expression.contains("{kafka_cluster=\"kafka/kafka\"}"), expression);
     }
-    Map<String, Object> map = PatchApplierTest.treeOfFile(objects, "kafka-dashboard-configmap.yaml");
+    Map<String, Object> map =
+        PatchApplierTest.treeOfFile(objects, "kafka-dashboard-configmap.yaml");
     // The file name must be unique per cluster, because Grafana's sidecar puts all dashboards into
     // one directory.
     String dashboard = (String) Trees.valueAt(map, "data", "kafka-kafka-kafka.json");

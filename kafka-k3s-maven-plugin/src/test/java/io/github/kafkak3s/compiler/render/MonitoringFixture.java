@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  */
 final class MonitoringFixture implements AutoCloseable {
   /** The directory that contains the {@code otelcol-contrib} and {@code prometheus} binaries. */
-  static final Path BINARIES_DIRECTORY = Path.of(System.getProperty("kafka-k3s.metrics", "programs"));
+  static final Path BINARIES_DIRECTORY =
+      Path.of(System.getProperty("kafka-k3s.metrics", "programs"));
 
   /** The number of seconds that replaces each minute in the alert rules. */
   static final int SECONDS_PER_MINUTE = 3;
@@ -100,14 +101,15 @@ final class MonitoringFixture implements AutoCloseable {
         Map.of("CONFIG", configuration, "PASSWORD", password),
         "otelcol-contrib",
         container.scalarsAt("args").stream().map(YamlScalar::text).toList());
-    String alerts =
-        YamlWriter.write(YamlTrees.toSortedTree(findObjectOfKind(bundle, "PrometheusRule").at("spec")));
+    String alerts = YamlWriter.write(
+        YamlTrees.toSortedTree(findObjectOfKind(bundle, "PrometheusRule").at("spec")));
     Files.writeString(
         directory.resolve("alerts.yaml"),
         DURATION_IN_MINUTES
             .matcher(alerts)
             .replaceAll(found -> SECONDS_PER_MINUTE * Integer.parseInt(found.group(1)) + "s"));
-    Files.writeString(directory.resolve("prometheus.yaml"), PROMETHEUS_CONFIG.formatted(exporterPort));
+    Files.writeString(
+        directory.resolve("prometheus.yaml"), PROMETHEUS_CONFIG.formatted(exporterPort));
     prometheus = startProcess(
         directory.resolve("prometheus.log"),
         Map.of(),
@@ -145,8 +147,9 @@ final class MonitoringFixture implements AutoCloseable {
 
   /** Returns the exporter's version string, such as {@code otelcol-contrib version 0.146.0}. */
   static String exporterVersion() throws IOException {
-    Process version =
-        new ProcessBuilder(BINARIES_DIRECTORY.resolve("otelcol-contrib").toString(), "--version").start();
+    Process version = new ProcessBuilder(
+            BINARIES_DIRECTORY.resolve("otelcol-contrib").toString(), "--version")
+        .start();
     return new String(version.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
   }
 
@@ -189,7 +192,8 @@ final class MonitoringFixture implements AutoCloseable {
    * description of the failure and starts the timer that {@link #awaitAlert} reads.
    */
   void beginFailure(String description) throws InterruptedException {
-    awaitQueryResult("absent(ALERTS{alertstate=\"firing\",alertname!~\"" + PERSISTENT_ALERTS + "\"})");
+    awaitQueryResult(
+        "absent(ALERTS{alertstate=\"firing\",alertname!~\"" + PERSISTENT_ALERTS + "\"})");
     cause = description;
     begin = System.nanoTime();
   }

@@ -48,7 +48,8 @@ class OutsideConsequences {
 
   @Reproduces({})
   void externalClientsReachEveryBroker(String release) throws Exception {
-    try (GeneratedCluster cluster = GeneratedCluster.of(release, PLAINTEXT_KAFKA_YAML.formatted(release))) {
+    try (GeneratedCluster cluster =
+        GeneratedCluster.of(release, PLAINTEXT_KAFKA_YAML.formatted(release))) {
       Map<String, Path> clients = new LinkedHashMap<>();
       clients.put("ports", cluster.plaintextClientConfig("k3s.lan:31090"));
       clients.put("balanced", cluster.plaintextClientConfig("nodes.lan:9194"));
@@ -58,18 +59,21 @@ class OutsideConsequences {
 
   @Reproduces({})
   void externalUsersReachEveryBrokerOverTls(String release) throws Exception {
-    String kafkaYaml = SECURED_KAFKA_YAML.formatted(release, ExternalAccessProxy.TRAEFIK_WEBSECURE_PORT);
+    String kafkaYaml =
+        SECURED_KAFKA_YAML.formatted(release, ExternalAccessProxy.TRAEFIK_WEBSECURE_PORT);
     try (GeneratedCluster cluster = GeneratedCluster.of(release, kafkaYaml)) {
       Map<String, Path> clients = new LinkedHashMap<>();
       for (String way : List.of("ports", "balanced", "web")) {
-        clients.put(way, cluster.clientConfigFromSecret("kafka-user-shop", "client-" + way + ".properties"));
+        clients.put(
+            way,
+            cluster.clientConfigFromSecret("kafka-user-shop", "client-" + way + ".properties"));
       }
       assertServesExternalClients(cluster, clients);
     }
   }
 
-  private static void assertServesExternalClients(GeneratedCluster cluster, Map<String, Path> clients)
-      throws Exception {
+  private static void assertServesExternalClients(
+      GeneratedCluster cluster, Map<String, Path> clients) throws Exception {
     cluster.formatAndStartAll();
     cluster.runProvisioner();
     try (ExternalAccessProxy doors = new ExternalAccessProxy(cluster);

@@ -35,7 +35,8 @@ class PatchApplierTest {
     Map<String, Object> set = treeOfFile(objects, "kafka-statefulset.yaml");
     assertEquals("kata", Trees.valueAt(set, "spec", "template", "spec", "runtimeClassName"));
     assertEquals("kata", Trees.valueAt(set, "metadata", "labels", "a"));
-    for (RenderedObject untouched : Renderer.render(Clusters.minimalCluster(), List.of(), findings)) {
+    for (RenderedObject untouched :
+        Renderer.render(Clusters.minimalCluster(), List.of(), findings)) {
       if (!untouched.fileName().equals("kafka-statefulset.yaml")) {
         assertEquals(untouched.tree(), treeOfFile(objects, untouched.fileName()));
       }

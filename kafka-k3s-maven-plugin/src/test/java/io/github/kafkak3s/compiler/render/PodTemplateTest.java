@@ -158,8 +158,8 @@ class PodTemplateTest {
             """), Trees.valueAt(pod, "affinity", "nodeAffinity"));
     assertEquals(Map.of("disk", "ssd"), Trees.valueAt(pod, "nodeSelector"));
     assertEquals("high", Trees.valueAt(pod, "priorityClassName"));
-    Map<String, String> annotations =
-        Trees.stringMapAt(renderStatefulSet(changes), "spec", "template", "metadata", "annotations");
+    Map<String, String> annotations = Trees.stringMapAt(
+        renderStatefulSet(changes), "spec", "template", "metadata", "annotations");
     assertEquals("2026-11-22 certificates", annotations.get("kafka-k3s/restart"));
     assertEquals("c", annotations.get("a/b"));
     assertEquals(
@@ -328,7 +328,8 @@ class PodTemplateTest {
   }
 
   private static Map<String, String> renderConfigMapData(String changes) {
-    return Trees.stringMapAt(PatchApplierTest.treeOfFile(render(changes), "kafka-configmap.yaml"), "data");
+    return Trees.stringMapAt(
+        PatchApplierTest.treeOfFile(render(changes), "kafka-configmap.yaml"), "data");
   }
 
   private static List<RenderedObject> render(String changes) {

@@ -36,14 +36,16 @@ public class SecuredClusterTest {
 
   @Test
   void grantsOnlyDeclaredAccess() throws Exception {
-    try (GeneratedCluster cluster = GeneratedCluster.of(LabBundles.RELEASE, SINGLE_NODE_KAFKA_YAML)) {
+    try (GeneratedCluster cluster =
+        GeneratedCluster.of(LabBundles.RELEASE, SINGLE_NODE_KAFKA_YAML)) {
       cluster.formatAndStartAll();
       cluster.runProvisioner();
       assertAccessControl(cluster);
       Path totals = cluster.clientConfigFromSecret("orders-user-totals");
       assertEquals(5, cluster.connectWithConfig(totals).produce("totals-app-sum-changelog", 5));
       assertEquals(
-          5, cluster.connectWithConfig(totals).consume("totals-app-sum-changelog", "totals-app", 5));
+          5,
+          cluster.connectWithConfig(totals).consume("totals-app-sum-changelog", "totals-app", 5));
       assertRefused("TopicAuthorization", cluster, totals, "produce", "orders.placed", "1");
       String list = Runbook.of("docs/kafka-tools.md")
           .findBlock("--command-config", "kafka-0.kafka.kafka", "orders-0.orders.orders");
@@ -58,7 +60,8 @@ public class SecuredClusterTest {
    */
   @Test
   void acceptsUserAddedFromFreshClone() throws Exception {
-    try (GeneratedCluster cluster = GeneratedCluster.of(LabBundles.RELEASE, SINGLE_NODE_KAFKA_YAML)) {
+    try (GeneratedCluster cluster =
+        GeneratedCluster.of(LabBundles.RELEASE, SINGLE_NODE_KAFKA_YAML)) {
       cluster.formatAndStartAll();
       cluster.runProvisioner();
       cluster.simulateFreshClone();
@@ -90,10 +93,13 @@ public class SecuredClusterTest {
   }
 
   /** Asserts that the internal listener accepts only certificates signed by the cluster's CA. */
-  static void assertAcceptsOnlyClusterCaCertificates(GeneratedCluster cluster, String name, String topic)
-      throws Exception {
-    cluster.connectWithConfig(cluster.clientConfigWithCertificate(name, 9094, false)).describeTopic(topic);
-    assertRefused("Ssl", cluster, cluster.clientConfigWithCertificate(name, 9094, true), "reach", topic);
+  static void assertAcceptsOnlyClusterCaCertificates(
+      GeneratedCluster cluster, String name, String topic) throws Exception {
+    cluster
+        .connectWithConfig(cluster.clientConfigWithCertificate(name, 9094, false))
+        .describeTopic(topic);
+    assertRefused(
+        "Ssl", cluster, cluster.clientConfigWithCertificate(name, 9094, true), "reach", topic);
   }
 
   static void assertRefused(

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.GeneratedCluster;
 import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.Reproduces;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,8 @@ class TakenOverConsequences {
    */
   @Reproduces("KK0016")
   void reusesBitnamiVolumes(String release) throws Exception {
-    boolean isDynamic = Reproduces.AffectedReleasesProvider.compareToMinorVersion(release, "4.0") >= 0;
+    boolean isDynamic =
+        Reproduces.AffectedReleasesProvider.compareToMinorVersion(release, "4.0") >= 0;
     assertReusesVolumes(release, isDynamic, "data");
   }
 
@@ -47,7 +48,8 @@ class TakenOverConsequences {
       // Keep the old host names resolvable, because the voters of a dynamic quorum use the
       // addresses stored on their disks until they register new addresses.
       List<String> known = isDynamic ? List.of("kafka-0", "kafka-1", "kafka-2") : List.of();
-      try (GeneratedCluster cluster = GeneratedCluster.of(release, kafkaYaml(release, logDir), known)) {
+      try (GeneratedCluster cluster =
+          GeneratedCluster.of(release, kafkaYaml(release, logDir), known)) {
         for (int id = 0; id < 3; id++) {
           Files.move(volumePathOf(nodes, id), cluster.volumeDirectory(podNameOf(id)));
         }

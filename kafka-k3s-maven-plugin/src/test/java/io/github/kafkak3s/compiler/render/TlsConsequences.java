@@ -33,8 +33,10 @@ public class TlsConsequences {
         nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}
       """;
 
-  private static final String PLAINTEXT_USED_YAML = PLAINTEXT_KAFKA_YAML + "  tls: {secret: kafka-tls, plaintext: used}\n";
-  private static final String PLAINTEXT_OPEN_YAML = PLAINTEXT_KAFKA_YAML + "  tls: {secret: kafka-tls, plaintext: open}\n";
+  private static final String PLAINTEXT_USED_YAML =
+      PLAINTEXT_KAFKA_YAML + "  tls: {secret: kafka-tls, plaintext: used}\n";
+  private static final String PLAINTEXT_OPEN_YAML =
+      PLAINTEXT_KAFKA_YAML + "  tls: {secret: kafka-tls, plaintext: open}\n";
   private static final String TLS_ONLY_YAML = PLAINTEXT_KAFKA_YAML + "  tls: {secret: kafka-tls}\n";
 
   private static final String AUTHENTICATION_FIELDS = """
@@ -74,17 +76,34 @@ public class TlsConsequences {
     try (GeneratedCluster cluster = GeneratedCluster.of(release, plaintext)) {
       cluster.formatAndStartAll();
       LiveTraffic plain = cluster.startTraffic("plain", cluster.plaintextClientConfig(9092));
-      applyChangeWithRollingUpdate(cluster, "to used", PLAINTEXT_USED_YAML.formatted(release) + AUTHENTICATION_FIELDS, plain);
-      LiveTraffic secured = cluster.startTraffic("secured", cluster.clientConfigFromSecret("kafka-user-ops"));
       applyChangeWithRollingUpdate(
-          cluster, "to open", PLAINTEXT_OPEN_YAML.formatted(release) + AUTHENTICATION_FIELDS, plain, secured);
+          cluster,
+          "to used",
+          PLAINTEXT_USED_YAML.formatted(release) + AUTHENTICATION_FIELDS,
+          plain);
+      LiveTraffic secured =
+          cluster.startTraffic("secured", cluster.clientConfigFromSecret("kafka-user-ops"));
+      applyChangeWithRollingUpdate(
+          cluster,
+          "to open",
+          PLAINTEXT_OPEN_YAML.formatted(release) + AUTHENTICATION_FIELDS,
+          plain,
+          secured);
       assertNothingLost(plain);
-      applyChangeWithRollingUpdate(cluster, "to closed", TLS_ONLY_YAML.formatted(release) + AUTHENTICATION_FIELDS, secured);
       applyChangeWithRollingUpdate(
-          cluster, "back to open", PLAINTEXT_OPEN_YAML.formatted(release) + AUTHENTICATION_FIELDS, secured);
+          cluster, "to closed", TLS_ONLY_YAML.formatted(release) + AUTHENTICATION_FIELDS, secured);
+      applyChangeWithRollingUpdate(
+          cluster,
+          "back to open",
+          PLAINTEXT_OPEN_YAML.formatted(release) + AUTHENTICATION_FIELDS,
+          secured);
       plain = cluster.startTraffic("again", cluster.plaintextClientConfig(9092));
       applyChangeWithRollingUpdate(
-          cluster, "back to used", PLAINTEXT_USED_YAML.formatted(release) + AUTHENTICATION_FIELDS, plain, secured);
+          cluster,
+          "back to used",
+          PLAINTEXT_USED_YAML.formatted(release) + AUTHENTICATION_FIELDS,
+          plain,
+          secured);
       assertNothingLost(secured);
       applyChangeWithRollingUpdate(cluster, "back to plaintext", plaintext, plain);
       assertNothingLost(plain);
@@ -99,7 +118,8 @@ public class TlsConsequences {
       LiveTraffic plain = cluster.startTraffic("plain", cluster.plaintextClientConfig(9092));
       cluster.switchKafkaYaml(TLS_ONLY_YAML.formatted(release));
       assertUpdatedNodeIsIsolated(cluster);
-      cluster.switchKafkaYaml(plaintext + "  listeners: {QUORUM: {port: 9093, for: controllers}}\n");
+      cluster.switchKafkaYaml(
+          plaintext + "  listeners: {QUORUM: {port: 9093, for: controllers}}\n");
       assertUpdatedNodeIsIsolated(cluster);
       assertNothingLost(plain);
     }
@@ -125,17 +145,20 @@ public class TlsConsequences {
     String both = "    CLIENT_TLS: {port: 9095, for: clients, authentication: none}\n" + login;
     try (GeneratedCluster cluster = GeneratedCluster.of(release, tls)) {
       cluster.formatAndStartAll();
-      LiveTraffic open = cluster.startTraffic("open", cluster.clientConfigFromSecret("kafka-client"));
+      LiveTraffic open =
+          cluster.startTraffic("open", cluster.clientConfigFromSecret("kafka-client"));
       applyChangeWithRollingUpdate(
           cluster, "logins beside", tls + AUTHENTICATION_FIELDS + "  listeners:\n" + both, open);
-      LiveTraffic known = cluster.startTraffic("known", cluster.clientConfigFromSecret("kafka-user-ops"));
+      LiveTraffic known =
+          cluster.startTraffic("known", cluster.clientConfigFromSecret("kafka-user-ops"));
       assertNothingLost(open);
       // Also renew the certificate, as may happen during any update.
       cluster.renewCertificate();
       applyChangeWithRollingUpdate(
           cluster, "logins alone", tls + AUTHENTICATION_FIELDS + "  listeners:\n" + login, known);
       assertNothingLost(known);
-      assertRefused("Timeout", cluster, cluster.clientConfigFromSecret("kafka-client"), "reach", "open");
+      assertRefused(
+          "Timeout", cluster, cluster.clientConfigFromSecret("kafka-client"), "reach", "open");
     }
   }
 
@@ -146,7 +169,8 @@ public class TlsConsequences {
       cluster.formatAndStartAll();
       CertificateAuthority old = cluster.clusterCa();
       CertificateAuthority next = old.createUnrelatedCaWithSameName();
-      LiveTraffic traffic = cluster.startTraffic("orders", cluster.clientConfigTrusting(9095, old, next));
+      LiveTraffic traffic =
+          cluster.startTraffic("orders", cluster.clientConfigTrusting(9095, old, next));
       cluster.installCertificate(next, next);
       assertUpdatedNodeIsIsolated(cluster);
       for (CertificateAuthority signer : List.of(old, next)) {
@@ -181,7 +205,9 @@ public class TlsConsequences {
         GeneratedCluster.of(release, readGoldenKafkaYaml("cert-manager", release))) {
       cluster.formatAndStartAll();
       cluster.runProvisioner();
-      cluster.connectWithConfig(cluster.clientConfigWithCertificate("events", 9094, false)).createTopic("orders");
+      cluster
+          .connectWithConfig(cluster.clientConfigWithCertificate("events", 9094, false))
+          .createTopic("orders");
       assertEquals(
           5,
           cluster
@@ -195,7 +221,11 @@ public class TlsConsequences {
           "orders",
           "1");
       assertRefused(
-          "Ssl", cluster, cluster.clientConfigWithCertificate("shop", 9095, true), "reach", "orders");
+          "Ssl",
+          cluster,
+          cluster.clientConfigWithCertificate("shop", 9095, true),
+          "reach",
+          "orders");
       assertAcceptsOnlyClusterCaCertificates(cluster, "events", "orders");
     }
   }

@@ -40,20 +40,23 @@ class TokenConsequences {
     try (TokenIssuer issuer = new TokenIssuer();
         GeneratedCluster cluster = GeneratedCluster.of(
             release,
-            KAFKA_YAML.formatted(release, issuer.url(), issuer.caCertificatePem().indent(8)))) {
+            KAFKA_YAML.formatted(
+                release, issuer.url(), issuer.caCertificatePem().indent(8)))) {
       cluster.formatAndStartAll();
       cluster.runProvisioner();
       String topic = "orders.placed";
       Path shop = cluster.clientConfigFromSecret("orders-user-shop", "client-oauth.properties");
       Path billing = cluster.clientConfigFromSecret("orders-user-billing");
       assertEquals(5, cluster.connectWithConfig(shop).produce(topic, 5));
-      assertEquals(5, cluster.connectWithConfig(billing).consume(topic, "billing", 5), "with its password");
+      assertEquals(
+          5, cluster.connectWithConfig(billing).consume(topic, "billing", 5), "with its password");
       assertRefused("TopicAuthorization", cluster, shop, "produce", "orders.audit", "1");
 
       String user = "orders-user-shop";
       Path token = cluster.clientConfigWithToken(user, issuer.createToken("shop", "kafka", 60));
       assertEquals(5, cluster.connectWithConfig(token).produce(topic, 5));
-      Path stranger = cluster.clientConfigWithToken(user, issuer.createToken("stranger", "kafka", 60));
+      Path stranger =
+          cluster.clientConfigWithToken(user, issuer.createToken("stranger", "kafka", 60));
       assertRefused("TopicAuthorization", cluster, stranger, "produce", topic, "1");
       Path other = cluster.clientConfigWithToken(user, issuer.createToken("shop", "other", 60));
       assertRefused("SaslAuthentication", cluster, other, "reach", topic);

@@ -40,7 +40,9 @@ class CertManagerSecretsTest {
     String ca = writeCa();
     assertFalse(generateSecrets(TLS, SCRAM, USERS, EXTERNAL_LISTENER).lacksCa());
     generateSecrets(
-        other, SecuredCluster.withSpecFields("tls: {secret: orders-tls}", SCRAM, USERS, EXTERNAL_LISTENER));
+        other,
+        SecuredCluster.withSpecFields(
+            "tls: {secret: orders-tls}", SCRAM, USERS, EXTERNAL_LISTENER));
     String secret = read("web_" + SHOP_SECRET_FILE);
     assertEquals(
         SecretManifest.readKeys(Files.readString(other.resolve(SHOP_SECRET_FILE))),
@@ -66,7 +68,8 @@ class CertManagerSecretsTest {
       assertEquals(
           List.of("orders-user-shop", "web_orders-user-shop"),
           generateSecrets(TLS, SCRAM, USERS).createdSecrets());
-      assertEquals(Optional.of(ca), SecretManifest.readValue(read("web_" + SHOP_SECRET_FILE), "ca.crt"));
+      assertEquals(
+          Optional.of(ca), SecretManifest.readValue(read("web_" + SHOP_SECRET_FILE), "ca.crt"));
       assertEquals(password, SecretManifest.readValue(read(SHOP_SECRET_FILE), "password"));
       assertEquals(List.of(), generateSecrets(TLS, SCRAM, USERS).createdSecrets());
     }
@@ -74,7 +77,8 @@ class CertManagerSecretsTest {
 
   @Test
   void takesCaFromFetchedBrokerSecret() throws Exception {
-    String ca = TlsIdentity.toPem(CertificateAuthority.createForCluster("orders").certificate());
+    String ca =
+        TlsIdentity.toPem(CertificateAuthority.createForCluster("orders").certificate());
     Files.writeString(directory.resolve("from_cluster.yaml"), """
         kind: Secret
         metadata: {name: orders-tls}
@@ -110,7 +114,9 @@ class CertManagerSecretsTest {
   void mutualTlsUserGetsClientFilesAndCertificateInEachNamespace() throws Exception {
     UserCertificates certificates = new UserCertificates(
         SecuredCluster.withSpecFields(TLS, MUTUAL, USERS, EXTERNAL_LISTENER, "metrics: {}"));
-    assertEquals(List.of(SHOP_SECRET_FILE, "web_" + SHOP_SECRET_FILE), certificates.writeManifests(directory));
+    assertEquals(
+        List.of(SHOP_SECRET_FILE, "web_" + SHOP_SECRET_FILE),
+        certificates.writeManifests(directory));
     assertEquals(List.of(), certificates.namespacesWithoutIssuer());
     String[] objects = read("web_" + SHOP_SECRET_FILE).split("\n---\n", -1);
     Properties client = SecretManifest.readClientProperties(objects[0]);
@@ -152,7 +158,8 @@ class CertManagerSecretsTest {
   }
 
   private String writeCa() throws IOException, GeneralSecurityException {
-    String pem = TlsIdentity.toPem(CertificateAuthority.createForCluster("orders").certificate());
+    String pem =
+        TlsIdentity.toPem(CertificateAuthority.createForCluster("orders").certificate());
     Files.writeString(directory.resolve("ca.crt"), pem);
     return pem;
   }
@@ -163,8 +170,7 @@ class CertManagerSecretsTest {
 
   private static SecretDirectory.Result generateSecrets(Path path, Cluster cluster)
       throws Exception {
-    CommittedCaState committed =
-        new CommittedCaState(path.resolve("orders-ca.crt"), false, false);
+    CommittedCaState committed = new CommittedCaState(path.resolve("orders-ca.crt"), false, false);
     return new SecretDirectory(path, cluster, committed).generateMissingSecrets();
   }
 

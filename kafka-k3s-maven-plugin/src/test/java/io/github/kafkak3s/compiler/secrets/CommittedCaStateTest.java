@@ -56,13 +56,15 @@ class CommittedCaStateTest {
   void bootstrapFalseImpliesExistingSecrets() throws Exception {
     assertFalse(hasExistingSecrets(TLS));
     assertTrue(hasExistingSecrets(TLS, "bootstrap: false"));
-    assertTrue(hasExistingSecrets("tls: {secret: orders-tls, plaintext: open}", "bootstrap: false"));
+    assertTrue(
+        hasExistingSecrets("tls: {secret: orders-tls, plaintext: open}", "bootstrap: false"));
     assertTrue(hasExistingSecrets("tls: {certManager: {issuer: internal}}", "bootstrap: false"));
   }
 
   @Test
   void clusterMigratingToTlsHasNoSecrets() throws Exception {
-    assertFalse(hasExistingSecrets("tls: {secret: orders-tls, plaintext: used}", "bootstrap: false"));
+    assertFalse(
+        hasExistingSecrets("tls: {secret: orders-tls, plaintext: used}", "bootstrap: false"));
   }
 
   @Test
@@ -84,7 +86,8 @@ class CommittedCaStateTest {
           """.formatted(name));
       // A sealed user Secret does not imply that a CA exists, because a password can be created
       // before the first certificate.
-      assertEquals(!name.endsWith("shop"), hasExistingSecrets(TLS, "extraManifests: [sealed.yaml]"), name);
+      assertEquals(
+          !name.endsWith("shop"), hasExistingSecrets(TLS, "extraManifests: [sealed.yaml]"), name);
     }
   }
 }

@@ -79,7 +79,8 @@ class ReleasedSecretsTest {
 
   private static X509Certificate readCertificate(Path directory, String secret) throws Exception {
     String manifest = Files.readString(directory.resolve(secret + ".yaml"));
-    return TlsIdentity.parseCertificates(SecretManifest.readValue(manifest, "tls.crt").orElseThrow())
+    return TlsIdentity.parseCertificates(
+            SecretManifest.readValue(manifest, "tls.crt").orElseThrow())
         .get(0);
   }
 

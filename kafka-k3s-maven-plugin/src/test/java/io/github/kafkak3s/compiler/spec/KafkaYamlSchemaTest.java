@@ -23,7 +23,8 @@ import org.junit.jupiter.api.TestFactory;
 class KafkaYamlSchemaTest {
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
-  private final Schema schema = REGISTRY.getSchema(KafkaYamlSchema.generateJson(), InputFormat.JSON);
+  private final Schema schema =
+      REGISTRY.getSchema(KafkaYamlSchema.generateJson(), InputFormat.JSON);
 
   @TestFactory
   Stream<DynamicTest> acceptsAllValidFiles() throws IOException {

@@ -24,7 +24,8 @@ class AdmissionPolicyTest {
   private static final String ALLOWED = "allowed";
 
   /** A change that adds a broker pool to a running cluster. */
-  private static final TransitionCase ADD_POOL_CASE = TransitionCase.of("adds-a-pool").withAdmissionPolicy();
+  private static final TransitionCase ADD_POOL_CASE =
+      TransitionCase.of("adds-a-pool").withAdmissionPolicy();
 
   private final AdmissionSimulator server = new AdmissionSimulator();
 
@@ -108,7 +109,8 @@ class AdmissionPolicyTest {
         set,
         null,
         Map.of("propagationPolicy", "Orphan"));
-    server.addDeleteRequest("kubectl delete configmap kafka-config", objects.get("ConfigMap/kafka-config"));
+    server.addDeleteRequest(
+        "kubectl delete configmap kafka-config", objects.get("ConfigMap/kafka-config"));
     server.addDeleteRequest("kubectl delete service kafka", objects.get("Service/kafka"));
     server.addDeleteRequest(
         "kubectl delete deployment kafka-provision", objects.get("Deployment/kafka-provision"));
@@ -125,10 +127,12 @@ class AdmissionPolicyTest {
         createPersistentVolume("kafka", "data-kafka-1", "Released"));
     server.addDeleteRequest(
         "kubectl delete pv of another", createPersistentVolume("other", "data-kafka-1", "Bound"));
-    server.addDeleteRequest("kubectl delete pv of none", createObject("v1", "PersistentVolume", "pv-1", ""));
+    server.addDeleteRequest(
+        "kubectl delete pv of none", createObject("v1", "PersistentVolume", "pv-1", ""));
     Map<String, Object> namespace = objects.get("Namespace/kafka");
     server.addDeleteRequest("kubectl delete namespace kafka", namespace);
-    server.addDeleteRequest("kubectl delete namespace kafka after annotate", withDeleteAnnotation(namespace));
+    server.addDeleteRequest(
+        "kubectl delete namespace kafka after annotate", withDeleteAnnotation(namespace));
     Map<String, Object> terminating = new TreeMap<>(namespace);
     terminating.put(
         "metadata", Map.of("name", "kafka", "deletionTimestamp", "2026-12-24T00:00:00Z"));
@@ -209,7 +213,8 @@ class AdmissionPolicyTest {
     Map<String, Object> set = grown.get("StatefulSet/kafka-more");
     server.addDeleteRequest("StatefulSet", set);
     server.addDeleteRequest("ConfigMap", grown.get("ConfigMap/kafka-more-config"));
-    server.addDeleteRequest("PersistentVolumeClaim", addClusterLabel(createPvc("data-kafka-more-1")));
+    server.addDeleteRequest(
+        "PersistentVolumeClaim", addClusterLabel(createPvc("data-kafka-more-1")));
     server.addRequest(
         "scale", "UPDATE", "scale", createScaleObject(1), createScaleObject(2), Map.of());
     server.addUpdateRequest("patch", set, withSpecField(set, "replicas", 1L));
@@ -227,7 +232,8 @@ class AdmissionPolicyTest {
     for (String pruned : List.of("StatefulSet/kafka-more", "ConfigMap/kafka-more-config")) {
       server.addDeleteRequest(pruned, AdmissionSimulator.parseObjects(grown).get(pruned));
     }
-    server.addDeleteRequest("kept", AdmissionSimulator.parseObjects(grown).get("StatefulSet/kafka"));
+    server.addDeleteRequest(
+        "kept", AdmissionSimulator.parseObjects(grown).get("StatefulSet/kafka"));
     server.addDeleteRequest("records", addClusterLabel(createPvc("data-kafka-more-1")));
     Map<String, String> decisions = server.evaluateRequests();
     assertEquals(ALLOWED, decisions.get("StatefulSet/kafka-more"));
@@ -242,18 +248,19 @@ class AdmissionPolicyTest {
    */
   @Test
   void policyHasFinalizerAndPruneProtection() throws Exception {
-    AdmissionSimulator.parseObjects(ADD_POOL_CASE.compileBeforeChange().get(0)).forEach((id, object) -> {
-      boolean isPolicy = id.startsWith("ValidatingAdmissionPolicy");
-      Map<?, ?> metadata = (Map<?, ?>) object.get("metadata");
-      assertEquals(
-          isPolicy ? List.of("kafka-k3s/protection") : null, metadata.get("finalizers"), id);
-      if (isPolicy) {
-        Map<?, ?> annotations = (Map<?, ?>) metadata.get("annotations");
-        assertEquals("disabled", annotations.get("kustomize.toolkit.fluxcd.io/prune"));
-        assertEquals(
-            "Prune=false,Delete=false", annotations.get("argocd.argoproj.io/sync-options"));
-      }
-    });
+    AdmissionSimulator.parseObjects(ADD_POOL_CASE.compileBeforeChange().get(0))
+        .forEach((id, object) -> {
+          boolean isPolicy = id.startsWith("ValidatingAdmissionPolicy");
+          Map<?, ?> metadata = (Map<?, ?>) object.get("metadata");
+          assertEquals(
+              isPolicy ? List.of("kafka-k3s/protection") : null, metadata.get("finalizers"), id);
+          if (isPolicy) {
+            Map<?, ?> annotations = (Map<?, ?>) metadata.get("annotations");
+            assertEquals("disabled", annotations.get("kustomize.toolkit.fluxcd.io/prune"));
+            assertEquals(
+                "Prune=false,Delete=false", annotations.get("argocd.argoproj.io/sync-options"));
+          }
+        });
   }
 
   private static Map<String, Object> addClusterLabel(Map<String, Object> object) {
@@ -277,7 +284,8 @@ class AdmissionPolicyTest {
     server.addBundleUpdateRequests("accepted", five, three);
     server.addBundleUpdateRequests("grown again", three, again);
     server.addBundleUpdateRequests("reverted", again, three);
-    server.addBundleUpdateRequests("reverted further", again, growth.compileBeforeChange().get(0));
+    server.addBundleUpdateRequests(
+        "reverted further", again, growth.compileBeforeChange().get(0));
     Map<String, Set<Boolean>> allowed = new TreeMap<>();
     server.evaluateRequests().forEach((name, decision) -> {
       if (!name.endsWith("Namespace")) {
@@ -304,8 +312,10 @@ class AdmissionPolicyTest {
         "{name: kafka, namespace: b}",
         "{name: kafka-b, namespace: a}",
         "{name: b, namespace: a-kafka}")) {
-      for (Bundle bundle :
-          TransitionCase.of("nothing").withAdmissionPolicy().withMetadata(metadata).compileBeforeChange()) {
+      for (Bundle bundle : TransitionCase.of("nothing")
+          .withAdmissionPolicy()
+          .withMetadata(metadata)
+          .compileBeforeChange()) {
         AdmissionSimulator.parseObjects(bundle).keySet().stream()
             .filter(id -> id.startsWith("ValidatingAdmissionPolicy/"))
             .forEach(names::add);

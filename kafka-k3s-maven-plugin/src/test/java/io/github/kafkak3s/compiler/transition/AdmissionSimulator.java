@@ -55,7 +55,8 @@ final class AdmissionSimulator {
     inputs.add(input);
   }
 
-  private static List<Map<String, Object>> filterByKind(List<Map<String, Object>> objects, String kind) {
+  private static List<Map<String, Object>> filterByKind(
+      List<Map<String, Object>> objects, String kind) {
     return objects.stream().filter(object -> object.get("kind").equals(kind)).toList();
   }
 

@@ -21,11 +21,12 @@ import java.util.stream.Stream;
 
 /**
  * A kafka.yaml change from {@code transitions/<name>.txt}. The file has three parts separated by
- * {@code ---}: {@link LineEdits} that turn {@link #MINIMAL_KAFKA_YAML} into the committed version, edits for
- * the new version, and the expected {@code generate} output. A case can refer to other files in
- * that directory.
+ * {@code ---}: {@link LineEdits} that turn {@link #MINIMAL_KAFKA_YAML} into the committed version,
+ * edits for the new version, and the expected {@code generate} output. A case can refer to other
+ * files in that directory.
  */
-record TransitionCase(Path file, List<String> committedEdits, List<String> newEdits, String baseKafkaYaml) {
+record TransitionCase(
+    Path file, List<String> committedEdits, List<String> newEdits, String baseKafkaYaml) {
   private static final Path CASES_DIRECTORY = CaseFiles.groupDirectory("transitions");
 
   private static final String MINIMAL_KAFKA_YAML = """
@@ -71,7 +72,13 @@ record TransitionCase(Path file, List<String> committedEdits, List<String> newEd
 
   /** Compares the output with the expected part of the file. */
   void assertExpectedOutput(String actualOutput) throws IOException {
-    GoldenFiles.assertFileMatches(file, joinLines(committedEdits) + SECTION_SEPARATOR + joinLines(newEdits) + SECTION_SEPARATOR + actualOutput);
+    GoldenFiles.assertFileMatches(
+        file,
+        joinLines(committedEdits)
+            + SECTION_SEPARATOR
+            + joinLines(newEdits)
+            + SECTION_SEPARATOR
+            + actualOutput);
   }
 
   List<Bundle> compileBeforeChange() throws IOException {
@@ -85,7 +92,9 @@ record TransitionCase(Path file, List<String> committedEdits, List<String> newEd
   /** Returns the bundles after the change, compiled against the given committed bundles. */
   List<Bundle> compileAfterChange(List<Bundle> committed) throws IOException {
     return compile(
-        "after.yaml", LineEdits.apply(LineEdits.apply(baseKafkaYaml, committedEdits), newEdits), committed);
+        "after.yaml",
+        LineEdits.apply(LineEdits.apply(baseKafkaYaml, committedEdits), newEdits),
+        committed);
   }
 
   /** Returns the bundles of a commit that reverts the change. */
@@ -95,7 +104,8 @@ record TransitionCase(Path file, List<String> committedEdits, List<String> newEd
 
   /** Returns the bundles of a revert that accepts the given space-separated rule ids. */
   List<Bundle> compileRevertAccepting(String rules) throws IOException {
-    return compile("before.yaml", LineEdits.apply(baseKafkaYaml, committedEdits), compileAfterChange(), rules);
+    return compile(
+        "before.yaml", LineEdits.apply(baseKafkaYaml, committedEdits), compileAfterChange(), rules);
   }
 
   TransitionCase withAdmissionPolicy() {
@@ -108,7 +118,8 @@ record TransitionCase(Path file, List<String> committedEdits, List<String> newEd
   }
 
   private TransitionCase withReplacedText(String text, String replacement) {
-    return new TransitionCase(file, committedEdits, newEdits, baseKafkaYaml.replace(text, replacement));
+    return new TransitionCase(
+        file, committedEdits, newEdits, baseKafkaYaml.replace(text, replacement));
   }
 
   private static String joinLines(List<String> lines) {

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TransitionsTest {
   @TestFactory
   Stream<DynamicTest> reportsExpectedFindingsAndSteps() throws IOException {
-    return TransitionCase.all().stream().map(each -> dynamicTest(each.name(), () -> assertCaseOutput(each)));
+    return TransitionCase.all().stream()
+        .map(each -> dynamicTest(each.name(), () -> assertCaseOutput(each)));
   }
 
   private static void assertCaseOutput(TransitionCase change) throws IOException {
@@ -38,8 +39,8 @@ class TransitionsTest {
     writeCommittedBundles(output, change);
     List<Bundle> after = change.compileAfterChange();
     Findings findings = new Findings();
-    BundleChanges changes =
-        Transitions.compareBundles(CommittedBundles.of(output, "deploy"), after, Set.of(), findings);
+    BundleChanges changes = Transitions.compareBundles(
+        CommittedBundles.of(output, "deploy"), after, Set.of(), findings);
     String said = findings.sorted().stream()
             .map(finding -> finding + "\n  help: " + finding.help() + "\n")
             .collect(Collectors.joining())

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CertificateAuthorityTest {
   private static final List<String> ADDRESSES = List.of("127.1.2.10", "0:0:0:0:0:0:0:1");
 
-  private static void validateCertPath(TlsIdentity identity, CertificateAuthority trusted, Instant at)
+  private static void validateCertPath(
+      TlsIdentity identity, CertificateAuthority trusted, Instant at)
       throws GeneralSecurityException {
     CertPath path = CertificateFactory.getInstance("X.509")
         .generateCertPath(List.of(identity.chain().get(0)));
@@ -161,7 +162,8 @@ class CertificateAuthorityTest {
 
     CertificateAuthority ofTests = CertificateAuthority.createForTests(KeyType.RSA);
     TlsIdentity identity = ofTests.identity();
-    CertificateAuthority read = CertificateAuthority.fromPem(identity.chainPem(), identity.keyPem(Optional.empty()));
+    CertificateAuthority read =
+        CertificateAuthority.fromPem(identity.chainPem(), identity.keyPem(Optional.empty()));
     assertEquals(
         ofTests.certificate().getNotAfter(),
         read.issue(new X500Principal("CN=shop"), List.of(), List.of())
@@ -172,10 +174,12 @@ class CertificateAuthorityTest {
 
   @Test
   void rejectsKeyOfAnotherCa() throws Exception {
-    String certificate = CertificateAuthority.createForTests(KeyType.EC).identity().chainPem();
+    String certificate =
+        CertificateAuthority.createForTests(KeyType.EC).identity().chainPem();
     for (KeyType kind : KeyType.values()) {
       String key = CertificateAuthority.createForTests(kind).identity().keyPem(Optional.empty());
-      assertThrows(GeneralSecurityException.class, () -> CertificateAuthority.fromPem(certificate, key));
+      assertThrows(
+          GeneralSecurityException.class, () -> CertificateAuthority.fromPem(certificate, key));
     }
   }
 
@@ -183,7 +187,8 @@ class CertificateAuthorityTest {
   void caReadFromPemIssuesValidCertificates() throws Exception {
     CertificateAuthority authority = CertificateAuthority.createForCluster("orders");
     TlsIdentity own = authority.identity();
-    CertificateAuthority read = CertificateAuthority.fromPem(own.chainPem(), own.keyPem(Optional.empty()));
+    CertificateAuthority read =
+        CertificateAuthority.fromPem(own.chainPem(), own.keyPem(Optional.empty()));
     assertEquals(authority.certificate(), read.certificate());
     TlsIdentity identity = read.issue(new X500Principal("CN=shop"), List.of(), List.of());
     validateCertPath(identity, authority, Instant.now().plus(Duration.ofDays(3000)));

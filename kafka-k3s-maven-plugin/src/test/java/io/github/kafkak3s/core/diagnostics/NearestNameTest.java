@@ -47,7 +47,8 @@ class NearestNameTest {
   @ParameterizedTest
   @CsvSource({"storage", "xyz", "knxx", "configuration", "''"})
   void suggestsNothingForDistantName(String input) {
-    assertEquals(Optional.empty(), NearestName.findAmong(input, List.of("metadata", "kind", "nodePools")));
+    assertEquals(
+        Optional.empty(), NearestName.findAmong(input, List.of("metadata", "kind", "nodePools")));
     assertEquals("", NearestName.didYouMeanHint(input, List.of("metadata", "kind", "nodePools")));
   }
 
@@ -74,8 +75,10 @@ class NearestNameTest {
 
   @Test
   void prefersNearestThenFirstCandidate() {
-    assertEquals(Optional.of("topic-a"), NearestName.findAmong("topic-x", List.of("topic-a", "topic-b")));
-    assertEquals(Optional.of("topic-b"), NearestName.findAmong("topic-bb", List.of("topic-a", "topic-b")));
+    assertEquals(
+        Optional.of("topic-a"), NearestName.findAmong("topic-x", List.of("topic-a", "topic-b")));
+    assertEquals(
+        Optional.of("topic-b"), NearestName.findAmong("topic-bb", List.of("topic-a", "topic-b")));
     assertEquals(Optional.empty(), NearestName.findAmong("anything", List.of()));
   }
 

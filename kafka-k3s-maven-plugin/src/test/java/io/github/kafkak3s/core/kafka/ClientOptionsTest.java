@@ -109,7 +109,10 @@ class ClientOptionsTest {
   @Test
   void convertsEnvironmentReferencesForSpring() {
     ClientOptions token = createOptions(
-        "sasl.jaas.config", "Module required clientSecret=" + CLIENT_SECRET_REFERENCE + ";", "a", "$5 ${env:b-c}");
+        "sasl.jaas.config",
+        "Module required clientSecret=" + CLIENT_SECRET_REFERENCE + ";",
+        "a",
+        "$5 ${env:b-c}");
     Map<String, String> spring =
         PropertiesText.parse(token.toSpringProperties()).toMap();
     assertEquals(
@@ -124,8 +127,9 @@ class ClientOptionsTest {
    */
   @Test
   void wrapsProviderCaForLibrdkafka() throws Exception {
-    String pem = TlsIdentity.toPem(CertificateAuthority.createForTests(KeyType.RSA).certificate())
-        + TlsIdentity.toPem(CertificateAuthority.createForTests(KeyType.EC).certificate());
+    String pem =
+        TlsIdentity.toPem(CertificateAuthority.createForTests(KeyType.RSA).certificate())
+            + TlsIdentity.toPem(CertificateAuthority.createForTests(KeyType.EC).certificate());
     String json = createOptions(
             "sasl.jaas.config",
             "Module required clientId=\"shop\" ssl.truststore.certificates=\"%s\";"

@@ -29,7 +29,9 @@ class OptionCatalogueTest {
       assertTrue(catalogue.names(BROKER).size() > 300, release.version());
       assertTrue(catalogue.names(TOPIC).size() > 30, release.version());
       assertEquals(
-          release.isAtLeast(Threshold.LOG4J2), catalogue.names(GROUP).size() > 3, release.version());
+          release.isAtLeast(Threshold.LOG4J2),
+          catalogue.names(GROUP).size() > 3,
+          release.version());
       assertEquals(
           release.isAtLeast(Threshold.SHARE_GROUPS),
           catalogue
@@ -64,15 +66,21 @@ class OptionCatalogueTest {
 
   @Test
   void exposesTypeDefaultAndBrokerName() {
-    KafkaOption option = catalogueFor("4.3.1").findBrokerProperty("min.insync.replicas").orElseThrow();
+    KafkaOption option =
+        catalogueFor("4.3.1").findBrokerProperty("min.insync.replicas").orElseThrow();
     assertEquals(Type.INT, option.type());
     assertEquals(Optional.of("1"), option.defaultValue());
     assertFalse(option.isPassword());
-    assertTrue(
-        catalogueFor("4.3.1").findBrokerProperty("ssl.keystore.password").orElseThrow().isPassword());
+    assertTrue(catalogueFor("4.3.1")
+        .findBrokerProperty("ssl.keystore.password")
+        .orElseThrow()
+        .isPassword());
     assertEquals(
         Optional.of("log.retention.ms"),
-        catalogueFor("4.3.1").findProperty(TOPIC, "retention.ms").orElseThrow().brokerPropertyName());
+        catalogueFor("4.3.1")
+            .findProperty(TOPIC, "retention.ms")
+            .orElseThrow()
+            .brokerPropertyName());
   }
 
   @ParameterizedTest
@@ -119,7 +127,8 @@ class OptionCatalogueTest {
       })
   void acceptsValidValues(String name, String value) {
     assertEquals(
-        Optional.empty(), catalogueFor("4.3.1").findBrokerProperty(name).orElseThrow().findProblem(value));
+        Optional.empty(),
+        catalogueFor("4.3.1").findBrokerProperty(name).orElseThrow().findProblem(value));
   }
 
   @Test
@@ -149,8 +158,9 @@ class OptionCatalogueTest {
         .orElseThrow()
         .findProblem(empty)
         .isPresent());
-    KafkaOption version =
-        catalogueFor("3.9.2").findBrokerProperty("inter.broker.protocol.version").orElseThrow();
+    KafkaOption version = catalogueFor("3.9.2")
+        .findBrokerProperty("inter.broker.protocol.version")
+        .orElseThrow();
     assertEquals(Optional.empty(), version.findProblem("3.9.1"));
     assertEquals(Optional.empty(), version.findProblem("3.9-IV0"));
     assertTrue(version.findProblem("4.7").isPresent());
@@ -158,12 +168,14 @@ class OptionCatalogueTest {
 
   @Test
   void validatesGroupAndTopicProperties() {
-    KafkaOption reset = catalogueFor("4.3.1").findProperty(GROUP, "share.auto.offset.reset").orElseThrow();
+    KafkaOption reset =
+        catalogueFor("4.3.1").findProperty(GROUP, "share.auto.offset.reset").orElseThrow();
     assertEquals(Optional.empty(), reset.findProblem("by_duration:PT1H"));
     assertTrue(reset.findProblem("by_duration:-PT1H").isPresent());
     assertTrue(reset.findProblem("none").isPresent());
-    KafkaOption throttled =
-        catalogueFor("4.3.1").findProperty(TOPIC, "leader.replication.throttled.replicas").orElseThrow();
+    KafkaOption throttled = catalogueFor("4.3.1")
+        .findProperty(TOPIC, "leader.replication.throttled.replicas")
+        .orElseThrow();
     assertEquals(Optional.empty(), throttled.findProblem("*"));
     assertEquals(Optional.empty(), throttled.findProblem("0:1,1:2"));
     assertTrue(throttled.findProblem("0:a").isPresent());

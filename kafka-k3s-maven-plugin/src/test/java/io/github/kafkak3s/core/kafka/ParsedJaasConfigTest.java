@@ -28,9 +28,11 @@ class ParsedJaasConfigTest {
   @Test
   void reportsLineOfMissingSemicolon() {
     String last = "a semicolon after the last option";
-    assertEquals(Optional.of(new SyntaxError(2, last)), syntaxErrorOf("A { a.B required\n c=\"d\"\n};"));
     assertEquals(
-        Optional.of(new SyntaxError(1, last)), syntaxErrorOf("A { a.B required\n a.C required; };"));
+        Optional.of(new SyntaxError(2, last)), syntaxErrorOf("A { a.B required\n c=\"d\"\n};"));
+    assertEquals(
+        Optional.of(new SyntaxError(1, last)),
+        syntaxErrorOf("A { a.B required\n a.C required; };"));
     assertEquals(
         Optional.of(new SyntaxError(2, "a semicolon after the closing brace")),
         syntaxErrorOf("A { a.B required;\n}\nC { a.B required; };"));
@@ -40,12 +42,15 @@ class ParsedJaasConfigTest {
   void rejectsUnquotedNumbers() {
     assertEquals(
         Optional.of(new SyntaxError(1, "the value of an option")),
-        ParsedJaasConfig.parsePropertyValue("a.B required password=123;").orElseThrow().syntaxError());
+        ParsedJaasConfig.parsePropertyValue("a.B required password=123;")
+            .orElseThrow()
+            .syntaxError());
   }
 
   @Test
   void allowsPlaceholderOnlyInQuotedValue() {
-    ParsedJaasConfig text = ParsedJaasConfig.parsePropertyValue("a.B required password=\"\0\";").orElseThrow();
+    ParsedJaasConfig text =
+        ParsedJaasConfig.parsePropertyValue("a.B required password=\"\0\";").orElseThrow();
     assertEquals(List.of("\0"), List.copyOf(modules(text).get(0).options().values()));
     assertEquals(Optional.empty(), ParsedJaasConfig.parsePropertyValue("a.B required \0;"));
     assertEquals(Optional.empty(), ParsedJaasConfig.parsePropertyValue("\0"));

@@ -62,7 +62,10 @@ class PrincipalRulesTest {
   }
 
   private static String subjectOf(String rules, String name) {
-    return new PrincipalRules(rules).findSubjectMappedTo(name).map(X500Principal::getName).orElse("none");
+    return new PrincipalRules(rules)
+        .findSubjectMappedTo(name)
+        .map(X500Principal::getName)
+        .orElse("none");
   }
 
   @Test

@@ -169,7 +169,8 @@ class JsonPatchTest {
     assertNotEquals(YamlTrees.toSortedTree(document), YamlTrees.toSortedTree(added));
     assertEquals(
         YamlTrees.toSortedTree(document),
-        YamlTrees.toSortedTree(JsonPatch.apply(added, parseNode("{op: remove, path: %s}".formatted(path)))));
+        YamlTrees.toSortedTree(
+            JsonPatch.apply(added, parseNode("{op: remove, path: %s}".formatted(path)))));
   }
 
   @Provide
@@ -189,7 +190,8 @@ class JsonPatchTest {
   }
 
   private static YamlNode parseNode(String yaml) {
-    return YamlReader.readSingleDocument("", yaml, YamlLimits.MANIFESTS, new Findings()).orElseThrow();
+    return YamlReader.readSingleDocument("", yaml, YamlLimits.MANIFESTS, new Findings())
+        .orElseThrow();
   }
 
   private static Object parseTree(String yaml) {

@@ -115,7 +115,8 @@ class KustomizeRoundTripTest {
     assertEquals("", Files.readString(err));
     assertEquals(0, status);
     Findings findings = new Findings();
-    return YamlReader.readSingleDocument("out", Files.readString(out), YamlLimits.MANIFESTS, findings)
+    return YamlReader.readSingleDocument(
+            "out", Files.readString(out), YamlLimits.MANIFESTS, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
   }
 

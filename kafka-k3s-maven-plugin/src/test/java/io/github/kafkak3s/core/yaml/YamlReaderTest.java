@@ -513,7 +513,8 @@ class YamlReaderTest {
 
   private static Optional<Finding> findParseError(String text) {
     Findings findings = new Findings();
-    Optional<YamlNode> node = YamlReader.readSingleDocument("f", text, YamlLimits.KAFKA_YAML, findings);
+    Optional<YamlNode> node =
+        YamlReader.readSingleDocument("f", text, YamlLimits.KAFKA_YAML, findings);
     assertEquals(node.isEmpty(), findings.hasErrors());
     assertTrue(findings.sorted().size() <= 1);
     return findings.sorted().stream().findFirst();

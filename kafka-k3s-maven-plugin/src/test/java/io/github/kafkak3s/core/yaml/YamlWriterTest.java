@@ -314,7 +314,8 @@ class YamlWriterTest {
       case 2, 3 -> {
         Map<String, Object> map = new LinkedHashMap<>();
         IntStream.range(0, random.nextInt(4))
-            .forEach(i -> map.put(EdgeCaseStrings.randomText(random), randomTree(random, depth - 1)));
+            .forEach(
+                i -> map.put(EdgeCaseStrings.randomText(random), randomTree(random, depth - 1)));
         return map;
       }
       case 4 -> {

@@ -81,12 +81,14 @@ record BruteForceProver(
         byHost |= (chosen >>> host & 1) != 0 ? assignment.podsByHost()[host] : 0;
         byZone |= zone >= 0 && (chosen >>> zone & 1) != 0 ? assignment.podsByHost()[host] : 0;
       }
-      recordIfBroken(found, FailureType.NODE, Integer.bitCount(chosen), isBroken(promise, byHost, 0));
+      recordIfBroken(
+          found, FailureType.NODE, Integer.bitCount(chosen), isBroken(promise, byHost, 0));
       boolean areZones =
           chosen < 1 << zoneOfHost.stream().mapToInt(z -> z + 1).max().orElse(0);
       boolean haveZones = zoneOfHost.stream().anyMatch(zone -> zone >= 0);
       if (areZones && haveZones) {
-        recordIfBroken(found, FailureType.ZONE, Integer.bitCount(chosen), isBroken(promise, byZone, 0));
+        recordIfBroken(
+            found, FailureType.ZONE, Integer.bitCount(chosen), isBroken(promise, byZone, 0));
       }
     }
   }

@@ -22,14 +22,17 @@ class BruteForceTest {
   void modelMatchesBruteForce(@ForAll long seed) {
     RandomCluster cluster = new RandomCluster(seed, true);
     assertEquals(
-        cluster.computeByBruteForce(), failureSizes(cluster.computeWithFailureModel()), cluster::toString);
+        cluster.computeByBruteForce(),
+        failureSizes(cluster.computeWithFailureModel()),
+        cluster::toString);
   }
 
   /** If the hosts are unknown, every computed result must hold for any number of hosts. */
   @Property(tries = 80)
   void resultHoldsForAnyHostCountWhenHostsAreUnknown(@ForAll long seed) {
     RandomCluster cluster = new RandomCluster(seed, false);
-    Map<Capability, Map<FailureType, Integer>> said = failureSizes(cluster.computeWithFailureModel());
+    Map<Capability, Map<FailureType, Integer>> said =
+        failureSizes(cluster.computeWithFailureModel());
     for (int hosts = 1; hosts <= MAX_HOSTS; hosts++) {
       Map<Capability, Map<FailureType, Integer>> tried = cluster.computeByBruteForceOnHosts(hosts);
       for (Capability promise : Capability.values()) {

@@ -27,8 +27,9 @@ final class KafkaPlacer {
       List<Optional<String>> racks, int factor, int partitions, Random random) {
     PlacementSpec spec = new PlacementSpec(0, partitions, (short) factor);
     SortedSet<Integer> sets = new TreeSet<>();
-    for (PartitionAssignment partition :
-        new StripedReplicaPlacer(random).place(spec, new StubClusterDescriber(racks)).assignments()) {
+    for (PartitionAssignment partition : new StripedReplicaPlacer(random)
+        .place(spec, new StubClusterDescriber(racks))
+        .assignments()) {
       sets.add(partition.replicas().stream().mapToInt(broker -> 1 << broker).sum());
     }
     return sets;

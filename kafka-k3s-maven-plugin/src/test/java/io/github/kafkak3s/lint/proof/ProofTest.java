@@ -216,7 +216,8 @@ class ProofTest {
   void usesReplicationFactorOfTopicsCreatedByScripts() {
     assertEquals(
         "1 ? ? 0 ?",
-        toleranceRow(threeCombinedNodes().addTopicJob("--partitions 6").proof(), Capability.WRITES));
+        toleranceRow(
+            threeCombinedNodes().addTopicJob("--partitions 6").proof(), Capability.WRITES));
     assertEquals(
         "0 0 ? no no",
         toleranceRow(
@@ -236,7 +237,8 @@ class ProofTest {
             threeCombinedNodes().addDeclaredTopic("partitions=6").proof(), Capability.WRITES));
     assertEquals(
         "0 0 ? no no",
-        toleranceRow(threeCombinedNodes().addDeclaredTopic("replicas=1").proof(), Capability.WRITES));
+        toleranceRow(
+            threeCombinedNodes().addDeclaredTopic("replicas=1").proof(), Capability.WRITES));
     assertEquals(
         "0 0 ? no no",
         toleranceRow(
@@ -250,7 +252,8 @@ class ProofTest {
   @Test
   void podsWithoutAntiAffinityMayFailTogether() {
     assertEquals("1 ? ? 0 ?", toleranceRow(threeCombinedNodes().proof(), Capability.WRITES));
-    assertEquals("1 0 ? 0 no", toleranceRow(threeCombinedNodes().proofOnHosts(3), Capability.WRITES));
+    assertEquals(
+        "1 0 ? 0 no", toleranceRow(threeCombinedNodes().proofOnHosts(3), Capability.WRITES));
     assertEquals(
         "1 1 ? 0 0",
         toleranceRow(
@@ -410,7 +413,8 @@ class ProofTest {
         .addStatefulSet("c", 3, 0, "controller")
         .proof();
     assertEquals("1 ? ? 0 ?", toleranceRow(proof, Capability.CONTROL));
-    MinimalFailure reads = proof.smallestFailure(Capability.READS, FailureType.POD).orElseThrow();
+    MinimalFailure reads =
+        proof.smallestFailure(Capability.READS, FailureType.POD).orElseThrow();
     assertEquals(3, reads.size());
   }
 

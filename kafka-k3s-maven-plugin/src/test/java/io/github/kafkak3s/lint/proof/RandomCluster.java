@@ -179,7 +179,8 @@ final class RandomCluster {
     return computeByBruteForce(java.util.Collections.nCopies(hosts, -1));
   }
 
-  private Map<Capability, Map<FailureType, Integer>> computeByBruteForce(List<Integer> zonesOfHosts) {
+  private Map<Capability, Map<FailureType, Integer>> computeByBruteForce(
+      List<Integer> zonesOfHosts) {
     List<Boolean> isBroker =
         pods.stream().map(pod -> makers.get(pod.workloadIndex()).isBroker()).toList();
     List<BruteForceProver.Topic> placed = new ArrayList<>();
@@ -214,7 +215,8 @@ final class RandomCluster {
                 .toList()),
             placed,
             isErased)
-        .findSmallestFailures(possibleRollingRestarts(), validAssignments(zonesOfHosts), zonesOfHosts);
+        .findSmallestFailures(
+            possibleRollingRestarts(), validAssignments(zonesOfHosts), zonesOfHosts);
   }
 
   private static int toBitMask(List<Boolean> flags) {
@@ -260,9 +262,13 @@ final class RandomCluster {
   }
 
   private void collectAssignments(
-      int pod, int[] podsByHost, List<Integer> zonesOfHosts, List<BruteForceProver.PodAssignment> found) {
+      int pod,
+      int[] podsByHost,
+      List<Integer> zonesOfHosts,
+      List<BruteForceProver.PodAssignment> found) {
     if (pod == pods.size()) {
-      found.add(new BruteForceProver.PodAssignment(podsByHost.clone(), possibleEvictions(podsByHost)));
+      found.add(
+          new BruteForceProver.PodAssignment(podsByHost.clone(), possibleEvictions(podsByHost)));
       return;
     }
     for (int host = 0; host < podsByHost.length; host++) {

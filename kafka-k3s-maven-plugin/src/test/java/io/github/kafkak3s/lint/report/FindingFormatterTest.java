@@ -74,6 +74,7 @@ class FindingFormatterTest {
     Finding error = finding("one", "");
     assertEquals("1 error", FindingFormatter.formatCounts(List.of(error)));
     Finding warning = error.withSeverity(Severity.WARNING);
-    assertEquals("2 errors, 1 warning", FindingFormatter.formatCounts(List.of(error, warning, error)));
+    assertEquals(
+        "2 errors, 1 warning", FindingFormatter.formatCounts(List.of(error, warning, error)));
   }
 }

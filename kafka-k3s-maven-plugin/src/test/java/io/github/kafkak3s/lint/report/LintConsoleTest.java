@@ -200,7 +200,8 @@ class LintConsoleTest {
             "f.yaml:1:1: warning KK8013 rule-KK8013: m1; causes KK8020",
             "  help: do it",
             "f.yaml:13:1: error KK8020 rule-KK8020: m13"),
-        lines(reportWithErrors(findings.toArray(Finding[]::new)), Map.of(), false).subList(0, 3));
+        lines(reportWithErrors(findings.toArray(Finding[]::new)), Map.of(), false)
+            .subList(0, 3));
   }
 
   @Test
@@ -314,10 +315,13 @@ class LintConsoleTest {
     assertEquals(
         "  1 |   ssl.key: ***",
         renderExcerpt("  ssl.key: hunter2", 1, 3, "Secret a/b").get(0));
-    assertEquals("  1 |   ***", renderExcerpt("  aHVudGVyMg==", 1, 3, "Secret a/b").get(0));
-    assertEquals("  1 |   ***", renderExcerpt("  pass=hun: ter2", 1, 3, "Secret a/b").get(0));
     assertEquals(
-        "  1 | apiVersion: v1", renderExcerpt("apiVersion: v1", 1, 1, "Secret a/b").get(0));
+        "  1 |   ***", renderExcerpt("  aHVudGVyMg==", 1, 3, "Secret a/b").get(0));
+    assertEquals(
+        "  1 |   ***", renderExcerpt("  pass=hun: ter2", 1, 3, "Secret a/b").get(0));
+    assertEquals(
+        "  1 | apiVersion: v1",
+        renderExcerpt("apiVersion: v1", 1, 1, "Secret a/b").get(0));
     assertEquals("  1 | data:", renderExcerpt("data:", 1, 1, "Secret a/b").get(0));
     assertEquals(
         "  1 |   image: apache/kafka",

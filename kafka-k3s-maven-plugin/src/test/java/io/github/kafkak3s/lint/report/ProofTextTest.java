@@ -39,7 +39,10 @@ class ProofTextTest {
     toleratedFailures.forEach((failure, number) -> smallest.put(
         failure,
         new MinimalFailure(
-            number + 1, List.of(), Collections.nCopies(number + 1, List.of("k-0")), AffectedComponent.QUORUM)));
+            number + 1,
+            List.of(),
+            Collections.nCopies(number + 1, List.of("k-0")),
+            AffectedComponent.QUORUM)));
     Map<Capability, Map<FailureType, MinimalFailure>> breaks = new EnumMap<>(Capability.class);
     for (Capability promise : Capability.values()) {
       breaks.put(promise, smallest);
@@ -94,7 +97,8 @@ class ProofTextTest {
 
   @Test
   void statesToleranceDuringUpdateAndDrain() {
-    Map<FailureType, Integer> survived = new EnumMap<>(Map.of(FailureType.POD, 2, FailureType.NODE, 2));
+    Map<FailureType, Integer> survived =
+        new EnumMap<>(Map.of(FailureType.POD, 2, FailureType.NODE, 2));
     survived.put(FailureType.ROLL, 1);
     survived.put(FailureType.DRAIN, 1);
     assertEquals(
@@ -109,10 +113,12 @@ class ProofTextTest {
   @Test
   void statesAssumptionBehindHeadline() {
     assertTrue(caveatFor(Map.of(FailureType.POD, 1, FailureType.NODE, 1)).contains("CoreDNS"));
-    assertTrue(caveatFor(Map.of(FailureType.POD, 1)).contains("-Dkafka-k3s.nodes=servers=1,agents=2"));
+    assertTrue(
+        caveatFor(Map.of(FailureType.POD, 1)).contains("-Dkafka-k3s.nodes=servers=1,agents=2"));
     assertEquals("", caveatFor(Map.of(FailureType.POD, 0, FailureType.NODE, 0)));
     assertEquals(
-        "", ProofText.headlineCaveat(SampleReports.withEveryKindOfFinding().proofs().get(1)));
+        "",
+        ProofText.headlineCaveat(SampleReports.withEveryKindOfFinding().proofs().get(1)));
   }
 
   @Test

@@ -53,7 +53,10 @@ class ReportFormatTest {
 
   @TestFactory
   Stream<DynamicTest> reportConformsToSchema() {
-    return Stream.of(SampleReports.withEveryKindOfFinding(), SampleReports.empty(), SampleReports.ofSeedManifests())
+    return Stream.of(
+            SampleReports.withEveryKindOfFinding(),
+            SampleReports.empty(),
+            SampleReports.ofSeedManifests())
         .flatMap(report -> Stream.of(ReportFormat.values())
             .map(format -> dynamicTest(
                 format.label() + " " + report.totalFindings(), () -> assertValid(format, report))));
@@ -68,7 +71,8 @@ class ReportFormatTest {
         assertValidJson(Files.readString(SCHEMAS.resolve("gitlab-code-quality.schema.json")), text);
       case "json" ->
         assertValidJson(
-            Files.readString(CaseFiles.repositoryRoot().resolve("docs/lint-report.schema.json")), text);
+            Files.readString(CaseFiles.repositoryRoot().resolve("docs/lint-report.schema.json")),
+            text);
       case "sarif" -> assertValidJson(sarifSchema(), text);
       default -> throw new AssertionError("no schema for " + format.label());
     }
@@ -113,7 +117,8 @@ class ReportFormatTest {
           String text = format.write(SampleReports.withEveryKindOfFinding(), CONTEXT);
           boolean isLong = format == ReportFormat.JSON || format == ReportFormat.SARIF;
           GoldenFiles.assertFileMatches(
-              GOLDEN_DIRECTORY.resolve(format.fileName()), isLong ? GoldenFiles.compactJson(text) : text);
+              GOLDEN_DIRECTORY.resolve(format.fileName()),
+              isLong ? GoldenFiles.compactJson(text) : text);
         }));
   }
 
@@ -144,7 +149,8 @@ class ReportFormatTest {
 
   @Test
   void sarifIncludesPagesOfReportedRulesOnly() {
-    String text = ReportFormat.SARIF.write(SampleReports.ofSeedManifests(), new ReportContext("1", "", "", ""));
+    String text = ReportFormat.SARIF.write(
+        SampleReports.ofSeedManifests(), new ReportContext("1", "", "", ""));
     assertTrue(text.contains("# KK9001 mutable-image\\n\\n## Problem"), text);
     assertFalse(text.contains("# KK3501 no-write-slack\\n"), text);
     assertFalse(text.contains("suppressions"), "code scanning would show them as open");
@@ -152,7 +158,8 @@ class ReportFormatTest {
 
   @Test
   void writesOneGitHubCommandPerFinding() {
-    List<String> lines = GitHubCommands.formatCommands(SampleReports.withEveryKindOfFinding(), CONTEXT);
+    List<String> lines =
+        GitHubCommands.formatCommands(SampleReports.withEveryKindOfFinding(), CONTEXT);
     assertEquals(
         List.of(
             "::error file=platform/orders/deploy/a b&c/kafka.yaml,line=14,col=7,title=KK3501 no-write-slack"
@@ -168,7 +175,8 @@ class ReportFormatTest {
 
   @Test
   void pathsAndCategoryAreRelativeToCheckoutRoot() {
-    ReportContext tool = new ReportContext("1", "orders/", "platform/orders/", "manifests=../../k8s");
+    ReportContext tool =
+        new ReportContext("1", "orders/", "platform/orders/", "manifests=../../k8s");
     assertEquals("k8s/kafka.yaml", tool.repositoryPathOf(Place.ofFile("../../k8s/kafka.yaml")));
     assertEquals("platform/orders/kafka.yaml", tool.repositoryPathOf(Place.ofFile("kafka.yaml")));
     assertEquals("../kafka.yaml", tool.repositoryPathOf(Place.ofFile("../../../kafka.yaml")));
@@ -186,7 +194,8 @@ class ReportFormatTest {
   @Test
   void reportFilesAreNeverReadAsManifests(@TempDir Path folder) throws IOException {
     int number = 0;
-    for (LintReport report : List.of(SampleReports.empty(), SampleReports.withEveryKindOfFinding())) {
+    for (LintReport report :
+        List.of(SampleReports.empty(), SampleReports.withEveryKindOfFinding())) {
       for (ReportFormat format : ReportFormat.values()) {
         Path own = Files.createDirectories(folder.resolve("reports-" + number++));
         Files.writeString(own.resolve(format.fileName()), format.write(report, CONTEXT));

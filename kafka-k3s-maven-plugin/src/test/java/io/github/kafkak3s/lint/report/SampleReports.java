@@ -42,7 +42,8 @@ final class SampleReports {
   static final String NEEDS_ESCAPING =
       "\"quoted\" <b>&amp; \\ \u0001\u001b[31m \t 100% a,b: é 😀 \n:: ]]> \u2028\uFFFE";
 
-  private static final Path SEED_MANIFESTS_DIRECTORY = CaseFiles.groupDirectory("lint/seed/manifests");
+  private static final Path SEED_MANIFESTS_DIRECTORY =
+      CaseFiles.groupDirectory("lint/seed/manifests");
 
   private static final Rule NO_WRITE_SLACK_RULE =
       rule("KK3501", "no-write-slack", Impact.UNAVAILABLE, ERROR, "any restart stalls acks=all");
@@ -50,7 +51,8 @@ final class SampleReports {
       rule("KK7004", "short-grace", Impact.UNAVAILABLE, WARNING, "less than 60 s");
   private static final Rule NO_PRIORITY_RULE =
       rule("KK7007", "no-priority", Impact.UNAVAILABLE, INFO, "no priority class");
-  private static final Rule MUTABLE_IMAGE_RULE = rule("KK9001", "mutable-image", Impact.OTHER, ERROR, "latest");
+  private static final Rule MUTABLE_IMAGE_RULE =
+      rule("KK9001", "mutable-image", Impact.OTHER, ERROR, "latest");
 
   private SampleReports() {}
 
@@ -76,7 +78,9 @@ final class SampleReports {
             "min.insync.replicas=3 is the replication factor",
             "any restart stalls acks=all",
             "set it to 2",
-            List.of(new RelatedLocation(other, "replication factor 3"), new RelatedLocation(place, NEEDS_ESCAPING)),
+            List.of(
+                new RelatedLocation(other, "replication factor 3"),
+                new RelatedLocation(place, NEEDS_ESCAPING)),
             "KK9001",
             Optional.empty(),
             new Finding.Identity(
@@ -85,16 +89,19 @@ final class SampleReports {
         new Finding(SHORT_GRACE_RULE, WARNING, place, NEEDS_ESCAPING, "")
             .withIdentity(new Finding.Identity(
                 "apps StatefulSet kafka/kafka", "/spec", "1123456789abcdef0123456789abcdef")),
-        new Finding(NO_PRIORITY_RULE, INFO, Place.ofFile("kafka.yaml"), "the whole file", "write more")
+        new Finding(
+                NO_PRIORITY_RULE, INFO, Place.ofFile("kafka.yaml"), "the whole file", "write more")
             .withIdentity(
                 new Finding.Identity("kafka.yaml", "", "2123456789abcdef0123456789abcdef"))));
   }
 
   /** Returns the report of all rules on the hand-written sample manifests. */
   static LintReport ofSeedManifests() {
-    LintRun run = new LintRun(RegisteredRule.all(), LocalDate.of(2026, 11, 24), Baseline.empty(), false);
+    LintRun run =
+        new LintRun(RegisteredRule.all(), LocalDate.of(2026, 11, 24), Baseline.empty(), false);
     Findings faults = new Findings();
-    for (ManifestSource source : ManifestSource.findBundles(SEED_MANIFESTS_DIRECTORY, "manifests", faults)) {
+    for (ManifestSource source :
+        ManifestSource.findBundles(SEED_MANIFESTS_DIRECTORY, "manifests", faults)) {
       ManifestSet set = source.readManifests(faults);
       Bundles.lint(
           run,
@@ -123,8 +130,8 @@ final class SampleReports {
   private static List<Proof> proofs() {
     MinimalFailure pods = new MinimalFailure(
         2, List.of(), List.of(List.of("k-0"), List.of(NEEDS_ESCAPING)), AffectedComponent.QUORUM);
-    MinimalFailure roll =
-        new MinimalFailure(0, List.of("k-0"), List.of(), new AffectedComponent("__consumer_offsets", 1, 1));
+    MinimalFailure roll = new MinimalFailure(
+        0, List.of("k-0"), List.of(), new AffectedComponent("__consumer_offsets", 1, 1));
     Map<Capability, Map<FailureType, MinimalFailure>> breaks = new EnumMap<>(Capability.class);
     breaks.put(Capability.WRITES, Map.of(FailureType.POD, pods, FailureType.ROLL, roll));
     breaks.put(Capability.CONTROL, Map.of());

@@ -87,7 +87,8 @@ class BundleStoreTest {
   @Test
   void writesChangedFilesAndRemovesOnlyGeneratedFiles() throws IOException {
     writeOutput(compiledOutput("one", "dev"));
-    Files.writeString(output.resolve("dev/b.yaml"), GeneratedFileMarkers.HEADER + "\nedited: true\n");
+    Files.writeString(
+        output.resolve("dev/b.yaml"), GeneratedFileMarkers.HEADER + "\nedited: true\n");
     Files.delete(output.resolve("images.txt"));
     Files.writeString(output.resolve("dev/stale.yaml"), GeneratedFileMarkers.HEADER + "\n");
     Files.writeString(output.resolve("dev/mine.yaml"), "mine: true\n");
@@ -151,7 +152,8 @@ class BundleStoreTest {
     assertEquals(List.of("deploy/dev/a.yaml"), writeOutput(emission).writtenFiles());
 
     // A stale generated file is recognized with either line ending.
-    Files.writeString(output.resolve("dev/stale.yaml"), GeneratedFileMarkers.HEADER + "\r\nx: 1\r\n");
+    Files.writeString(
+        output.resolve("dev/stale.yaml"), GeneratedFileMarkers.HEADER + "\r\nx: 1\r\n");
     assertEquals(Map.of("deploy/dev/stale.yaml", FileState.STALE), driftByFileName(emission));
   }
 
@@ -284,7 +286,8 @@ class BundleStoreTest {
   @Test
   void keepsUnrelatedSymlinks() throws IOException {
     writeOutput(compiledOutput("one", "dev"));
-    Path elsewhere = Files.writeString(project.resolve("elsewhere"), GeneratedFileMarkers.HEADER + "\n");
+    Path elsewhere =
+        Files.writeString(project.resolve("elsewhere"), GeneratedFileMarkers.HEADER + "\n");
     Files.createSymbolicLink(output.resolve("dev/old.yaml"), elsewhere);
     Files.createSymbolicLink(output.resolve("old"), project);
     assertEquals(
@@ -307,7 +310,8 @@ class BundleStoreTest {
   void reportsButKeepsDirectoriesOfRemovedEnvironments() throws IOException {
     writeOutput(compiledOutput("one", "dev", "prod"));
     Files.createDirectories(output.resolve("gitops"));
-    Files.writeString(output.resolve("gitops/application.yaml"), GeneratedFileMarkers.HEADER + "\n");
+    Files.writeString(
+        output.resolve("gitops/application.yaml"), GeneratedFileMarkers.HEADER + "\n");
     Files.createDirectories(output.resolve("other"));
     Files.writeString(output.resolve("other/mine.yaml"), "mine: true\n");
     Map<String, String> before = readFilesOnDisk();
@@ -588,7 +592,8 @@ class BundleStoreTest {
 
   private Map<String, FileState> driftByFileName(GeneratedOutput generatedOutput) {
     return compareWithDisk(generatedOutput).driftedFiles().stream()
-        .collect(Collectors.toMap(OutputComparison.ComparedFile::name, OutputComparison.ComparedFile::state));
+        .collect(Collectors.toMap(
+            OutputComparison.ComparedFile::name, OutputComparison.ComparedFile::state));
   }
 
   private WriteResult writeOutput(GeneratedOutput generatedOutput) {
@@ -616,7 +621,8 @@ class BundleStoreTest {
   }
 
   private static Map<String, String> expectedFiles(GeneratedOutput generatedOutput) {
-    Map<String, String> files = new TreeMap<>(Map.of("images.txt", generatedOutput.imageListText()));
+    Map<String, String> files =
+        new TreeMap<>(Map.of("images.txt", generatedOutput.imageListText()));
     for (Bundle bundle : generatedOutput.bundles()) {
       bundle.files().forEach((name, text) -> files.put(bundle.directory() + "/" + name, text));
     }

@@ -31,7 +31,8 @@ class BundleTest {
   @Test
   void normalizesHeaderAndLineEndings() {
     Bundle bundle = Bundle.of(
-        "dev", Map.of("a.yaml", "a: 1\r\nb: 2", "b.yaml", GeneratedFileMarkers.HEADER + "\r\na: 1\n"));
+        "dev",
+        Map.of("a.yaml", "a: 1\r\nb: 2", "b.yaml", GeneratedFileMarkers.HEADER + "\r\na: 1\n"));
     assertEquals(GeneratedFileMarkers.HEADER + "\na: 1\nb: 2\n", bundle.files().get("a.yaml"));
     assertEquals(GeneratedFileMarkers.HEADER + "\na: 1\n", bundle.files().get("b.yaml"));
   }

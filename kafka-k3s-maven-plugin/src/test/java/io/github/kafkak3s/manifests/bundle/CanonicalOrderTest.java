@@ -37,11 +37,13 @@ class CanonicalOrderTest {
         "kustomization.yaml"
       })
   void restoresCanonicalOrderOfShuffledKeys(String file) throws IOException {
-    String expected = Files.readString(CaseFiles.groupDirectory(EXAMPLE_BUNDLE_DIRECTORY).resolve(file));
+    String expected =
+        Files.readString(CaseFiles.groupDirectory(EXAMPLE_BUNDLE_DIRECTORY).resolve(file));
     Map<String, Object> object = new Yaml().load(expected);
     for (int seed = 0; seed < 20; seed++) {
       Map<String, Object> shuffled = shuffleKeys(object, new Random(seed));
-      String written = GeneratedFileMarkers.HEADER + "\n" + YamlWriter.write(CanonicalOrder.sortKeys(shuffled));
+      String written =
+          GeneratedFileMarkers.HEADER + "\n" + YamlWriter.write(CanonicalOrder.sortKeys(shuffled));
       assertEquals(expected, written);
     }
   }

@@ -90,7 +90,8 @@ class LineDiffTest {
     List<Character> shortB = b.subList(1, b.size());
     return a.get(0).equals(b.get(0))
         ? 1 + longestCommonSubsequenceLength(shortA, shortB)
-        : Math.max(longestCommonSubsequenceLength(shortA, b), longestCommonSubsequenceLength(a, shortB));
+        : Math.max(
+            longestCommonSubsequenceLength(shortA, b), longestCommonSubsequenceLength(a, shortB));
   }
 
   private static String oneCharacterPerLine(List<Character> characters) {

@@ -13,9 +13,9 @@ import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.lab.Kustomize;
+import io.github.kafkak3s.manifests.files.ManifestReader;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestSource;
-import io.github.kafkak3s.manifests.files.ManifestReader;
 import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome.BuildEffect;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.io.IOException;
@@ -69,7 +69,8 @@ class KustomizeConformanceTest {
     return CaseFiles.cases("kustomize").stream()
         .map(directory -> dynamicTest(directory.getFileName().toString(), () -> {
           for (ManifestSet set : ManifestReader.readBundles(directory, "", new Findings())) {
-            assertEquals(Outcome.SAME, compareWithKustomize(directory.resolve(set.directory()), List.of()));
+            assertEquals(
+                Outcome.SAME, compareWithKustomize(directory.resolve(set.directory()), List.of()));
           }
         }));
   }
@@ -106,7 +107,8 @@ class KustomizeConformanceTest {
     Files.writeString(directory.resolve("kafka.env"), variables);
     assertEquals(Outcome.SAME, compareWithKustomize(directory, List.of()));
     Files.writeString(directory.resolve("kafka.env"), variables, StandardCharsets.UTF_16LE);
-    assertEquals(Outcome.REJECTED, compareWithKustomize(directory, List.of("k/kustomization.yaml:2")));
+    assertEquals(
+        Outcome.REJECTED, compareWithKustomize(directory, List.of("k/kustomization.yaml:2")));
   }
 
   /** Compares every kustomization in the extra directories and prints a count for each outcome. */
@@ -152,7 +154,8 @@ class KustomizeConformanceTest {
     return marked;
   }
 
-  private static Outcome compareWithKustomize(Path directory, List<String> markedLines) throws Exception {
+  private static Outcome compareWithKustomize(Path directory, List<String> markedLines)
+      throws Exception {
     Findings unreadable = new Findings();
     String name = markedLines.isEmpty() ? directory.toAbsolutePath().toString() : "k";
     ManifestSet set = ManifestSource.findBundles(directory, name, unreadable).stream()
@@ -165,8 +168,8 @@ class KustomizeConformanceTest {
     // Skip remote resources, which Kustomize would fetch, and components, which Argo CD and Flux
     // never build alone.
     boolean isComponent = set.kustomizations().stream()
-        .anyMatch(
-            each -> each.hasKind("Component") && FileNames.parentDirectory(each.file()).equals(name));
+        .anyMatch(each ->
+            each.hasKind("Component") && FileNames.parentDirectory(each.file()).equals(name));
     // Also skip objects without an apiVersion. Kustomize builds them, but kubectl then rejects them
     // (KK1008).
     boolean isIncomplete = set.otherDocuments().stream()

@@ -49,7 +49,8 @@ class PartlyKnownTextTest {
   }
 
   @Property
-  void partlyKnownTextMatchesAnyValueOfItsUnknownParts(@ForAll("gapped") String raw, @ForAll("texts") String text) {
+  void partlyKnownTextMatchesAnyValueOfItsUnknownParts(
+      @ForAll("gapped") String raw, @ForAll("texts") String text) {
     assertTrue(isPossibleValue(raw, fillUnknownParts(raw, text)));
   }
 

@@ -52,8 +52,10 @@ class RealFiltersTest {
         path -> false);
     LocatedText text =
         LocatedText.of(ShellText.of(script + "export OUT"), line -> new Place("sh", line, 1, ""));
-    ShellText ours =
-        new ShellSimulator().run(text, ShellFlags.NONE, List.of(), input).environment().get("OUT");
+    ShellText ours = new ShellSimulator()
+        .run(text, ShellFlags.NONE, List.of(), input)
+        .environment()
+        .get("OUT");
     for (String home : List.of("/bin/", "/bin/busybox ")) {
       assumeTrue(Files.exists(Path.of(home.strip())), home);
       String real = "sed() { %1$ssed \"$@\"; }\ngrep() { %1$sgrep \"$@\"; }\n".formatted(home)

@@ -66,7 +66,8 @@ class RealShellsTest {
 
   @ParameterizedTest
   @EnumSource
-  void matchesRealShellOnGeneratedScripts(ShellVariant shell) throws IOException, InterruptedException {
+  void matchesRealShellOnGeneratedScripts(ShellVariant shell)
+      throws IOException, InterruptedException {
     assumeTrue(isInstalled(shell.command.get(0)), shell.command.get(0));
     Random seeds = new Random(SEED);
     int compared = 0;
@@ -100,8 +101,8 @@ class RealShellsTest {
       ScriptRun run = simulateScript(script, claimed, directory);
       boolean exactly = !shell.outside
           && run.unresolved().stream()
-              .noneMatch(
-                  gap -> ALLOWED_UNRESOLVED_CONSTRUCTS.stream().anyMatch(gap.description()::startsWith));
+              .noneMatch(gap ->
+                  ALLOWED_UNRESOLVED_CONSTRUCTS.stream().anyMatch(gap.description()::startsWith));
       String difference = describeFirstMismatch(variablesAndFilesOf(run), real, exactly);
       assertTrue(
           difference.isEmpty(),
@@ -130,7 +131,9 @@ class RealShellsTest {
       boolean holds = claim != null
           && (truth == null
               ? !requireExactMatch && !claim.isKnown()
-              : requireExactMatch ? claim.equals(ShellText.of(truth)) : matchesSimulatedText(claim.raw(), truth));
+              : requireExactMatch
+                  ? claim.equals(ShellText.of(truth))
+                  : matchesSimulatedText(claim.raw(), truth));
       if (!holds) {
         return name + " is <" + truth + "> and not <" + claim + ">";
       }
@@ -205,7 +208,8 @@ class RealShellsTest {
     return outcome;
   }
 
-  private static ScriptRun simulateScript(String script, Map<String, ShellText> environment, Path directory) {
+  private static ScriptRun simulateScript(
+      String script, Map<String, ShellText> environment, Path directory) {
     Map<String, ShellText> all = new TreeMap<>(environment);
     all.put("T", ShellText.of(directory.toString()));
     ScriptInput input = new ScriptInput(

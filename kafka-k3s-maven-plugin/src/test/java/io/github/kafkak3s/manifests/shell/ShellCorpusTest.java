@@ -33,7 +33,8 @@ class ShellCorpusTest {
   void resultMatchesGoldenFile(String script) throws IOException {
     GoldenFiles.assertFileMatches(
         CORPUS.resolve(script.replace(".sh", ".expected")),
-        CorpusScript.formatResult(new CorpusScript(Files.readString(CORPUS.resolve(script))).run()));
+        CorpusScript.formatResult(
+            new CorpusScript(Files.readString(CORPUS.resolve(script))).run()));
   }
 
   @Test

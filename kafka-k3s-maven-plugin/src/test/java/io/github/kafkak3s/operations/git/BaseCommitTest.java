@@ -53,7 +53,8 @@ class BaseCommitTest {
 
   @Test
   void usesBaseShaForMergeQueue(@TempDir Path directory) throws Exception {
-    assertBase("f".repeat(40), gitHubVariables(directory, "merge_group", "gh-readonly-queue/main/pr-1"));
+    assertBase(
+        "f".repeat(40), gitHubVariables(directory, "merge_group", "gh-readonly-queue/main/pr-1"));
   }
 
   /**

@@ -9,8 +9,8 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.yaml.JsonWriter;
 import io.github.kafkak3s.core.yaml.YamlTrees;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,7 +63,8 @@ class SourceInventoryTest {
     return cases.stream()
         .map(each -> dynamicTest(
             each.getFileName().toString(),
-            () -> ManifestReader.readBundles(each, "", new Findings()).forEach(this::assertNothingIsSilentlyDropped)));
+            () -> ManifestReader.readBundles(each, "", new Findings())
+                .forEach(this::assertNothingIsSilentlyDropped)));
   }
 
   private void assertNothingIsSilentlyDropped(ManifestSet set) {
@@ -102,21 +103,26 @@ class SourceInventoryTest {
   }
 
   private List<ImportedCluster> importClusters(Map<String, String> files) {
-    return SourceTree.findClusters(List.of(ManifestReader.parse("", files, new Findings())), catalogues);
+    return SourceTree.findClusters(
+        List.of(ManifestReader.parse("", files, new Findings())), catalogues);
   }
 
   private static boolean isReplaced(K8sObject object, ImportedCluster cluster) {
     return K8sObject.mayBeSameNamespace(object.namespace(), cluster.namespace())
-        && parseListedItems(commentsStartingWith(cluster, "Replaced by this file")).contains(object.displayName());
+        && parseListedItems(commentsStartingWith(cluster, "Replaced by this file"))
+            .contains(object.displayName());
   }
 
   /** Returns whether a comment names a field, one of its parents, or its variable or listener. */
-  private static boolean isMentionedInComment(String path, K8sObject object, ImportedCluster cluster) {
+  private static boolean isMentionedInComment(
+      String path, K8sObject object, ImportedCluster cluster) {
     String relative = path.replaceFirst("^spec\\.(template\\.(spec\\.)?)?", "");
     String name =
         path.replaceFirst("^data\\.(.*)|.*\\.(?:env|listeners)\\[(\\w+)\\]\\.\\w+", "$1$2");
     String comments = commentsStartingWith(cluster, path.contains(".listeners[") ? "Left out" : "");
-    return parseListedItems(commentsStartingWith(cluster, "Not carried over from " + object.displayName() + ":")).stream()
+    return parseListedItems(commentsStartingWith(
+                cluster, "Not carried over from " + object.displayName() + ":"))
+            .stream()
             .anyMatch(field -> (relative + ".").matches(Pattern.quote(field) + "[.\\[].*"))
         || !name.equals(path) && (comments.contains(name) || isReportedSetting(name, cluster));
   }

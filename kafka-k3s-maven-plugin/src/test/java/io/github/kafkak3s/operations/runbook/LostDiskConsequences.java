@@ -48,9 +48,10 @@ class LostDiskConsequences {
       value = {},
       from = "4.1")
   void replacesLostDiskWithTls(String release) throws Exception {
-    try (GeneratedCluster cluster =
-        GeneratedCluster.forScaleUp(release, yaml(release) + SECURITY_YAML, yaml(release) + SECURITY_YAML)) {
-      runDiskReplacement(cluster, release, SECURITY_YAML, cluster.clientConfigFromSecret("orders-user-ops"));
+    try (GeneratedCluster cluster = GeneratedCluster.forScaleUp(
+        release, yaml(release) + SECURITY_YAML, yaml(release) + SECURITY_YAML)) {
+      runDiskReplacement(
+          cluster, release, SECURITY_YAML, cluster.clientConfigFromSecret("orders-user-ops"));
     }
   }
 

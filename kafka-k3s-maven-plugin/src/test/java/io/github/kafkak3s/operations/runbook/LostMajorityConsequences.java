@@ -66,7 +66,8 @@ class LostMajorityConsequences {
       LabClient client = startAndProduceRecords(cluster);
       loseDisks(cluster);
       for (String pod : PODS_WITH_LOST_DISK) {
-        cluster.switchKafkaYaml(GrowthConsequences.yaml(release, 3) + "  reformat: [" + pod + "]\n");
+        cluster.switchKafkaYaml(
+            GrowthConsequences.yaml(release, 3) + "  reformat: [" + pod + "]\n");
         cluster.startNewPods(List.of(pod));
         GeneratedCluster.awaitReady(cluster.node(pod));
         assertEquals(1, client.partitions("old").size());
@@ -104,7 +105,8 @@ class LostMajorityConsequences {
 
       Runbook page = Runbook.of("docs/replace-a-disk.md");
       LabKubectl kubectl = cluster.kubectl();
-      Path log = Files.writeString(cluster.volumeDirectory("kafka-1").resolveSibling("log"), first.log());
+      Path log =
+          Files.writeString(cluster.volumeDirectory("kafka-1").resolveSibling("log"), first.log());
       Matcher lost = DIRECTORY_ID.matcher(kubectl.run(page.findBlock(
           "sent a voter key", "kubectl -n kafka logs kafka-1 -c kafka", "cat " + log)));
       assertTrue(lost.find());

@@ -60,8 +60,8 @@ class PvcDeletionAdviceTest {
   @ValueSource(strings = {"compiler", "lint", "mojo"})
   void pvcDeletionAdviceRefersToReplicaCheck(String javaPackage) throws IOException {
     List<String> unguarded = new ArrayList<>();
-    for (Path source :
-        findFiles("kafka-k3s-maven-plugin/src/main/java/io/github/kafkak3s/" + javaPackage, ".java")) {
+    for (Path source : findFiles(
+        "kafka-k3s-maven-plugin/src/main/java/io/github/kafkak3s/" + javaPackage, ".java")) {
       Files.readString(source)
           .replaceAll("\"\\s*\\+\\s*\"", "")
           .lines()

@@ -18,7 +18,8 @@ import java.util.List;
  * brokers.
  */
 public class ReplicaCheckConsequences {
-  private static final String SAFE_TO_DELETE_MESSAGE = "Every partition is in sync on another broker.";
+  private static final String SAFE_TO_DELETE_MESSAGE =
+      "Every partition is in sync on another broker.";
 
   @Reproduces({})
   void listsOnlyPartitionsThatWouldBeLost(String release) throws Exception {

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.LabBundles;
 import io.github.kafkak3s.lab.LabClient;
 import io.github.kafkak3s.lab.LabKubectl;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.Reproduces;
 import io.github.kafkak3s.lab.Runbook;
 import java.util.ArrayList;
@@ -26,7 +26,8 @@ import java.util.regex.Pattern;
 public class RunbookConsequences {
   private static final String UPGRADE_RUNBOOK = "docs/kafka-upgrades.md";
   private static final String DISK_RUNBOOK = "docs/replace-a-disk.md";
-  private static final Pattern LOST_VOTER_ROW = Pattern.compile("(?m)^2\\s+(\\S+)\\s.*\\sFollower\\s*$");
+  private static final Pattern LOST_VOTER_ROW =
+      Pattern.compile("(?m)^2\\s+(\\S+)\\s.*\\sFollower\\s*$");
 
   /**
    * Creates three nodes like those in the smallest bundle, with longer timeouts for busy machines.
@@ -148,7 +149,8 @@ public class RunbookConsequences {
       Matcher lost = LOST_VOTER_ROW.matcher(twice);
       assertTrue(lost.find(), twice);
       kubectl.mountPropertiesFile(
-          "kafka-2", nodeConfig(nodes, 2).with("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093"));
+          "kafka-2",
+          nodeConfig(nodes, 2).with("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093"));
       Runbook disk = Runbook.of(DISK_RUNBOOK);
       runWithRetries(kubectl, disk.findBlock("remove-controller", "DIRECTORY_ID", lost.group(1)));
       String said = runWithRetries(kubectl, disk.findBlock("add-controller"));
@@ -184,7 +186,8 @@ public class RunbookConsequences {
   }
 
   /** Creates a topic with the cluster defaults and produces to it with acks=all. */
-  private static void createTopicAndProduce(LabClient client, String topic, int records) throws Exception {
+  private static void createTopicAndProduce(LabClient client, String topic, int records)
+      throws Exception {
     assertEquals(3, client.createTopic(topic).replicationFactor());
     assertEquals(records, client.produce(topic, records));
   }

@@ -114,13 +114,16 @@ class RunbookPageTest {
         adaptedPage(DISK_RUNBOOK, "cert-manager", null),
         "exec events-brokers-0 -c kafka -- /opt/kafka/bin/kafka-topics.sh",
         "reformat: [events-controllers-2]");
-    assertContainsAll(adaptedPage(DISK_RUNBOOK, "confluent-image", null), " -- /usr/bin/kafka-topics \\\n");
+    assertContainsAll(
+        adaptedPage(DISK_RUNBOOK, "confluent-image", null), " -- /usr/bin/kafka-topics \\\n");
   }
 
   @Test
   void checksReplicasOfTheAffectedNodeId() throws IOException {
     assertContainsAll(
-        adaptedPage(DISK_RUNBOOK, "cert-manager", "events-brokers-1"), "|Isr: 101(", "drain: [events-brokers-1]");
+        adaptedPage(DISK_RUNBOOK, "cert-manager", "events-brokers-1"),
+        "|Isr: 101(",
+        "drain: [events-brokers-1]");
   }
 
   @ParameterizedTest
@@ -135,8 +138,8 @@ class RunbookPageTest {
   void replacesExampleNamesInCommandsOfAllRulePages() throws IOException {
     ManifestModel cluster = cluster("cert-manager");
     for (RuleTable.Row row : RuleTable.rows()) {
-      String page = RunbookPage.adaptCommands(
-          RuleTable.readPageBody(row.rule()), cluster, Optional.empty());
+      String page =
+          RunbookPage.adaptCommands(RuleTable.readPageBody(row.rule()), cluster, Optional.empty());
       assertFalse(page.contains("kubectl -n kafka "), page);
       page.lines()
           .filter(line -> line.contains("kubectl -n "))

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
  * two hours and a restore, and the simulated time is 18:45.
  */
 class BackupsTest {
-  private static final String SUCCESSFUL_RESTORE_REPORT = "restoreId=ebb577a9b54c\\nstate=succeeded";
+  private static final String SUCCESSFUL_RESTORE_REPORT =
+      "restoreId=ebb577a9b54c\\nstate=succeeded";
 
   @Test
   void showsAgeAndRestorePointsOfTheNewestReport() throws Exception {
@@ -70,7 +71,8 @@ class BackupsTest {
   @Test
   void showsWarningsOfCompletedRestore() throws Exception {
     String report = "reports: {kafka-0.restore.report: \"%s\\nwarnings=Topic orders: a gap\"}";
-    assertContains("seen: Topic orders: a gap", statusOutput(report.formatted(SUCCESSFUL_RESTORE_REPORT)));
+    assertContains(
+        "seen: Topic orders: a gap", statusOutput(report.formatted(SUCCESSFUL_RESTORE_REPORT)));
   }
 
   @Test
@@ -88,7 +90,8 @@ class BackupsTest {
   private static String statusOutput(String state) throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("with-backup");
     List<String> lines = new ArrayList<>();
-    Status status = Status.queryAndDiagnose(committed, new SimulatedKubernetes(committed, YamlNodes.parse(state)), lines::add);
+    Status status = Status.queryAndDiagnose(
+        committed, new SimulatedKubernetes(committed, YamlNodes.parse(state)), lines::add);
     for (Problem problem : status.problems()) {
       lines.add(problem.severity().label() + ": " + String.join("\n", problem.formatLines()));
     }

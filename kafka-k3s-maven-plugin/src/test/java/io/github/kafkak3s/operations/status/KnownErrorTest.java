@@ -37,7 +37,8 @@ class KnownErrorTest {
       strings = {
         JWT_VALIDATOR_ERROR_PREFIX + "java.net.ConnectException: Connection refused",
         JWT_VALIDATOR_ERROR_PREFIX + "java.net.UnknownHostException: sso.example.org",
-        JWT_VALIDATOR_ERROR_PREFIX + "java.io.IOException: Non 200 status code (503 Service Unavailable)",
+        JWT_VALIDATOR_ERROR_PREFIX
+            + "java.io.IOException: Non 200 status code (503 Service Unavailable)",
         "The OAuth validator configuration encountered an error when initializing the VerificationKeyResolver"
       })
   void recognizesUnreachableOauthProvider(String message) {

@@ -46,7 +46,8 @@ class KubectlTest {
   @TempDir
   private Path directory;
 
-  private Kubectl createKubectlForState(String state, CommittedManifests committed) throws IOException {
+  private Kubectl createKubectlForState(String state, CommittedManifests committed)
+      throws IOException {
     SimulatedKubernetes saved = new SimulatedKubernetes(committed, YamlNodes.parse(state));
     Files.writeString(
         directory.resolve("objects.json"), saved.namespaceObjects().text());
@@ -73,8 +74,10 @@ class KubectlTest {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     List<String> liveLines = new ArrayList<>();
     List<String> savedLines = new ArrayList<>();
-    Status live = Status.queryAndDiagnose(committed, createKubectlForState("state: well", committed), liveLines::add);
-    Status saved = Status.queryAndDiagnose(committed, new SavedKubectlOutput(directory), savedLines::add);
+    Status live = Status.queryAndDiagnose(
+        committed, createKubectlForState("state: well", committed), liveLines::add);
+    Status saved =
+        Status.queryAndDiagnose(committed, new SavedKubectlOutput(directory), savedLines::add);
     assertEquals(List.of(), live.problems());
     assertEquals(saved.problems(), live.problems());
     assertEquals(
@@ -88,7 +91,8 @@ class KubectlTest {
     String crash = "{state: crash, at: [kafka-1], log: 'java.io.IOException: No space left on"
         + " device', kafka: {restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}},"
         + " lastState: {terminated: {exitCode: 1}}}}";
-    Status status = Status.queryAndDiagnose(committed, createKubectlForState(crash, committed), line -> {});
+    Status status =
+        Status.queryAndDiagnose(committed, createKubectlForState(crash, committed), line -> {});
     assertEquals("The disk is full", status.problems().get(0).cause());
     for (String call : Files.readAllLines(directory.resolve("calls"))) {
       String verb = call.replace("--namespace=kafka ", "").split(" ")[0];
@@ -104,7 +108,8 @@ class KubectlTest {
   @Test
   void execsInOnlyOneBroker() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
-    Status.queryAndDiagnose(committed, createKubectlForState("state: healthy", committed), line -> {});
+    Status.queryAndDiagnose(
+        committed, createKubectlForState("state: healthy", committed), line -> {});
     List<String> pods = Files.readAllLines(directory.resolve("calls")).stream()
         .filter(call -> call.contains(" exec "))
         .map(call -> call.replaceFirst(".* exec -i (\\S+) .*", "$1"))
@@ -124,7 +129,8 @@ class KubectlTest {
             "case \" $* \" in *\" exec -i kafka-0 \"*) echo 'container not found' >&2; exit 1 ;; esac\ncase"),
         committed);
     List<String> lines = new ArrayList<>();
-    assertEquals(List.of(), Status.queryAndDiagnose(committed, kubectl, lines::add).problems());
+    assertEquals(
+        List.of(), Status.queryAndDiagnose(committed, kubectl, lines::add).problems());
     assertTrue(lines.contains("  quorum: leader kafka-0, 3 voters"), lines::toString);
   }
 
@@ -137,7 +143,9 @@ class KubectlTest {
     CommittedManifests committed = StatesTest.loadCommittedManifests("secured");
     assertEquals(
         List.of(),
-        Status.queryAndDiagnose(committed, createKubectlForState("state: well", committed), line -> {}).problems());
+        Status.queryAndDiagnose(
+                committed, createKubectlForState("state: well", committed), line -> {})
+            .problems());
     String options = Files.readString(directory.resolve("stdin"));
     assertTrue(options.contains("\nsecurity.protocol=SSL\n"), options);
     assertTrue(options.contains("ssl.keystore.key=${tls:/etc/kafka-k3s-tls:tls.key}\n"), options);
@@ -177,7 +185,8 @@ class KubectlTest {
     Kubectl kubectl =
         createFakeKubectl("#!/bin/sh\ncat \"$(dirname \"$0\")/error\" >&2; exit 1\n", committed);
     ClusterUnreachableException none = assertThrows(
-        ClusterUnreachableException.class, () -> Status.queryAndDiagnose(committed, kubectl, line -> {}));
+        ClusterUnreachableException.class,
+        () -> Status.queryAndDiagnose(committed, kubectl, line -> {}));
     assertEquals("The cluster cannot be queried: " + error, none.getMessage());
     assertTrue(none.help().startsWith(help), none.help());
   }
@@ -187,7 +196,8 @@ class KubectlTest {
   void allQueriesShareOneTimeLimit() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     createKubectlForState("state: well", committed);
-    Kubectl kubectl = createFakeKubectl(FAKE_KUBECTL_SCRIPT.replace("cat log.txt", "sleep 999"), committed)
+    Kubectl kubectl = createFakeKubectl(
+            FAKE_KUBECTL_SCRIPT.replace("cat log.txt", "sleep 999"), committed)
         .withSharedTimeout(Duration.ofSeconds(1));
     assertTrue(kubectl.log("kafka-0", "kafka", false).isTimeout());
     Files.deleteIfExists(directory.resolve("calls"));
@@ -204,7 +214,8 @@ class KubectlTest {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     createKubectlForState("state: well", committed);
     Kubectl kubectl = createFakeKubectl(
-        FAKE_KUBECTL_SCRIPT.replace("cat cluster.json", "until [ -d go ]; do sleep 1; done; cat cluster.json"),
+        FAKE_KUBECTL_SCRIPT.replace(
+            "cat cluster.json", "until [ -d go ]; do sleep 1; done; cat cluster.json"),
         committed);
     List<String> lines = new ArrayList<>();
     Status status = Status.queryAndDiagnose(committed, kubectl, line -> {
@@ -220,7 +231,8 @@ class KubectlTest {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     Kubectl absent = new Kubectl(directory.resolve("none").toString(), "", "");
     ClusterUnreachableException none = assertThrows(
-        ClusterUnreachableException.class, () -> Status.queryAndDiagnose(committed, absent, line -> {}));
+        ClusterUnreachableException.class,
+        () -> Status.queryAndDiagnose(committed, absent, line -> {}));
     assertTrue(none.getMessage().endsWith("on the PATH"), none.getMessage());
     assertTrue(none.help().startsWith("install kubectl"), none.help());
   }
@@ -234,7 +246,8 @@ class KubectlTest {
             + "echo 'error: current-context is not set' >&2; exit 1\n",
         committed);
     assertThrows(
-        ClusterUnreachableException.class, () -> Status.queryAndDiagnose(committed, kubectl, line -> {}));
+        ClusterUnreachableException.class,
+        () -> Status.queryAndDiagnose(committed, kubectl, line -> {}));
     assertEquals(
         List.of("--namespace=kafka config current-context"),
         Files.readAllLines(directory.resolve("calls")));
@@ -246,9 +259,11 @@ class KubectlTest {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     createKubectlForState("state: well", committed);
     Kubectl kubectl = createFakeKubectl(
-        FAKE_KUBECTL_SCRIPT.replace("cat cluster.json", "echo 'nodes is forbidden' >&2; exit 1"), committed);
+        FAKE_KUBECTL_SCRIPT.replace("cat cluster.json", "echo 'nodes is forbidden' >&2; exit 1"),
+        committed);
     List<String> lines = new ArrayList<>();
-    assertEquals(List.of(), Status.queryAndDiagnose(committed, kubectl, lines::add).problems());
+    assertEquals(
+        List.of(), Status.queryAndDiagnose(committed, kubectl, lines::add).problems());
     assertTrue(lines.contains("  not queried: nodes is forbidden"), lines::toString);
   }
 }

@@ -27,7 +27,10 @@ class PendingMovesTest {
           follower.replication.throttled.rate=1048576 sensitive=false synonyms={}
         {"brokers":[%s,%s,%s,%s]}
       """.formatted(
-          logDirsJson(0, 4 * GIB, 0), logDirsJson(1, 0, 2 * GIB), logDirsJson(2, GIB, 0), logDirsJson(100, 4 * GIB, 2 * GIB));
+          logDirsJson(0, 4 * GIB, 0),
+          logDirsJson(1, 0, 2 * GIB),
+          logDirsJson(2, GIB, 0),
+          logDirsJson(100, 4 * GIB, 2 * GIB));
 
   private static String logDirsJson(int broker, long first, long second) {
     return """
@@ -38,7 +41,8 @@ class PendingMovesTest {
   private static List<String> statusOutput(String bundle, String state) throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests(bundle);
     List<String> lines = new ArrayList<>();
-    Status.queryAndDiagnose(committed, new SimulatedKubernetes(committed, YamlNodes.parse(state)), lines::add);
+    Status.queryAndDiagnose(
+        committed, new SimulatedKubernetes(committed, YamlNodes.parse(state)), lines::add);
     return lines;
   }
 

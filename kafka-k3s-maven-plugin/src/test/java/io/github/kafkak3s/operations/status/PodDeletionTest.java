@@ -16,10 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that no help message suggests deleting a pod that the cluster needs. */
 class PodDeletionTest {
-  private static final Pattern DISRUPTIVE_COMMAND_IN_SOURCE = Pattern.compile("(?i)delete pods? |delete[^\\n]* pod/"
-      + "|rollout restart|set restart |restart (all pods|them)|and restart the pods|\\{pods}");
+  private static final Pattern DISRUPTIVE_COMMAND_IN_SOURCE =
+      Pattern.compile("(?i)delete pods? |delete[^\\n]* pod/"
+          + "|rollout restart|set restart |restart (all pods|them)|and restart the pods|\\{pods}");
 
-  private static final Pattern DELETE_COMMAND_IN_HELP = Pattern.compile("delete pod ([a-z0-9][a-z0-9 -]*)");
+  private static final Pattern DELETE_COMMAND_IN_HELP =
+      Pattern.compile("delete pod ([a-z0-9][a-z0-9 -]*)");
 
   private final List<String> harmful = new ArrayList<>();
   private int commands;
@@ -44,7 +46,10 @@ class PodDeletionTest {
   @Test
   void helpForSavedStatesDeletesNoRequiredPod(@TempDir Path directory) throws Exception {
     for (String name : SavedStatesTest.names()) {
-      assertHelpDeletesNoRequiredPod(name, SavedStatesTest.loadCommittedManifests(name, directory), SavedStatesTest.savedOutput(name));
+      assertHelpDeletesNoRequiredPod(
+          name,
+          SavedStatesTest.loadCommittedManifests(name, directory),
+          SavedStatesTest.savedOutput(name));
     }
     assertEquals(List.of(), harmful);
   }
@@ -61,7 +66,8 @@ class PodDeletionTest {
       String bundle = state.textAt("bundle");
       CommittedManifests committed =
           bundle.isEmpty() ? smallest : StatesTest.loadCommittedManifests(bundle);
-      assertHelpDeletesNoRequiredPod(state.textAt("state"), committed, new SimulatedKubernetes(committed, state));
+      assertHelpDeletesNoRequiredPod(
+          state.textAt("state"), committed, new SimulatedKubernetes(committed, state));
       YamlNode starting = YamlNodes.parse("""
           {at: [kafka-%1$s], kafka: {state: {running: {startedAt: '2026-12-20T18:44:00Z'}}},
            changes: {StatefulSet/*: {status: {updateRevision: new}},
@@ -81,11 +87,12 @@ class PodDeletionTest {
    * Checks that the help messages are safe, given the pod states and the other problems. The check
    * deliberately does not use {@code PodDeletion}.
    */
-  private void assertHelpDeletesNoRequiredPod(String name, CommittedManifests committed, ClusterQueries queries)
-      throws Exception {
-    List<Problem> problems = Status.queryAndDiagnose(committed, queries, line -> {}).problems();
-    List<PodState> pods =
-        committed.selectKafkaPods(StatusContext.parseNamespaceObjects(queries.namespaceObjects()).pods());
+  private void assertHelpDeletesNoRequiredPod(
+      String name, CommittedManifests committed, ClusterQueries queries) throws Exception {
+    List<Problem> problems =
+        Status.queryAndDiagnose(committed, queries, line -> {}).problems();
+    List<PodState> pods = committed.selectKafkaPods(
+        StatusContext.parseNamespaceObjects(queries.namespaceObjects()).pods());
     ControllerPods controllers = ControllerPods.of(committed, pods);
     List<String> starting = problems.stream()
         .filter(each -> each.isInfo() && each.cause().matches(".*(is starting|are terminating).*"))

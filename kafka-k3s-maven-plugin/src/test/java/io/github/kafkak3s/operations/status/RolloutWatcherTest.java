@@ -14,9 +14,11 @@ import org.junit.jupiter.api.Test;
 
 class RolloutWatcherTest {
   private static final String NO_PODS_STATE = "{state: none, changes: {Pod/*: null}}";
-  private static final String ONE_POD_READY_STATE = "{state: one, at: [kafka-1, kafka-2], kafka: {}}";
-  private static final String OLD_REVISION_STATE = "{state: old, changes: {StatefulSet/kafka: {status:"
-      + " {updateRevision: b}}, Pod/kafka-0: {metadata: {labels: {controller-revision-hash: a}}}}}";
+  private static final String ONE_POD_READY_STATE =
+      "{state: one, at: [kafka-1, kafka-2], kafka: {}}";
+  private static final String OLD_REVISION_STATE =
+      "{state: old, changes: {StatefulSet/kafka: {status:"
+          + " {updateRevision: b}}, Pod/kafka-0: {metadata: {labels: {controller-revision-hash: a}}}}}";
   private static final String ALL_READY_STATE = "state: all";
 
   private final List<String> lines = new ArrayList<>();
@@ -41,7 +43,8 @@ class RolloutWatcherTest {
    * Waits for a simulated cluster that moves to the next state on each query and stays in the last
    * state.
    */
-  private boolean awaitSimulatedRollout(String bundle, Duration timeout, String... states) throws Exception {
+  private boolean awaitSimulatedRollout(String bundle, Duration timeout, String... states)
+      throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests(bundle);
     Iterator<String> next = List.of(states).iterator();
     String[] state = {""};
@@ -52,10 +55,12 @@ class RolloutWatcherTest {
               state[0] = next.hasNext() ? next.next() : state[0];
               return state[0].isEmpty()
                   ? QueryResult.failure("connection refused")
-                  : new SimulatedKubernetes(committed, YamlNodes.parse(state[0])).namespaceObjects();
+                  : new SimulatedKubernetes(committed, YamlNodes.parse(state[0]))
+                      .namespaceObjects();
             },
-            () ->
-                new KafkaTools(committed, new SimulatedKubernetes(committed, YamlNodes.parse(state[0]))).queryKafkaState(),
+            () -> new KafkaTools(
+                    committed, new SimulatedKubernetes(committed, YamlNodes.parse(state[0])))
+                .queryKafkaState(),
             lines::add,
             clock)
         .awaitCompletion(timeout);
@@ -63,7 +68,14 @@ class RolloutWatcherTest {
 
   @Test
   void waitsUntilAllPodsAreReadyAndUpdated() throws Exception {
-    assertTrue(awaitSimulatedRollout("smallest", Duration.ofMinutes(5), NO_PODS_STATE, ONE_POD_READY_STATE, ONE_POD_READY_STATE, OLD_REVISION_STATE, ALL_READY_STATE));
+    assertTrue(awaitSimulatedRollout(
+        "smallest",
+        Duration.ofMinutes(5),
+        NO_PODS_STATE,
+        ONE_POD_READY_STATE,
+        ONE_POD_READY_STATE,
+        OLD_REVISION_STATE,
+        ALL_READY_STATE));
     assertEquals(
         List.of(
             "Waiting for StatefulSet kafka (0 of 3 pods)",
@@ -76,7 +88,8 @@ class RolloutWatcherTest {
   /** Covers an API server that is unavailable while its Kubernetes node restarts. */
   @Test
   void continuesWhileTheApiServerIsUnavailable() throws Exception {
-    assertTrue(awaitSimulatedRollout("smallest", Duration.ofMinutes(5), ONE_POD_READY_STATE, "", ALL_READY_STATE));
+    assertTrue(awaitSimulatedRollout(
+        "smallest", Duration.ofMinutes(5), ONE_POD_READY_STATE, "", ALL_READY_STATE));
     assertEquals(
         List.of(
             "Waiting for kafka-1 and kafka-2",
@@ -106,7 +119,8 @@ class RolloutWatcherTest {
   @Test
   void waitsForTheProvisioningJob() throws Exception {
     String running = "{state: running, changes: {Job/*: {status: {conditions: []}}}}";
-    assertTrue(awaitSimulatedRollout("provisioning-job", Duration.ofMinutes(5), running, ALL_READY_STATE));
+    assertTrue(
+        awaitSimulatedRollout("provisioning-job", Duration.ofMinutes(5), running, ALL_READY_STATE));
     assertEquals(List.of("Waiting for Job kafka-provision-0", "kafka/kafka: rolled out"), lines);
   }
 
@@ -114,7 +128,8 @@ class RolloutWatcherTest {
   void waitsForTheProvisioningDeployment() throws Exception {
     String old = "{state: old, changes: {Deployment/*: {status: {updatedReplicas: 0}}}}";
     String running = "{state: running, changes: {Deployment/*: {status: {readyReplicas: 0}}}}";
-    assertTrue(awaitSimulatedRollout("provisioning-deployment", Duration.ofMinutes(5), old, running, ALL_READY_STATE));
+    assertTrue(awaitSimulatedRollout(
+        "provisioning-deployment", Duration.ofMinutes(5), old, running, ALL_READY_STATE));
     assertEquals(
         List.of("Waiting for Deployment kafka-provision", "kafka/kafka: rolled out"), lines);
   }
@@ -123,7 +138,11 @@ class RolloutWatcherTest {
   void waitsUntilADrainingBrokerIsEmpty() throws Exception {
     String queued = "partitions: 'Topic: t Partition: 0 Leader: 100 Replicas: 100 Isr: 100'";
     assertTrue(awaitSimulatedRollout(
-        "broker-draining", Duration.ofMinutes(5), queued, "exec: container not found", ALL_READY_STATE));
+        "broker-draining",
+        Duration.ofMinutes(5),
+        queued,
+        "exec: container not found",
+        ALL_READY_STATE));
     assertEquals(
         List.of(
             "Waiting for partitions to move: 1 partition left",
@@ -135,7 +154,8 @@ class RolloutWatcherTest {
   @Test
   void waitsUntilARemovedBrokerIsUnregistered() throws Exception {
     String registered = "options: 100 kafka-more-0 9091 null fenced broker";
-    assertTrue(awaitSimulatedRollout("broker-removed", Duration.ofMinutes(5), registered, ALL_READY_STATE));
+    assertTrue(awaitSimulatedRollout(
+        "broker-removed", Duration.ofMinutes(5), registered, ALL_READY_STATE));
     assertEquals(
         List.of("Waiting for broker 100 to be unregistered", "kafka/kafka: rolled out"), lines);
   }
@@ -146,7 +166,8 @@ class RolloutWatcherTest {
    */
   @Test
   void doesNotWaitForReplicasThatCannotMove() throws Exception {
-    assertTrue(awaitSimulatedRollout("controller-draining", Duration.ofSeconds(10), ALL_READY_STATE));
+    assertTrue(
+        awaitSimulatedRollout("controller-draining", Duration.ofSeconds(10), ALL_READY_STATE));
   }
 
   /**

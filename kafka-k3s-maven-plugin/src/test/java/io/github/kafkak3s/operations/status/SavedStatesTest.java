@@ -67,7 +67,8 @@ class SavedStatesTest {
           """)
   void reportsRootCauseFirst(String name, String severity, String cause, String help)
       throws Exception {
-    Problem first = Status.queryAndDiagnose(loadCommittedManifests(name, directory), savedOutput(name), line -> {})
+    Problem first = Status.queryAndDiagnose(
+            loadCommittedManifests(name, directory), savedOutput(name), line -> {})
         .problems()
         .get(0);
     assertEquals(severity, first.severity().name(), first::toString);
@@ -85,7 +86,8 @@ class SavedStatesTest {
     Files.writeString(
         answers.resolve("exec-error.txt"),
         "error: Internal error occurred: error sending request: Post \"https://10.89.0.11:10250/exec\"\n");
-    String report = SimulatedKubernetes.statusMessages(name, loadCommittedManifests(name, directory), new SavedKubectlOutput(answers));
+    String report = SimulatedKubernetes.statusMessages(
+        name, loadCommittedManifests(name, directory), new SavedKubectlOutput(answers));
     assertTrue(report.contains("unknown whether clients can write"), report);
   }
 
@@ -93,7 +95,8 @@ class SavedStatesTest {
   void messagesMatchGoldenFile() throws Exception {
     StringBuilder messages = new StringBuilder();
     for (String name : names()) {
-      messages.append(SimulatedKubernetes.statusMessages(name, loadCommittedManifests(name, directory), savedOutput(name)));
+      messages.append(SimulatedKubernetes.statusMessages(
+          name, loadCommittedManifests(name, directory), savedOutput(name)));
       messages.append('\n');
     }
     GoldenFiles.assertFileMatches(SAVED.resolve("messages.txt"), messages.toString());

@@ -28,8 +28,10 @@ final class ScaledBundles {
   private static final String EXTRA_BROKER_POOL =
       "more: {roles: [broker], firstNodeId: 100, replicas: 1, storage: {size: 10Gi}}";
 
-  private static final String THREE_BROKERS_YAML = KAFKA_YAML.formatted("topics: {t: {partitions: 1}}", "");
-  private static final String FOUR_BROKERS_YAML = KAFKA_YAML.formatted("topics: {t: {partitions: 1}}", EXTRA_BROKER_POOL);
+  private static final String THREE_BROKERS_YAML =
+      KAFKA_YAML.formatted("topics: {t: {partitions: 1}}", "");
+  private static final String FOUR_BROKERS_YAML =
+      KAFKA_YAML.formatted("topics: {t: {partitions: 1}}", EXTRA_BROKER_POOL);
 
   private static final String TOPICS = "topics: {notes: {partitions: 2, replicationFactor: 2,"
       + " config: {min.insync.replicas: 1, min.cleanable.dirty.ratio: '0.50', cleanup.policy: 'compact,delete'}}}";

@@ -80,9 +80,11 @@ final class SimulatedKubernetes implements ClusterQueries {
       if (object.hasKind("StatefulSet")) {
         addPods(object);
       } else if (object.hasKind("Job")) {
-        applyMergePatch(tree, parseYamlMap("{status: {conditions: [{type: Complete, status: 'True'}]}}"));
+        applyMergePatch(
+            tree, parseYamlMap("{status: {conditions: [{type: Complete, status: 'True'}]}}"));
       } else if (object.hasKind("Deployment") && !Workload.isStopped(object)) {
-        applyMergePatch(tree, parseYamlMap("{status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}}"));
+        applyMergePatch(
+            tree, parseYamlMap("{status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}}"));
         putObject(parseYamlMap("""
             {kind: Pod, metadata: {name: %1$s-7d4f9c-x2x4k,
                                    ownerReferences: [{kind: ReplicaSet, name: %1$s-7d4f9c}]},
@@ -142,7 +144,8 @@ final class SimulatedKubernetes implements ClusterQueries {
         setValueAtPath(pod, "spec/containers/0/args".split("/"), 0, List.of());
       }
       listAt(pod, "spec", "volumes")
-          .add(parseYamlMap("{name: data, persistentVolumeClaim: {claimName: data-%s}}".formatted(name)));
+          .add(parseYamlMap(
+              "{name: data, persistentVolumeClaim: {claimName: data-%s}}".formatted(name)));
       putObject(pod);
       putObject(parseYamlMap("""
           {kind: PersistentVolumeClaim,
@@ -174,7 +177,11 @@ final class SimulatedKubernetes implements ClusterQueries {
       for (YamlMap.Entry change : changes.entries()) {
         if (change.name().contains(" ")) {
           String[] path = change.name().split("[ /]");
-          setValueAtPath(objects.get(path[0] + "/" + path[1]), path, 2, YamlTrees.toSortedTree(change.value()));
+          setValueAtPath(
+              objects.get(path[0] + "/" + path[1]),
+              path,
+              2,
+              YamlTrees.toSortedTree(change.value()));
           continue;
         }
         String kind = change.name().substring(0, change.name().indexOf('/') + 1);
@@ -228,8 +235,9 @@ final class SimulatedKubernetes implements ClusterQueries {
     if (!unscheduled.isEmpty()) {
       applyMergePatch(
           pod,
-          parseYamlMap("{spec: {nodeName: null}, status: {phase: Pending, initContainerStatuses: null,"
-              + " containerStatuses: null}}"));
+          parseYamlMap(
+              "{spec: {nodeName: null}, status: {phase: Pending, initContainerStatuses: null,"
+                  + " containerStatuses: null}}"));
       listAt(pod, "status", "conditions").clear();
       listAt(pod, "status", "conditions")
           .add(new TreeMap<>(Map.of(
@@ -257,7 +265,8 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   private static void setContainerStatus(
       Map<String, Object> pod, String field, String name, YamlNode status) {
-    Map<String, Object> container = parseYamlMap("{name: " + name + ", ready: false, restartCount: 0}");
+    Map<String, Object> container =
+        parseYamlMap("{name: " + name + ", ready: false, restartCount: 0}");
     applyMergePatch(container, toMap(status));
     container.putIfAbsent("image", "docker.io/apache/kafka:4.3.1");
     applyMergePatch(pod, Map.of("status", Map.of(field, new ArrayList<>(List.of(container)))));
@@ -345,7 +354,8 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   @Override
   public QueryResult allPods() {
-    List<Object> items = stateItems("elsewhere").stream().map(YamlTrees::toSortedTree).toList();
+    List<Object> items =
+        stateItems("elsewhere").stream().map(YamlTrees::toSortedTree).toList();
     return new QueryResult(JsonWriter.write(Map.of("kind", "List", "items", items)), "");
   }
 
@@ -449,7 +459,8 @@ final class SimulatedKubernetes implements ClusterQueries {
       return QueryResult.failure(stateText("issuance"));
     }
     return new QueryResult(
-        JsonWriter.write(Map.of("kind", "List", "items", YamlTrees.toSortedTree(stateValue("issuance")))),
+        JsonWriter.write(
+            Map.of("kind", "List", "items", YamlTrees.toSortedTree(stateValue("issuance")))),
         "");
   }
 
@@ -460,8 +471,9 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   @Override
   public QueryResult coreDnsPods() {
-    List<YamlNode> nodes =
-        stateValue("dns") == null ? YamlNodes.parse("[node-1, node-2]").itemsAt() : stateItems("dns");
+    List<YamlNode> nodes = stateValue("dns") == null
+        ? YamlNodes.parse("[node-1, node-2]").itemsAt()
+        : stateItems("dns");
     if (nodes.isEmpty()) {
       return new QueryResult("", "");
     }

@@ -41,9 +41,9 @@ class StatesTest {
     for (YamlNode state : loadStates()) {
       String bundle = state.textAt("bundle");
       messages
-          .append(
-              new SimulatedKubernetes(loadCommittedManifests(bundle.isEmpty() ? "smallest" : bundle), state)
-                  .statusMessages())
+          .append(new SimulatedKubernetes(
+                  loadCommittedManifests(bundle.isEmpty() ? "smallest" : bundle), state)
+              .statusMessages())
           .append('\n');
     }
     // Normalize the content hash in the names of provisioning Jobs.
@@ -58,16 +58,16 @@ class StatesTest {
     List<String> hidden = new ArrayList<>();
     int next = 0;
     for (YamlNode state : loadStates()) {
-      String affected =
-          YamlTrees.toSortedTree(state.at("at") == null ? state : state.at("at")).toString();
+      String affected = YamlTrees.toSortedTree(state.at("at") == null ? state : state.at("at"))
+          .toString();
       Optional<String> pod = Stream.of("kafka-0", "kafka-1", "kafka-2")
           .filter(name -> !affected.contains(name))
           .findFirst();
       if (!state.textAt("bundle").isEmpty() || affected.contains("Pod/*=null") || pod.isEmpty()) {
         continue;
       }
-      YamlNode info =
-          YamlNodes.parse(TRANSIENT_STATES.get(next++ % TRANSIENT_STATES.size()).formatted(pod.get()));
+      YamlNode info = YamlNodes.parse(
+          TRANSIENT_STATES.get(next++ % TRANSIENT_STATES.size()).formatted(pod.get()));
       List<Problem> together = new SimulatedKubernetes(committed, state, info).problems();
       new SimulatedKubernetes(committed, state)
           .problems().stream()

@@ -124,7 +124,8 @@ class StatusTest {
   /** When kubectl exits, the program in the pod loses its stdin and must exit too. */
   @Test
   void inspectorExitsWhenStdinCloses() throws Exception {
-    try (BareNodeEnvironment machine = BareNodeEnvironment.of(LabBundles.RELEASE, List.of("kafka-0"))) {
+    try (BareNodeEnvironment machine =
+        BareNodeEnvironment.of(LabBundles.RELEASE, List.of("kafka-0"))) {
       Path jar = directory.resolve("program.jar");
       Files.copy(Kubectl.class.getResourceAsStream("/io/github/kafkak3s/inspect/inspect.jar"), jar);
       createFakeImage(machine);

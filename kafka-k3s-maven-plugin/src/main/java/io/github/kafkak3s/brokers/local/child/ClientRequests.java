@@ -78,7 +78,8 @@ final class ClientRequests {
     if (admin == null) {
       // Use a short backoff to detect restarted brokers quickly. The other clients keep the default
       // backoff, as applications do.
-      admin = Admin.create(client.configWithOverrides("reconnect.backoff.max.ms=" + RETRY_BACKOFF_MS));
+      admin =
+          Admin.create(client.configWithOverrides("reconnect.backoff.max.ms=" + RETRY_BACKOFF_MS));
       watch = new ClusterWatch(client, admin);
     }
     return admin;

@@ -78,7 +78,8 @@ final class ClientTraffic {
     }
   }
 
-  private void sendRecord(KafkaProducer<Long, Long> producer, TopicPartition partition, long number) {
+  private void sendRecord(
+      KafkaProducer<Long, Long> producer, TopicPartition partition, long number) {
     long sent = client.now();
     waiting.incrementAndGet();
     client.emit("sent", partition, number, sent);

@@ -19,7 +19,8 @@ record Authorization(AuthorizerSettings authorizer) {
   /** The brokers' principal name if the bundle does not specify one. */
   static final String DEFAULT_BROKER_PRINCIPAL = "kafka-k3s-broker";
 
-  private static final String ANONYMOUS = AuthorizerSettings.ANONYMOUS_PRINCIPAL.substring(USER_PREFIX.length());
+  private static final String ANONYMOUS =
+      AuthorizerSettings.ANONYMOUS_PRINCIPAL.substring(USER_PREFIX.length());
 
   Authorization(KafkaNodeConfig options) {
     this(new AuthorizerSettings(options));
@@ -28,7 +29,10 @@ record Authorization(AuthorizerSettings authorizer) {
   /** Returns whether users without an ACL are denied. */
   boolean deniesByDefault() {
     return authorizer.isConfigured()
-        && !authorizer.options().booleanValue(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY).orElse(false);
+        && !authorizer
+            .options()
+            .booleanValue(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY)
+            .orElse(false);
   }
 
   private List<String> configuredSuperUsers() {
@@ -86,14 +90,19 @@ record Authorization(AuthorizerSettings authorizer) {
           peerUserName(listener, certificate).ifPresent(name -> users.add(USER_PREFIX + name)));
     }
     for (ListenerSecurity listener : clientListeners) {
-      if (listener.authenticatesClients() || mayMakeAnonymousSuperUser(listeners, clientListeners)) {
+      if (listener.authenticatesClients()
+          || mayMakeAnonymousSuperUser(listeners, clientListeners)) {
         principal(listener, TestCredentials.SUPER_USER_CLIENT)
             .ifPresent(name -> users.add(USER_PREFIX + name));
       }
     }
     String text = String.join(";", users);
     if (!users.equals(new LinkedHashSet<>(configuredSuperUsers()))) {
-      overrides.put(AuthorizerSettings.SUPER_USERS_PROPERTY, text, text, "the client of this run is a super user");
+      overrides.put(
+          AuthorizerSettings.SUPER_USERS_PROPERTY,
+          text,
+          text,
+          "the client of this run is a super user");
     }
   }
 
@@ -119,7 +128,8 @@ record Authorization(AuthorizerSettings authorizer) {
     if (mechanism.isPresent()) {
       return Optional.of(peerUserName(listener, mechanism.get()));
     }
-    return listener.use() != ListenerSecurity.PeerType.CLIENTS && listener.acceptsClientCertificate()
+    return listener.use() != ListenerSecurity.PeerType.CLIENTS
+            && listener.acceptsClientCertificate()
         ? certificate.flatMap(listener.principalMappingRules()::principalNameOf)
         : Optional.empty();
   }

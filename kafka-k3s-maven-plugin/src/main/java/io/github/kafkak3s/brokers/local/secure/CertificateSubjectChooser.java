@@ -48,7 +48,8 @@ record CertificateSubjectChooser(ManifestModel bundle) {
                   + user);
         }
       }
-      Optional<X500Principal> subject = rules.findSubjectContaining(Authorization.DEFAULT_BROKER_PRINCIPAL);
+      Optional<X500Principal> subject =
+          rules.findSubjectContaining(Authorization.DEFAULT_BROKER_PRINCIPAL);
       if (subject.isPresent()) {
         return new Subject(subject.get(), "assumed: ssl.principal.mapping.rules accept it");
       }

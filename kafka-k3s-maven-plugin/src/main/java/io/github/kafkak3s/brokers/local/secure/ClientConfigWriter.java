@@ -1,8 +1,8 @@
 package io.github.kafkak3s.brokers.local.secure;
 
 import io.github.kafkak3s.core.certificates.CertificateAuthority;
-import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.certificates.Passwords;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.kafka.ClientOptions;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import java.io.IOException;
@@ -18,7 +18,8 @@ import java.util.function.UnaryOperator;
 import javax.security.auth.x500.X500Principal;
 
 /** Writes config files for test clients, including clients that the brokers must reject. */
-record ClientConfigWriter(CertificateAuthority authority, UnaryOperator<String> passwords, SecretFiles files) {
+record ClientConfigWriter(
+    CertificateAuthority authority, UnaryOperator<String> passwords, SecretFiles files) {
   Path writeValidClientConfig(ListenerSecurity listener, String user, String bootstrap)
       throws IOException, GeneralSecurityException {
     return writeClientConfig(listener, user, user, bootstrap, authority, passwords.apply(user));
@@ -42,7 +43,8 @@ record ClientConfigWriter(CertificateAuthority authority, UnaryOperator<String> 
     String client = TestCredentials.SUPER_USER_CLIENT;
     if (listener.isSasl()
         && !listener.supportedMechanisms().get(0).equals(ListenerSecurity.OAUTH_MECHANISM)) {
-      Path file = writeClientConfig(listener, "wrong", client, bootstrap, authority, Passwords.random());
+      Path file =
+          writeClientConfig(listener, "wrong", client, bootstrap, authority, Passwords.random());
       refused.add(new RefusedClient(
           "a wrong password", listener.name(), file, "SaslAuthenticationException"));
     }
@@ -79,7 +81,11 @@ record ClientConfigWriter(CertificateAuthority authority, UnaryOperator<String> 
 
   /** Returns a self-contained client config that references no other file. */
   private Map<String, String> buildClientConfig(
-      ListenerSecurity listener, String user, String bootstrap, CertificateAuthority issuer, String password)
+      ListenerSecurity listener,
+      String user,
+      String bootstrap,
+      CertificateAuthority issuer,
+      String password)
       throws IOException, GeneralSecurityException {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("bootstrap.servers", bootstrap);

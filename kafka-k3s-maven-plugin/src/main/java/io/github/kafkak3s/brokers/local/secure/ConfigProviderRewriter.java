@@ -3,9 +3,9 @@ package io.github.kafkak3s.brokers.local.secure;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import io.github.kafkak3s.manifests.start.Placeholders;
 import io.github.kafkak3s.manifests.start.Placeholders.Reference;
-import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,10 @@ record ConfigProviderRewriter(KafkaNode node, SecurityOverrides replaced, Secret
       String paths = PROVIDERS_PROPERTY + "." + provider + ".param.allowed.paths";
       if (node.effectiveConfig().findExplicitOrImageDefault(paths).isPresent()) {
         replaced.put(
-            paths, files.path().getParent().toString(), "the directory of the pod", OVERRIDE_REASON);
+            paths,
+            files.path().getParent().toString(),
+            "the directory of the pod",
+            OVERRIDE_REASON);
       }
     }
     if (replaced.values().values().stream().anyMatch(SecretFiles::isReference)) {
@@ -71,8 +74,8 @@ record ConfigProviderRewriter(KafkaNode node, SecurityOverrides replaced, Secret
         .filter(reference ->
             providers.contains(reference.provider()) && !isResolvableLocally(reference))
         .findFirst();
-    boolean isOfSecret =
-        option.value().isEmpty() && option.variable().filter(EnvVariable::isSecret).isPresent();
+    boolean isOfSecret = option.value().isEmpty()
+        && option.variable().filter(EnvVariable::isSecret).isPresent();
     if (!isOfSecret && missing.isEmpty()) {
       return;
     }
@@ -110,6 +113,9 @@ record ConfigProviderRewriter(KafkaNode node, SecurityOverrides replaced, Secret
             .anyMatch(listener -> option.name().startsWith(listener.configPrefix()))
         || isOfListener && option.name().contains(".sasl.")
         || !isOfListener
-            && node.effectiveConfig().catalogue().findBrokerProperty(option.name()).isEmpty();
+            && node.effectiveConfig()
+                .catalogue()
+                .findBrokerProperty(option.name())
+                .isEmpty();
   }
 }

@@ -2,8 +2,8 @@ package io.github.kafkak3s.brokers.local.secure;
 
 import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.kafka.CertificateReload;
-import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -40,7 +40,8 @@ record KeyStoreRewriter(
   /** Returns whether a Kafka node needs a key store or trust store. */
   static boolean areStoresNeeded(KafkaNodeConfig options, List<ListenerSecurity> listeners) {
     return listeners.stream().anyMatch(ListenerSecurity::isTls)
-        || options.allProperties().stream().anyMatch(fact -> STORE_PROPERTY.matcher(fact.name()).matches());
+        || options.allProperties().stream()
+            .anyMatch(fact -> STORE_PROPERTY.matcher(fact.name()).matches());
   }
 
   /**
@@ -59,8 +60,8 @@ record KeyStoreRewriter(
     }
     for (ListenerSecurity listener : listeners) {
       String prefix = listener.configPrefix();
-      boolean hasKeys =
-          isPropertySet(prefix, KEY_STORE_PREFIX + "location") || isPropertySet(prefix, KEY_STORE_PREFIX + "key");
+      boolean hasKeys = isPropertySet(prefix, KEY_STORE_PREFIX + "location")
+          || isPropertySet(prefix, KEY_STORE_PREFIX + "key");
       if (listener.isTls() && !hasKeys && imageCreatesKeyStores) {
         writeKeyStore(prefix, PEM);
       }
@@ -72,11 +73,15 @@ record KeyStoreRewriter(
     }
   }
 
-  private void replaceStoreProperty(String prefix, String option) throws GeneralSecurityException, IOException {
+  private void replaceStoreProperty(String prefix, String option)
+      throws GeneralSecurityException, IOException {
     String name = prefix + "ssl." + option;
     switch (option) {
       case "keystore.key" ->
-        overrideProperty(name, files.writeAndGetReference("key" + keyFileSuffix(prefix), keyPem(prefix)), "a test key");
+        overrideProperty(
+            name,
+            files.writeAndGetReference("key" + keyFileSuffix(prefix), keyPem(prefix)),
+            "a test key");
       case "keystore.certificate.chain" ->
         overrideProperty(
             name,
@@ -90,7 +95,9 @@ record KeyStoreRewriter(
       case "keystore.password", "key.password", "truststore.password" ->
         overrideProperty(name, files.writeAndGetReference("password", password), "a test password");
       case "keystore.location" -> {
-        if (options.value(CertificateReload.ENGINE_FACTORY_PROPERTY).equals(Optional.of(CertificateReload.ENGINE_FACTORY_CLASS))) {
+        if (options
+            .value(CertificateReload.ENGINE_FACTORY_PROPERTY)
+            .equals(Optional.of(CertificateReload.ENGINE_FACTORY_CLASS))) {
           files.write("tls.crt", identity.chainPem());
           files.write("tls.key", keyPem(prefix));
           overrideProperty(name, files.path().toString(), "a directory with a test key");
@@ -99,7 +106,8 @@ record KeyStoreRewriter(
         }
       }
       case "truststore.location" ->
-        writeTrustStore(prefix, isPropertySet(prefix, TRUST_STORE_PREFIX + "password") ? PKCS12 : PEM);
+        writeTrustStore(
+            prefix, isPropertySet(prefix, TRUST_STORE_PREFIX + "password") ? PKCS12 : PEM);
       default -> {
         // Nothing to do for the store type, because it is replaced together with the store
         // location.
@@ -181,7 +189,8 @@ record KeyStoreRewriter(
   private String storeType(String store) {
     return options
         .findExplicitOrImageDefault(store + "type")
-        .or(() -> options.findExplicitOrImageDefault(store.substring(store.indexOf("ssl.")) + "type"))
+        .or(() ->
+            options.findExplicitOrImageDefault(store.substring(store.indexOf("ssl.")) + "type"))
         .flatMap(NodeProperty::value)
         .map(String::trim)
         .orElse(options.catalogue().defaultOf(store.substring(store.indexOf("ssl.")) + "type"));

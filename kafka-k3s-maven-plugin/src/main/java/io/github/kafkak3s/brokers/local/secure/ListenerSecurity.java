@@ -5,12 +5,12 @@ import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.PrincipalRules;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
-import io.github.kafkak3s.manifests.nodes.SslClientAuth;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.ListenerReader;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
-import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.SslClientAuth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -113,9 +113,7 @@ record ListenerSecurity(
   }
 
   private SslClientAuth clientCertificateRequirement() {
-    return isTls() && !isSasl()
-        ? SslClientAuth.of(options, name, protocol)
-        : SslClientAuth.NONE;
+    return isTls() && !isSasl() ? SslClientAuth.of(options, name, protocol) : SslClientAuth.NONE;
   }
 
   boolean authenticatesClients() {
@@ -146,8 +144,12 @@ record ListenerSecurity(
     }
     String own = configPrefix() + mechanism.toLowerCase(Locale.ROOT) + ".sasl.";
     return SUPPORTED_MECHANISMS.contains(mechanism)
-        && options.findExplicitOrImageDefault(own + "server.callback.handler.class").isEmpty()
-        && options.findExplicitOrImageDefault(own + "login.callback.handler.class").isEmpty();
+        && options
+            .findExplicitOrImageDefault(own + "server.callback.handler.class")
+            .isEmpty()
+        && options
+            .findExplicitOrImageDefault(own + "login.callback.handler.class")
+            .isEmpty();
   }
 
   /** Returns the SASL mechanism that Kafka nodes use on this listener, if any. */

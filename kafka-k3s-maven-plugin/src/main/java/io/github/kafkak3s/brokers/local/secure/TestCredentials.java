@@ -6,14 +6,14 @@ import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.RunDirectory;
 import io.github.kafkak3s.core.certificates.CertificateAuthority;
 import io.github.kafkak3s.core.certificates.CertificateAuthority.KeyType;
-import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.certificates.Passwords;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.kafka.CertificateReload;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -194,7 +194,13 @@ public final class TestCredentials implements AutoCloseable {
         String password = password("the stores of " + node.podName());
         // Bitnami's image generates its own TLS properties and files, so it needs a key store even
         // if the config does not name one.
-        new KeyStoreRewriter(options, replaced, files, password, identity, certificateAuthority().certificate())
+        new KeyStoreRewriter(
+                options,
+                replaced,
+                files,
+                password,
+                identity,
+                certificateAuthority().certificate())
             .replaceStores(listeners, node.image() == KafkaImage.BITNAMI);
       }
       for (ListenerSecurity listener : listeners) {
@@ -206,7 +212,8 @@ public final class TestCredentials implements AutoCloseable {
           forClients.values().stream().filter(each -> !each.isOmitted()).toList();
       new Authorization(options).addTestClientAsSuperUser(listeners, subject, open, replaced);
       new ConfigProviderRewriter(node, replaced, files)
-          .rewriteProviders(listeners.stream().filter(ListenerSecurity::isOmitted).toList());
+          .rewriteProviders(
+              listeners.stream().filter(ListenerSecurity::isOmitted).toList());
       return replaced.values();
     });
   }
@@ -286,8 +293,9 @@ public final class TestCredentials implements AutoCloseable {
           "there are no test credentials for other mechanisms");
     }
     for (String mechanism : supported) {
-      boolean isWritten =
-          node.effectiveConfig().findExplicitOrImageDefault(listener.jaasPropertyName(mechanism)).isPresent();
+      boolean isWritten = node.effectiveConfig()
+          .findExplicitOrImageDefault(listener.jaasPropertyName(mechanism))
+          .isPresent();
       // Only write a JAAS config if the bundle has one, as a property or a file. Otherwise Kafka
       // must fail to start locally, as it would in the real cluster.
       if (isWritten || mayHaveJaasFile(node)) {
@@ -386,7 +394,8 @@ public final class TestCredentials implements AutoCloseable {
     return writeSecrets(
         clientFiles,
         () -> clientConfigWriter(clientFiles)
-            .writeValidClientConfig(findClientListener(listener).orElseThrow(), SUPER_USER_CLIENT, bootstrap));
+            .writeValidClientConfig(
+                findClientListener(listener).orElseThrow(), SUPER_USER_CLIENT, bootstrap));
   }
 
   /**

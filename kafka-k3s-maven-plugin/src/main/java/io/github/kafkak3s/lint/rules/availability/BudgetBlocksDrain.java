@@ -25,7 +25,8 @@ public final class BudgetBlocksDrain implements LintRule {
                         disruption.displayName(),
                         isOne ? "one pod" : disruption.pods() + " pods"))
             .consequence("kubectl drain never completes, and node upgrades stop")
-            .help((isOne ? "remove the PodDisruptionBudget, or " : "") + disruption.maxUnavailableHelp(1));
+            .help((isOne ? "remove the PodDisruptionBudget, or " : "")
+                + disruption.maxUnavailableHelp(1));
       }
     }
   }

@@ -45,7 +45,9 @@ record BusiestVolumeHost(String host, int pods, PersistentVolume volume) {
       if (volume.pinnedNodeName().isEmpty()) {
         return Optional.empty();
       }
-      byHost.computeIfAbsent(volume.pinnedNodeName().get(), host -> new ArrayList<>()).add(volume);
+      byHost
+          .computeIfAbsent(volume.pinnedNodeName().get(), host -> new ArrayList<>())
+          .add(volume);
     }
     if (nodes.isEmpty() || volumes.size() < nodes.size()) {
       return Optional.empty();

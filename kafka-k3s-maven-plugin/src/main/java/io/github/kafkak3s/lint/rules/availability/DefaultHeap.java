@@ -44,7 +44,8 @@ public final class DefaultHeap implements TemplateRule {
       if (heap.get().value().isPresent()) {
         checkExplicitHeap(node, heap.get(), heap.get().value().get(), advised, reporter);
       }
-    } else if (node.image().hasKnownEntrypoint() && node.environment().isDefinitelyUnset(HEAP_VARIABLE)) {
+    } else if (node.image().hasKnownEntrypoint()
+        && node.environment().isDefinitelyUnset(HEAP_VARIABLE)) {
       // Only known images are checked, because a custom image may set the variable itself.
       checkDefaultHeap(node, advised, reporter);
     }
@@ -72,8 +73,9 @@ public final class DefaultHeap implements TemplateRule {
     int java = node.image().oldestJavaVersion(node.container().image().tag().orElse("latest"));
     for (String name : RemovedJvmOptions.JVM_OPTION_VARIABLES) {
       Optional<EnvVariable> variable = node.environment().get(name);
-      Optional<String> option =
-          variable.flatMap(EnvVariable::value).flatMap(options -> RemovedJvmOptions.findRejectedOption(options, java));
+      Optional<String> option = variable
+          .flatMap(EnvVariable::value)
+          .flatMap(options -> RemovedJvmOptions.findRejectedOption(options, java));
       if (option.isPresent()) {
         reporter
             .at(
@@ -83,7 +85,9 @@ public final class DefaultHeap implements TemplateRule {
             .severity(Severity.ERROR)
             .consequence(REJECTED_CONSEQUENCE)
             .help("remove " + option.get());
-      } else if (!name.equals(HEAP_VARIABLE) && node.image().hasKnownEntrypoint() && node.image().hasJava()) {
+      } else if (!name.equals(HEAP_VARIABLE)
+          && node.image().hasKnownEntrypoint()
+          && node.image().hasJava()) {
         variable
             .flatMap(EnvVariable::value)
             .flatMap(InvalidHeapOptions::findMalformedOption)
@@ -140,8 +144,9 @@ public final class DefaultHeap implements TemplateRule {
       String options,
       RecommendedHeap recommendation,
       Reporter reporter) {
-    Optional<String> fault =
-        !node.image().hasKnownEntrypoint() ? Optional.empty() : InvalidHeapOptions.findError(options);
+    Optional<String> fault = !node.image().hasKnownEntrypoint()
+        ? Optional.empty()
+        : InvalidHeapOptions.findError(options);
     if (fault.isPresent()) {
       reporter
           .at(heap.valuePlace(), "%s: %s".formatted(HEAP_VARIABLE, fault.get()))
@@ -160,10 +165,16 @@ public final class DefaultHeap implements TemplateRule {
 
   /** Returns whether the heap is large enough for Kafka to start. Reports an error if it is not. */
   private static boolean checkMinimumHeap(
-      KafkaNode node, EnvVariable heap, long size, RecommendedHeap recommendation, Reporter reporter) {
+      KafkaNode node,
+      EnvVariable heap,
+      long size,
+      RecommendedHeap recommendation,
+      Reporter reporter) {
     if (size < MIN_HEAP_MEBIBYTES) {
       reporter
-          .at(heap.valuePlace(), "the maximum heap in %s is less than 2 MiB".formatted(HEAP_VARIABLE))
+          .at(
+              heap.valuePlace(),
+              "the maximum heap in %s is less than 2 MiB".formatted(HEAP_VARIABLE))
           .severity(Severity.ERROR)
           .consequence(REJECTED_CONSEQUENCE)
           .help(heapHelp(node, recommendation) + "; a number without a unit means bytes");

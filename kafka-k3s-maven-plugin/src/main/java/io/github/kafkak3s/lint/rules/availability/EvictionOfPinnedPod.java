@@ -65,8 +65,8 @@ public final class EvictionOfPinnedPod implements TemplateRule {
     for (YamlNode each : workload.podSpec().itemsAt("tolerations")) {
       String effect = each.textAt("effect");
       String key = each.textAt("key");
-      boolean isMatch =
-          key.equals(UNREACHABLE_TAINT) || key.isEmpty() && each.textAt("operator").equals("Exists");
+      boolean isMatch = key.equals(UNREACHABLE_TAINT)
+          || key.isEmpty() && each.textAt("operator").equals("Exists");
       if (each instanceof YamlMap map
           && isMatch
           && (effect.isEmpty() || effect.equals("NoExecute"))) {

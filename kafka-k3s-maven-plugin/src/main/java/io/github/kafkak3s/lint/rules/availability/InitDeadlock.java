@@ -94,7 +94,8 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
   }
 
   /** Returns whether a host name resolves only to pods of the Kafka node's own workload. */
-  private static boolean resolvesOnlyToSameWorkload(ManifestModel bundle, KafkaNode node, String name) {
+  private static boolean resolvesOnlyToSameWorkload(
+      ManifestModel bundle, KafkaNode node, String name) {
     ResolvedHost host = bundle.dns().resolve(name, node.workload());
     return host.kind() == ResolvedHost.Kind.LOOPBACK
         || host.resolvesToServiceOrPod()

@@ -18,8 +18,10 @@ final class InvalidHeapOptions {
   private static final Pattern SIZE_OPTION = Pattern.compile(
       "-(?:Xm[sxn]|Xss|XX:(?:\\w*(?:Heap|HeapRegion|Metaspace|DirectMemory|CodeCache|New|Stack)Size|MaxRAM)=)([^{]*)");
 
-  private static final Pattern MALFORMED_PERCENTAGE_OPTION = Pattern.compile("-XX:\\w+RAMPercentage=.*[%,].*");
-  private static final Pattern VALID_SIZE = Pattern.compile("(?:0[xX][0-9a-fA-F]+|[0-9]+)[kKmMgGtT]?");
+  private static final Pattern MALFORMED_PERCENTAGE_OPTION =
+      Pattern.compile("-XX:\\w+RAMPercentage=.*[%,].*");
+  private static final Pattern VALID_SIZE =
+      Pattern.compile("(?:0[xX][0-9a-fA-F]+|[0-9]+)[kKmMgGtT]?");
 
   private InvalidHeapOptions() {}
 

@@ -44,11 +44,12 @@ public final class LivenessKillsStart implements TemplateRule {
     if (first.isEmpty() || node.usesZooKeeper() || !probesBrokerListener(node, first.get())) {
       return;
     }
-    Optional<Long> timeout = node.declaredConfig().longValue("initial.broker.registration.timeout.ms");
+    Optional<Long> timeout =
+        node.declaredConfig().longValue("initial.broker.registration.timeout.ms");
     long budget = first.get().secondsUntilFailureThreshold()
         + early.map(probe -> probe.numericField("initialDelaySeconds")).orElse(0);
-    String help =
-        probeSettingsHelp(first.get(), Math.max(timeout.orElse(0L) / 1000 + 1, estimateRecoverySeconds(node)));
+    String help = probeSettingsHelp(
+        first.get(), Math.max(timeout.orElse(0L) / 1000 + 1, estimateRecoverySeconds(node)));
     // Skip a single combined broker and controller, because it does not wait for other quorum
     // voters.
     if (timeout.isPresent()

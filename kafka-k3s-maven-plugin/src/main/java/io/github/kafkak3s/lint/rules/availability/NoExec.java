@@ -34,7 +34,8 @@ public final class NoExec implements TemplateRule {
     }
   }
 
-  private static void checkScript(KafkaNode node, LocatedText script, ScriptRun run, Reporter reporter) {
+  private static void checkScript(
+      KafkaNode node, LocatedText script, ScriptRun run, Reporter reporter) {
     boolean isReplaced = execsLastCommand(node.container(), script);
     for (ScriptRun.MainProcess start : run.mainProcesses()) {
       Command command = start.command();
@@ -42,7 +43,10 @@ public final class NoExec implements TemplateRule {
       if (command.launchMode() != Command.LaunchMode.EXEC
           && !DaemonStartDetector.hasDaemonFlag(command)
           && !script.text().renderWithPlaceholder("").contains("trap ")
-          && !(isReplaced && !isPiped && command.isLastInScript() && isLastCommand(script, command))) {
+          && !(isReplaced
+              && !isPiped
+              && command.isLastInScript()
+              && isLastCommand(script, command))) {
         reporter
             .at(
                 command.place(),
@@ -70,7 +74,8 @@ public final class NoExec implements TemplateRule {
    */
   private static boolean execsLastCommand(Container container, LocatedText script) {
     List<YamlScalar> words = container.commandLine();
-    Optional<Invocation> call = ContainerScript.parseInvocation(words).filter(Invocation::hasInlineScript);
+    Optional<Invocation> call =
+        ContainerScript.parseInvocation(words).filter(Invocation::hasInlineScript);
     if (call.isEmpty() || call.get().scriptIndex() >= words.size()) {
       return false;
     }

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * failure needs more nodes than pods.
  */
 public final class NoSpareNode implements LintRule {
-  private static final String REQUIRED_TERMS_FIELD = "requiredDuringSchedulingIgnoredDuringExecution";
+  private static final String REQUIRED_TERMS_FIELD =
+      "requiredDuringSchedulingIgnoredDuringExecution";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -101,8 +102,9 @@ public final class NoSpareNode implements LintRule {
     return all.stream()
         .filter(node -> group.stream()
             .map(KafkaNode::workload)
-            .anyMatch(workload -> (node.isSchedulable() || NodeFit.mayTolerateUnknownTaint(workload))
-                && NodeFit.mayMatchNodeAffinity(workload, node)))
+            .anyMatch(
+                workload -> (node.isSchedulable() || NodeFit.mayTolerateUnknownTaint(workload))
+                    && NodeFit.mayMatchNodeAffinity(workload, node)))
         .count();
   }
 

@@ -17,7 +17,8 @@ import java.util.Optional;
  */
 final class NonExecutableScript {
   private static final int EXECUTE_PERMISSION_BITS = 0111;
-  private static final List<String> VOLUME_SOURCE_FIELDS = List.of("configMap", "secret", "projected");
+  private static final List<String> VOLUME_SOURCE_FIELDS =
+      List.of("configMap", "secret", "projected");
 
   private NonExecutableScript() {}
 

@@ -112,7 +112,8 @@ public final class OvercommittedNode implements LintRule {
       demand
           .demandOf(workload, bundle.set())
           .filter(size -> size.amount().signum() > 0)
-          .filter(size -> demand == ResourceType.DISK || fitsOnAnyEmptyNode(workload, demand, hosts))
+          .filter(
+              size -> demand == ResourceType.DISK || fitsOnAnyEmptyNode(workload, demand, hosts))
           .ifPresent(size -> all.add(new EqualSizedPods(size, workload.replicas())));
     }
     all.sort(Comparator.comparing((EqualSizedPods pods) -> pods.size().amount()).reversed());
@@ -155,7 +156,11 @@ public final class OvercommittedNode implements LintRule {
   }
 
   private static void report(
-      ResourceType demand, EqualSizedPods pods, long count, List<KubernetesNode> hosts, Reporter reporter) {
+      ResourceType demand,
+      EqualSizedPods pods,
+      long count,
+      List<KubernetesNode> hosts,
+      Reporter reporter) {
     List<Quantity> sizes =
         hosts.stream().map(host -> demand.has.apply(host).orElseThrow()).toList();
     String size = new Quantity(pods.size().amount(), sizes.get(0).form()).toCanonicalForm();

@@ -44,7 +44,8 @@ public final class ParallelRollout implements LintRule {
   private static void checkMaxUnavailable(
       KafkaCluster cluster, Workload workload, Reporter reporter) {
     K8sObject object = workload.object();
-    String text = object.node().textAt("spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, MAX_UNAVAILABLE);
+    String text =
+        object.node().textAt("spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, MAX_UNAVAILABLE);
     int number = Math.min(workload.replicas(), RollingUpdate.maxPodsDownAtOnce(workload));
     for (FaultTolerance tolerance : FaultTolerance.of(cluster)) {
       List<Workload> ofPods =
@@ -52,7 +53,8 @@ public final class ParallelRollout implements LintRule {
       if (Math.min(number, Collections.frequency(ofPods, workload)) > tolerance.max()) {
         reporter
             .at(
-                object.placeOf("spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, MAX_UNAVAILABLE),
+                object.placeOf(
+                    "spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, MAX_UNAVAILABLE),
                 "a rolling update of %s restarts %s pods at once (maxUnavailable: %s), but %s tolerates only %s"
                     .formatted(
                         object.displayName(), number, text, tolerance.subject(), tolerance.max()))
@@ -68,7 +70,8 @@ public final class ParallelRollout implements LintRule {
 
   private static void checkPartition(Workload workload, Reporter reporter) {
     K8sObject object = workload.object();
-    String text = object.node().textAt("spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, PARTITION);
+    String text =
+        object.node().textAt("spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, PARTITION);
     int number = Digits.parseOrMinusOne(text, 6);
     if (number > workload.firstOrdinal()) {
       reporter

@@ -57,7 +57,9 @@ record RecommendedHeap(
   static Optional<Long> cleanerBufferMebibytes(KafkaNode node) {
     boolean isCleaned = (node.isBroker() || node.roles().isEmpty())
         && !node.declaredConfig().booleanValue("log.cleaner.enable").equals(Optional.of(false));
-    return isCleaned ? node.declaredConfig().longValue(CLEANER_BUFFER_PROPERTY).map(bytes -> bytes >> 20) : Optional.empty();
+    return isCleaned
+        ? node.declaredConfig().longValue(CLEANER_BUFFER_PROPERTY).map(bytes -> bytes >> 20)
+        : Optional.empty();
   }
 
   /**

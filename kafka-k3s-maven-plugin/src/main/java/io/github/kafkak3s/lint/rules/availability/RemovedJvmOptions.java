@@ -70,7 +70,9 @@ final class RemovedJvmOptions {
         int equals = word.indexOf('=');
         name = word.substring(start, equals < 0 ? word.length() : equals);
       }
-      int since = name.startsWith("CMS") ? CMS_REJECTED_SINCE_JAVA : REMOVAL_RELEASE_BY_OPTION.getOrDefault(name, Integer.MAX_VALUE);
+      int since = name.startsWith("CMS")
+          ? CMS_REJECTED_SINCE_JAVA
+          : REMOVAL_RELEASE_BY_OPTION.getOrDefault(name, Integer.MAX_VALUE);
       if (java >= since) {
         return Optional.of(word);
       }

@@ -38,7 +38,9 @@ final class RepeatedFormatDetector {
     boolean isKept = !node.logDirectories().isEmpty()
         && node.logDirectories().stream().allMatch(LogDirectory::isOnPersistentVolume);
     if (isKept && container.runs().isEmpty()) {
-      return container.commands().stream().filter(RepeatedFormatDetector::isFormatCommand).findFirst();
+      return container.commands().stream()
+          .filter(RepeatedFormatDetector::isFormatCommand)
+          .findFirst();
     }
     for (int i = 0; isKept && i < container.runs().size(); i++) {
       ScriptRun run = container.runs().get(i);

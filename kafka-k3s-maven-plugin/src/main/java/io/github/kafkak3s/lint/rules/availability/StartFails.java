@@ -45,7 +45,8 @@ public final class StartFails implements LintRule {
         RepeatedFormatDetector.findFailingCommand(node, container)
             .ifPresent(format -> reportRepeatedFormat(node, format, reporter));
       }
-      DaemonStartDetector.findDaemonCall(node).ifPresent(place -> reportBackgroundStart(node, place, reporter));
+      DaemonStartDetector.findDaemonCall(node)
+          .ifPresent(place -> reportBackgroundStart(node, place, reporter));
     }
     Set<Place> reported = new HashSet<>();
     for (KafkaNode node : bundle.nodes()) {

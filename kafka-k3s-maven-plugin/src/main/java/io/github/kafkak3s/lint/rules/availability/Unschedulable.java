@@ -46,7 +46,8 @@ public final class Unschedulable implements LintRule {
     }
   }
 
-  private static void checkFitsOnAnyNode(Workload workload, List<KubernetesNode> nodes, Reporter reporter) {
+  private static void checkFitsOnAnyNode(
+      Workload workload, List<KubernetesNode> nodes, Reporter reporter) {
     List<NodeFit.UnmetRequirement> misfits = new ArrayList<>();
     boolean mayTolerate = NodeFit.mayTolerateUnknownTaint(workload);
     for (KubernetesNode node : nodes) {

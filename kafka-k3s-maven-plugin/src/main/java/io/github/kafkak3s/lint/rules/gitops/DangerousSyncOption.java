@@ -36,7 +36,8 @@ public final class DangerousSyncOption implements LintRule {
 
   private static void checkAnnotations(K8sObject object, Reporter reporter) {
     if (object.hasSyncOption(FORCE_SYNC_OPTION)) {
-      Place place = object.keyPlaceOf("metadata", "annotations", K8sObject.ARGO_CD_SYNC_OPTIONS_ANNOTATION);
+      Place place =
+          object.keyPlaceOf("metadata", "annotations", K8sObject.ARGO_CD_SYNC_OPTIONS_ANNOTATION);
       Reporter.FindingBuilder report = report(place, FORCE_SYNC_OPTION, object, reporter);
       if (object.hasKind("PersistentVolumeClaim") && object.hasSyncOption("Replace=true")) {
         report

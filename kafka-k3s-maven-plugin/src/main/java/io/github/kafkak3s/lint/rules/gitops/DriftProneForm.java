@@ -25,7 +25,8 @@ import java.util.function.Function;
  */
 public final class DriftProneForm implements LintRule {
   private static final String REMOVE_HELP = "remove it";
-  private static final Set<String> QUANTITY_MAP_FIELDS = Set.of("requests", "limits", "hard", "capacity");
+  private static final Set<String> QUANTITY_MAP_FIELDS =
+      Set.of("requests", "limits", "hard", "capacity");
   private static final Set<String> DROPPED_FIELDS =
       Set.of("requests", "limits", "labels", "annotations", "nodeSelector");
 
@@ -33,7 +34,8 @@ public final class DriftProneForm implements LintRule {
   private static final Set<String> GROUPS_WITH_DURATIONS =
       Set.of("cert-manager.io", "external-secrets.io");
 
-  private static final Set<String> DURATION_FIELDS = Set.of("duration", "renewBefore", "refreshInterval");
+  private static final Set<String> DURATION_FIELDS =
+      Set.of("duration", "renewBefore", "refreshInterval");
   private static final Set<String> FILE_MODE_FIELDS = Set.of("defaultMode", "mode");
 
   @Override

@@ -42,7 +42,9 @@ public final class NoKustomization implements LintRule {
       return;
     }
     Map<String, K8sObject> unlisted = new LinkedHashMap<>();
-    set.kustomizeOutcome().unlistedObjects().forEach(object -> unlisted.putIfAbsent(object.file(), object));
+    set.kustomizeOutcome()
+        .unlistedObjects()
+        .forEach(object -> unlisted.putIfAbsent(object.file(), object));
     for (K8sObject first : unlisted.values()) {
       reporter
           .at(first.place(), "the kustomization does not list this file")

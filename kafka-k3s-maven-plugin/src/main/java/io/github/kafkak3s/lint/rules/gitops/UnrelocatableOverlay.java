@@ -31,7 +31,8 @@ public final class UnrelocatableOverlay implements LintRule {
   private static final Set<String> RENAMING_FIELDS = Set.of("namePrefix", "nameSuffix");
 
   /** Matches a cluster DNS name. Group 1 is its namespace. */
-  private static final Pattern NAMESPACE_IN_DNS_NAME = Pattern.compile("\\.([a-z0-9-]{1,63})\\.svc\\b");
+  private static final Pattern NAMESPACE_IN_DNS_NAME =
+      Pattern.compile("\\.([a-z0-9-]{1,63})\\.svc\\b");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -57,7 +58,8 @@ public final class UnrelocatableOverlay implements LintRule {
    * Reports a Flux Kustomization or Argo CD Application that deploys Kafka to a namespace other
    * than the one that is hard-coded in Kafka's host names.
    */
-  private static void checkNamespace(GitOpsDeployer deployer, boolean isGenerated, Reporter reporter) {
+  private static void checkNamespace(
+      GitOpsDeployer deployer, boolean isGenerated, Reporter reporter) {
     for (KafkaNode node : reporter.bundle().firstNodePerWorkload()) {
       // The destination namespace of an Argo CD Application applies only to objects that have no
       // namespace of their own.

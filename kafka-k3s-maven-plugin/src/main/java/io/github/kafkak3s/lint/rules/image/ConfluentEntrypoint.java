@@ -27,6 +27,8 @@ final class ConfluentEntrypoint {
   static boolean startsNodeInKraftMode(KafkaNode node) {
     boolean isZooKeeper = !node.release().isAtLeast(Threshold.KRAFT_ONLY)
         && !node.environment().isDefinitelyUnset("KAFKA_ZOOKEEPER_CONNECT");
-    return startsNode(node) && !isZooKeeper && !node.runsReleaseBefore(Threshold.KRAFT_IN_CONFLUENT);
+    return startsNode(node)
+        && !isZooKeeper
+        && !node.runsReleaseBefore(Threshold.KRAFT_IN_CONFLUENT);
   }
 }

@@ -7,8 +7,8 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +40,8 @@ public final class ControllerListenerMissing implements LintRule {
 
   private static void checkControllerListener(
       KafkaNodeConfig options, KafkaNode node, Set<Place> reported, Reporter reporter) {
-    Optional<NodeProperty> written = options.findExplicitOrImageDefault("controller.listener.names");
+    Optional<NodeProperty> written =
+        options.findExplicitOrImageDefault("controller.listener.names");
     Optional<List<String>> names = options.listValue("controller.listener.names");
     Optional<List<ListenerAddress>> listeners =
         options.value("listeners").flatMap(ListenerAddress::parseAll);

@@ -40,7 +40,8 @@ public final class EnvMapping implements TemplateRule {
 
   private static Optional<String> findIntendedProperty(KafkaNode node, String option) {
     if (option.startsWith(LISTENER_PROPERTY_PREFIX)) {
-      return findIntendedListenerProperty(node, option.substring(LISTENER_PROPERTY_PREFIX.length()));
+      return findIntendedListenerProperty(
+          node, option.substring(LISTENER_PROPERTY_PREFIX.length()));
     }
     String dotted = replaceSeparatorsWithDots(option);
     return node.declaredConfig().catalogue().findBrokerProperty(option).isEmpty()
@@ -65,8 +66,8 @@ public final class EnvMapping implements TemplateRule {
             .filter(name ->
                 replaceSeparatorsWithDots(suffix).startsWith(replaceSeparatorsWithDots(name) + "."))
             .findFirst())
-        .map(name ->
-            LISTENER_PROPERTY_PREFIX + name + "." + correctScramMechanismName(suffix.substring(name.length() + 1)));
+        .map(name -> LISTENER_PROPERTY_PREFIX + name + "."
+            + correctScramMechanismName(suffix.substring(name.length() + 1)));
   }
 
   private static String correctScramMechanismName(String option) {

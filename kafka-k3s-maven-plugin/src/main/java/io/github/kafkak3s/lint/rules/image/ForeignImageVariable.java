@@ -77,7 +77,8 @@ public final class ForeignImageVariable implements TemplateRule {
             .isPresent();
   }
 
-  private static void report(Reporter reporter, KafkaNode node, EnvVariable variable, String reader) {
+  private static void report(
+      Reporter reporter, KafkaNode node, EnvVariable variable, String reader) {
     String image = node.container().image().shortRepository();
     String made = node.image()
         .propertyForVariable(variable.name())

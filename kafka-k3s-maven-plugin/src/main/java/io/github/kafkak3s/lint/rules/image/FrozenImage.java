@@ -31,9 +31,11 @@ public final class FrozenImage implements LintRule {
       Set.of("wurstmeister/kafka", "wurstmeister/zookeeper");
 
   /** Matches repositories that hold Helm charts, which are not runnable images. */
-  private static final Pattern CHART_REPOSITORY = Pattern.compile("(.*/)?(bitnamicharts|strimzi-helm)/.*");
+  private static final Pattern CHART_REPOSITORY =
+      Pattern.compile("(.*/)?(bitnamicharts|strimzi-helm)/.*");
 
-  private static final Pattern PROBABLE_CHART_REPOSITORY = Pattern.compile("(.*/)?(helm-?)?charts/.*");
+  private static final Pattern PROBABLE_CHART_REPOSITORY =
+      Pattern.compile("(.*/)?(helm-?)?charts/.*");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -51,8 +53,8 @@ public final class FrozenImage implements LintRule {
     }
     Place place = container.node().at("image").place();
     String shown = Texts.shortenForDisplay(image.text());
-    boolean isChart =
-        image.text().startsWith("oci://") || CHART_REPOSITORY.matcher(image.text()).matches();
+    boolean isChart = image.text().startsWith("oci://")
+        || CHART_REPOSITORY.matcher(image.text()).matches();
     if (isChart || PROBABLE_CHART_REPOSITORY.matcher(image.text()).matches()) {
       reporter
           .at(place, shown + (isChart ? " is" : " looks like") + " a Helm chart, not an image")
@@ -63,7 +65,8 @@ public final class FrozenImage implements LintRule {
     }
     Optional<String> withdrawn = findWithdrawalReason(image);
     String repository = dockerHubRepository(image.repository());
-    boolean isIdle = repository.startsWith("bitnamilegacy/") || UNMAINTAINED_REPOSITORIES.contains(repository);
+    boolean isIdle =
+        repository.startsWith("bitnamilegacy/") || UNMAINTAINED_REPOSITORIES.contains(repository);
     if (withdrawn.isEmpty() && !isIdle) {
       return;
     }

@@ -26,11 +26,12 @@ public final class HiddenImageFiles implements TemplateRule {
 
   private static void checkLoggingConfig(KafkaNode node, Reporter reporter) {
     String directory = node.image().configDirectory().orElse("");
-    if (!node.image().mapsAllKafkaVariables() || !node.environment().isDefinitelyUnset("KAFKA_LOG4J_OPTS")) {
+    if (!node.image().mapsAllKafkaVariables()
+        || !node.environment().isDefinitelyUnset("KAFKA_LOG4J_OPTS")) {
       return;
     }
-    String file =
-        directory + (node.release().isAtLeast(Threshold.LOG4J2) ? "/log4j2.yaml" : "/log4j.properties");
+    String file = directory
+        + (node.release().isAtLeast(Threshold.LOG4J2) ? "/log4j2.yaml" : "/log4j.properties");
     hidingMount(node, file)
         .filter(mount -> staysHiddenAfterStartup(node, mount))
         .filter(mount ->

@@ -23,7 +23,9 @@ public final class JmxPortInEnv implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     for (JvmPort port : JvmPort.findAllIn(node)) {
-      if (port.isOpenedByTools() && !reportIfProbeRunsKafkaTool(node, port, reporter) && !port.isAgentPort()) {
+      if (port.isOpenedByTools()
+          && !reportIfProbeRunsKafkaTool(node, port, reporter)
+          && !port.isAgentPort()) {
         reporter
             .at(
                 port.place(),
@@ -42,7 +44,8 @@ public final class JmxPortInEnv implements TemplateRule {
    * Reports the first probe that runs a Kafka tool while the environment variable with the JVM port
    * is set. Returns whether there is such a probe.
    */
-  private static boolean reportIfProbeRunsKafkaTool(KafkaNode node, JvmPort port, Reporter reporter) {
+  private static boolean reportIfProbeRunsKafkaTool(
+      KafkaNode node, JvmPort port, Reporter reporter) {
     String name = port.variable().name();
     for (String field : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
       Optional<Probe> probe = Probe.of(node.container(), field);

@@ -11,7 +11,8 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 public final class MissingClusterId implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (ConfluentEntrypoint.startsNodeInKraftMode(node) && node.environment().isDefinitelyUnset("CLUSTER_ID")) {
+    if (ConfluentEntrypoint.startsNodeInKraftMode(node)
+        && node.environment().isDefinitelyUnset("CLUSTER_ID")) {
       Reporter.FindingBuilder report = reporter
           .at(
               node.container().envPlace(),

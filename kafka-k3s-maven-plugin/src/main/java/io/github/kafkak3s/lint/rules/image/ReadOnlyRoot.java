@@ -61,7 +61,8 @@ public final class ReadOnlyRoot implements TemplateRule {
       return;
     }
     String path = node.environment().all().stream()
-        .flatMap(variable -> TEMP_DIRECTORY_OPTION.matcher(variable.text().raw()).results())
+        .flatMap(
+            variable -> TEMP_DIRECTORY_OPTION.matcher(variable.text().raw()).results())
         .map(option -> option.group(1))
         .findFirst()
         .orElse("/tmp");

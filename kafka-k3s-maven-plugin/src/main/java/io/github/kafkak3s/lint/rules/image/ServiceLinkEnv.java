@@ -58,8 +58,9 @@ public final class ServiceLinkEnv implements LintRule {
         continue;
       }
       for (Service service : bundle.services()) {
-        List<String> left =
-            receivesKafkaPrefixedVariables(node, service) ? injectedVariables(node, service) : List.of();
+        List<String> left = receivesKafkaPrefixedVariables(node, service)
+            ? injectedVariables(node, service)
+            : List.of();
         if (!left.isEmpty()) {
           report(reporter, node, service, left);
         }
@@ -67,7 +68,9 @@ public final class ServiceLinkEnv implements LintRule {
     }
     for (Workload workload : bundle.workloads()) {
       if (!workload.podSpec().textAt(SERVICE_LINKS_FIELD).equals("false")) {
-        bundle.services().forEach(service -> checkInjectedPortVariable(workload, service, reporter));
+        bundle
+            .services()
+            .forEach(service -> checkInjectedPortVariable(workload, service, reporter));
       }
     }
   }
@@ -76,7 +79,8 @@ public final class ServiceLinkEnv implements LintRule {
    * Reports a workload, such as Schema Registry, whose image rejects the port variable that
    * Kubernetes injects for a Service.
    */
-  private static void checkInjectedPortVariable(Workload workload, Service service, Reporter reporter) {
+  private static void checkInjectedPortVariable(
+      Workload workload, Service service, Reporter reporter) {
     String image = FAILING_IMAGE_BY_SERVICE.get(service.name());
     String variable = variablePrefixOf(service) + PORT_VARIABLE_SUFFIX;
     if (image != null
@@ -117,7 +121,8 @@ public final class ServiceLinkEnv implements LintRule {
   }
 
   private static boolean receivesKafkaPrefixedVariables(KafkaNode node, Service service) {
-    return (service.name().equals(KAFKA_SERVICE_NAME) || service.name().startsWith(KAFKA_SERVICE_NAME + "-"))
+    return (service.name().equals(KAFKA_SERVICE_NAME)
+            || service.name().startsWith(KAFKA_SERVICE_NAME + "-"))
         && receivesServiceVariables(node.workload().object(), service);
   }
 
@@ -138,8 +143,8 @@ public final class ServiceLinkEnv implements LintRule {
    */
   private static List<String> injectedVariables(KafkaNode node, Service service) {
     String prefix = variablePrefixOf(service);
-    List<String> all =
-        new ArrayList<>(List.of(prefix + PORT_VARIABLE_SUFFIX, prefix + "_SERVICE_HOST", prefix + "_SERVICE_PORT"));
+    List<String> all = new ArrayList<>(
+        List.of(prefix + PORT_VARIABLE_SUFFIX, prefix + "_SERVICE_HOST", prefix + "_SERVICE_PORT"));
     for (Service.Port port : service.ports()) {
       if (!port.name().isEmpty()) {
         String name = port.name().toUpperCase(Locale.ROOT).replace('-', '_');

@@ -29,7 +29,8 @@ record BootstrapConnection(Workload target, int port, String host) {
             .filter(port -> node.listenerAt(port).isPresent())
             .filter(port -> uses.stream()
                 .noneMatch(use -> use.port == port && use.target.equals(node.workload())))
-            .ifPresent(port -> uses.add(new BootstrapConnection(node.workload(), port, address.host())));
+            .ifPresent(
+                port -> uses.add(new BootstrapConnection(node.workload(), port, address.host())));
       }
     }
     return List.copyOf(uses);

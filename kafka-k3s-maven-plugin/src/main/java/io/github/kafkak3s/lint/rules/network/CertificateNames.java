@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * Also reports issuers that cannot issue certificates for the required host names.
  */
 public final class CertificateNames implements LintRule {
-  private static final String HOSTNAME_VERIFICATION_PROPERTY = "ssl.endpoint.identification.algorithm";
+  private static final String HOSTNAME_VERIFICATION_PROPERTY =
+      "ssl.endpoint.identification.algorithm";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -62,8 +63,9 @@ public final class CertificateNames implements LintRule {
   }
 
   private static boolean isHostnameCheckDisabled(KafkaNode node) {
-    Optional<String> algorithm =
-        node.declaredConfig().findExplicit(HOSTNAME_VERIFICATION_PROPERTY).flatMap(NodeProperty::value);
+    Optional<String> algorithm = node.declaredConfig()
+        .findExplicit(HOSTNAME_VERIFICATION_PROPERTY)
+        .flatMap(NodeProperty::value);
     return algorithm.filter(String::isBlank).isPresent();
   }
 

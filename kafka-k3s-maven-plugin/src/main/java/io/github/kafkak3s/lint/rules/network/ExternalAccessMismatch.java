@@ -55,7 +55,8 @@ public final class ExternalAccessMismatch implements LintRule {
           checkAdvertisedAddress(bundle, routes, node, listener, reporter);
         }
       }
-      forwarded.forEach((listener, each) -> reportForwardedListener(bundle, listener, each, reporter));
+      forwarded.forEach(
+          (listener, each) -> reportForwardedListener(bundle, listener, each, reporter));
     }
     for (KafkaNode node : bundle.firstNodePerWorkload()) {
       for (ExternalAccess route : ExternalAccess.httpRoutesTo(bundle, routes, node)) {
@@ -144,7 +145,8 @@ public final class ExternalAccessMismatch implements LintRule {
     boolean isHostless = !node.workload().isOnHostNetwork()
         && all.stream()
             .map(ExternalAccess::listener)
-            .allMatch(each -> node.mayBeInterNodeListener(each) || node.advertisesPodHostName(each));
+            .allMatch(
+                each -> node.mayBeInterNodeListener(each) || node.advertisesPodHostName(each));
     return all.stream()
         .filter(each -> !each.listener().isController())
         .filter(each -> each.type() != ExternalAccess.Type.HOST
@@ -234,7 +236,8 @@ public final class ExternalAccessMismatch implements LintRule {
     }
     ExternalAccess access = accesses.get(0);
     if (accesses.stream().anyMatch(each -> mayExposePort(each, address.port()))) {
-      if (reporter.hasAllObjectsOfKind(access.object().kind()) && lacksRouteForHost(routes, accesses, address.host())) {
+      if (reporter.hasAllObjectsOfKind(access.object().kind())
+          && lacksRouteForHost(routes, accesses, address.host())) {
         reporter
             .at(
                 node.advertisedListenersPlace(),
@@ -357,7 +360,8 @@ public final class ExternalAccessMismatch implements LintRule {
         && node.declaredConfig().isComplete()
         && node.declaredConfig()
             .findExplicit("advertised.listeners")
-            .filter(option -> option.value().isPresent() && !option.parseListenerAddresses().isEmpty())
+            .filter(option ->
+                option.value().isPresent() && !option.parseListenerAddresses().isEmpty())
             .isPresent();
   }
 
@@ -376,7 +380,8 @@ public final class ExternalAccessMismatch implements LintRule {
         : "advertised as " + address.host() + ":" + address.port();
     boolean mayWork = HostSyntax.isLoopback(address.host());
     String consequence = mayWork
-        ? CLIENTS_CONNECT_CONSEQUENCE + ": it works only if their own machine forwards the port, as k3d and kind can"
+        ? CLIENTS_CONNECT_CONSEQUENCE
+            + ": it works only if their own machine forwards the port, as k3d and kind can"
         : CLIENTS_CONNECT_CONSEQUENCE + ", and cannot resolve it";
     if (isUnadvertised(node, listener)) {
       fault = "not in advertised.listeners";

@@ -51,7 +51,8 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
           report(
               locationOfProperty(LISTENERS),
               "the listeners %s and %s both use port %s"
-                  .formatted(other.name(), listener.name(), listener.bindAddress().port()),
+                  .formatted(
+                      other.name(), listener.name(), listener.bindAddress().port()),
               "set a different port for each listener");
         }
       }
@@ -197,8 +198,8 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
           "remove " + INTER_BROKER_PROTOCOL);
       return;
     }
-    boolean isKnown =
-        written.isPresent() || node.declaredConfig().isComplete() && node.image() != KafkaImage.BITNAMI;
+    boolean isKnown = written.isPresent()
+        || node.declaredConfig().isComplete() && node.image() != KafkaImage.BITNAMI;
     Optional<String> value = node.declaredConfig().value(INTER_BROKER_LISTENER_NAME);
     if (value.isEmpty() && written.isEmpty()) {
       value = node.declaredConfig().value(INTER_BROKER_PROTOCOL);
@@ -208,7 +209,9 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     }
     String name = toUpperCase(value.get().trim());
     Place place = locationOfProperty(
-        written.isPresent() ? INTER_BROKER_LISTENER_NAME : protocol.isPresent() ? INTER_BROKER_PROTOCOL : LISTENERS);
+        written.isPresent()
+            ? INTER_BROKER_LISTENER_NAME
+            : protocol.isPresent() ? INTER_BROKER_PROTOCOL : LISTENERS);
     String setting = written.isPresent()
         ? "%s is %s".formatted(INTER_BROKER_LISTENER_NAME, name)
         : "%s is not set and defaults to %s".formatted(INTER_BROKER_LISTENER_NAME, name);
@@ -279,14 +282,18 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   }
 
   private List<String> listenerNamesIn(String option) {
-    List<ListenerAddress> addresses =
-        node.declaredConfig().findOrDefault(option).map(NodeProperty::parseListenerAddresses).orElse(List.of());
+    List<ListenerAddress> addresses = node.declaredConfig()
+        .findOrDefault(option)
+        .map(NodeProperty::parseListenerAddresses)
+        .orElse(List.of());
     return addresses.stream().map(ListenerAddress::name).toList();
   }
 
   private Place locationOfProperty(String option) {
     Optional<NodeProperty> fact = node.declaredConfig().findOrDefault(option);
-    return fact.isPresent() ? fact.get().keyPlace() : node.declaredConfig().placeForMissingProperty();
+    return fact.isPresent()
+        ? fact.get().keyPlace()
+        : node.declaredConfig().placeForMissingProperty();
   }
 
   private void report(Place place, String message, String help) {

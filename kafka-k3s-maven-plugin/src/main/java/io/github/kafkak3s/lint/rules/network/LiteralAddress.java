@@ -52,7 +52,8 @@ public final class LiteralAddress implements LintRule {
 
   private static boolean isUnstableIpAddress(ManifestModel bundle, String host) {
     HostSyntax form = HostSyntax.classify(host);
-    return (form == HostSyntax.IPV4 || form == HostSyntax.IPV6) && !isStaticallyAssigned(bundle, host);
+    return (form == HostSyntax.IPV4 || form == HostSyntax.IPV6)
+        && !isStaticallyAssigned(bundle, host);
   }
 
   /**

@@ -57,7 +57,8 @@ public final class NetworkPolicyBlocks implements LintRule {
       }
     }
     for (ScrapedPort port : ScrapedPort.all(bundle)) {
-      Optional<NetworkPolicyEvaluator.PolicyDenial> block = view.findDenialForOtherPods(port.workload(), port.number());
+      Optional<NetworkPolicyEvaluator.PolicyDenial> block =
+          view.findDenialForOtherPods(port.workload(), port.number());
       if (block.isPresent()) {
         reportBlockedScrape(block.get().policy(), port, bundle.context().isGenerated(), reporter);
       }
@@ -65,7 +66,8 @@ public final class NetworkPolicyBlocks implements LintRule {
   }
 
   /** Checks that a client workload in the bundle can reach its brokers and the cluster DNS. */
-  private static void checkClientTraffic(NetworkPolicyEvaluator view, Workload client, Reporter reporter) {
+  private static void checkClientTraffic(
+      NetworkPolicyEvaluator view, Workload client, Reporter reporter) {
     String consequence = "the pods cannot connect to Kafka";
     List<BootstrapConnection> uses = BootstrapConnection.findAll(view.bundle(), client);
     for (BootstrapConnection use : uses) {
@@ -106,15 +108,18 @@ public final class NetworkPolicyBlocks implements LintRule {
    * Reports a broker listener that is blocked for all clients. The inter-broker listener may be
    * blocked as long as another listener is open.
    */
-  private static void checkClientListenersReachable(NetworkPolicyEvaluator view, KafkaNode node, Reporter reporter) {
+  private static void checkClientListenersReachable(
+      NetworkPolicyEvaluator view, KafkaNode node, Reporter reporter) {
     int open = 0;
     NodeListener closed = null;
     for (NodeListener listener : node.listeners()) {
       if (isInVoterList(node, listener)) {
         return;
       }
-      if (!listener.isController() && !HostSyntax.isLoopback(listener.bindAddress().host())) {
-        if (view.findDenialForOtherPods(node.workload(), listener.bindAddress().port()).isEmpty()) {
+      if (!listener.isController()
+          && !HostSyntax.isLoopback(listener.bindAddress().host())) {
+        if (view.findDenialForOtherPods(node.workload(), listener.bindAddress().port())
+            .isEmpty()) {
           open++;
         } else if (closed == null || node.isInterBrokerListener(closed)) {
           closed = listener;
@@ -159,7 +164,8 @@ public final class NetworkPolicyBlocks implements LintRule {
             .anyMatch(port -> node.listenerAt(port).equals(Optional.of(listener)));
   }
 
-  private static void checkPeerTraffic(NetworkPolicyEvaluator view, KafkaCluster cluster, Reporter reporter) {
+  private static void checkPeerTraffic(
+      NetworkPolicyEvaluator view, KafkaCluster cluster, Reporter reporter) {
     Map<Workload, Integer> nodes = countPodsByWorkload(cluster.nodes());
     Map<Workload, Integer> brokers = countPodsByWorkload(cluster.brokers());
     Set<String> seen = new HashSet<>();

@@ -14,7 +14,9 @@ import java.util.List;
 public final class NoBootstrapService implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    if (cluster.isSingleNode() || cluster.usesZooKeeper() || !reporter.hasAllObjectsOfKind("Service")) {
+    if (cluster.isSingleNode()
+        || cluster.usesZooKeeper()
+        || !reporter.hasAllObjectsOfKind("Service")) {
       return;
     }
     List<Service> services = NoExternalAccess.findBrokerServices(reporter.bundle(), cluster);

@@ -89,7 +89,8 @@ public final class NodePortRange implements LintRule {
     return port >= MIN_PORT && port <= MAX_PORT;
   }
 
-  private static void reportPortMismatch(KafkaNode broker, ExternalAccess access, Reporter reporter) {
+  private static void reportPortMismatch(
+      KafkaNode broker, ExternalAccess access, Reporter reporter) {
     reporter
         .at(
             broker.advertisedListenersPlace(),

@@ -5,8 +5,8 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.ReferencedFiles;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.ReferencedFiles;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.start.ContainerRun;
 import java.util.ArrayList;
@@ -19,7 +19,8 @@ import java.util.Optional;
  */
 public final class PrivateKeyForm implements LintRule {
   /** Keywords that indicate that a script converts a key or creates a Java key store. */
-  private static final List<String> KEY_CONVERSION_KEYWORDS = List.of("pkcs8", "openssl", "keytool", "pkcs12");
+  private static final List<String> KEY_CONVERSION_KEYWORDS =
+      List.of("pkcs8", "openssl", "keytool", "pkcs12");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -96,6 +97,7 @@ public final class PrivateKeyForm implements LintRule {
       run.scripts().forEach(script -> texts.add(script.text().renderWithPlaceholder("")));
       run.container().commandLine().forEach(word -> texts.add(word.text()));
     }
-    return texts.stream().anyMatch(text -> KEY_CONVERSION_KEYWORDS.stream().anyMatch(text::contains));
+    return texts.stream()
+        .anyMatch(text -> KEY_CONVERSION_KEYWORDS.stream().anyMatch(text::contains));
   }
 }

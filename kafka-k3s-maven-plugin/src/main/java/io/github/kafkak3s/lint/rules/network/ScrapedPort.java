@@ -59,7 +59,8 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
   private static void addPodMonitorPorts(
       ManifestModel bundle, K8sObject monitor, List<ScrapedPort> ports) {
     for (Workload workload : bundle.workloads()) {
-      if (maySelectNamespaceOf(monitor, workload.object()) && workload.isSelectedBy(selectorOf(monitor))) {
+      if (maySelectNamespaceOf(monitor, workload.object())
+          && workload.isSelectedBy(selectorOf(monitor))) {
         for (YamlNode endpoint : monitor.node().itemsAt("spec", "podMetricsEndpoints")) {
           String port = endpoint.textAt("port")
               + endpoint.textAt("portNumber")

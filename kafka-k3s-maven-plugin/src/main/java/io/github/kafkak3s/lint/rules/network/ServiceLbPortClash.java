@@ -38,7 +38,8 @@ public final class ServiceLbPortClash implements LintRule {
       service.beta.kubernetes.io/ cloud.google.com/ networking.gke.io/ \
       """.split(" "));
 
-  private static final List<String> OTHER_LOAD_BALANCER_API_GROUPS = List.of("metallb.io", "cilium.io", "purelb.io");
+  private static final List<String> OTHER_LOAD_BALANCER_API_GROUPS =
+      List.of("metallb.io", "cilium.io", "purelb.io");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {

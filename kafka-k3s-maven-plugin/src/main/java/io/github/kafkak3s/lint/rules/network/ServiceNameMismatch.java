@@ -35,7 +35,8 @@ public final class ServiceNameMismatch implements LintRule {
       if (workload.object().hasKind("StatefulSet") && bundle.set().hasAllObjectsOfKind("Service")) {
         List<ResolvedHost> hosts = resolveAdvertisedAndVoterHosts(bundle, bundle.nodesOf(workload));
         for (ResolvedHost host : hosts) {
-          if (isPodName(host, workload) && reportIfPodNameUnresolvable(bundle, workload, host, reporter)) {
+          if (isPodName(host, workload)
+              && reportIfPodNameUnresolvable(bundle, workload, host, reporter)) {
             break;
           }
         }
@@ -132,7 +133,8 @@ public final class ServiceNameMismatch implements LintRule {
     for (KafkaNode node : nodes) {
       for (NodeListener listener : node.listeners()) {
         if (listener.advertisedAddress().isPresent()) {
-          hosts.add(bundle.dns().resolve(listener.advertisedAddress().get().host(), node.workload()));
+          hosts.add(
+              bundle.dns().resolve(listener.advertisedAddress().get().host(), node.workload()));
         }
       }
     }

@@ -36,8 +36,8 @@ public final class ShortCertificate implements LintRule {
     for (KafkaNode node : bundle.firstNodePerWorkload()) {
       NodeCertificates.findServerCertificates(bundle, node)
           .forEach(each -> RootCaRenewalCheck.check(each, bundle, reporter));
-      boolean isRead =
-          node.listeners().stream().anyMatch(each -> each.isEncrypted() && node.usesBuiltInSslEngineFactory(each));
+      boolean isRead = node.listeners().stream()
+          .anyMatch(each -> each.isEncrypted() && node.usesBuiltInSslEngineFactory(each));
       if (isRead && !node.workload().restartsOnConfigChange()) {
         for (K8sObject certificate : NodeCertificates.findServerCertificates(bundle, node)) {
           OptionalLong left = secondsValidAfterRenewal(certificate.node().at("spec"));
@@ -56,8 +56,9 @@ public final class ShortCertificate implements LintRule {
       return Durations.parseSeconds(before);
     }
     String written = spec.textAt("duration");
-    OptionalLong lifetime =
-        written.isEmpty() ? OptionalLong.of(DEFAULT_DURATION_SECONDS) : Durations.parseSeconds(written);
+    OptionalLong lifetime = written.isEmpty()
+        ? OptionalLong.of(DEFAULT_DURATION_SECONDS)
+        : Durations.parseSeconds(written);
     int percentage = Digits.parseOrMinusOne(spec.textAt("renewBeforePercentage"), 2);
     return lifetime.isEmpty()
         ? lifetime

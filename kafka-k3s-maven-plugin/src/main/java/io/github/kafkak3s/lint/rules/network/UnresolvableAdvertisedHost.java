@@ -119,7 +119,8 @@ public final class UnresolvableAdvertisedHost implements LintRule {
           .consequence("Kafka exits: a pod cannot listen on it (Cannot assign requested address)")
           .impact(Impact.CANNOT_RUN);
     } else if (isRejectedWildcard(node, listener)) {
-      reportBindAddress(node, listener, ", which Kafka 3.9.0 also advertises (fixed in 3.9.1)", reporter)
+      reportBindAddress(
+              node, listener, ", which Kafka 3.9.0 also advertises (fixed in 3.9.1)", reporter)
           .consequence(EXIT_CONSEQUENCE)
           .impact(Impact.CANNOT_RUN);
     }
@@ -171,7 +172,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   private static void checkImplicitAdvertisedHost(
       ManifestModel bundle, KafkaNode node, NodeListener listener, Reporter reporter) {
     boolean isUnset = node.declaredConfig().isDefinitelyUnset("advertised.listeners")
-        && node.declaredConfig().findExplicitOrImageDefault("advertised.listeners").isEmpty();
+        && node.declaredConfig()
+            .findExplicitOrImageDefault("advertised.listeners")
+            .isEmpty();
     boolean isAny = isUnset && listener.bindAddress().host().equals(WILDCARD_ADDRESS);
     boolean isNameless =
         (isUnset || node.declaredConfig().findExplicit("advertised.listeners").isPresent())
@@ -226,7 +229,8 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * Returns whether a listener is exposed to external clients. KK5017 checks the advertised names
    * of such listeners.
    */
-  private static boolean isExposedExternally(ManifestModel bundle, KafkaNode node, NodeListener listener) {
+  private static boolean isExposedExternally(
+      ManifestModel bundle, KafkaNode node, NodeListener listener) {
     return ExternalAccessMismatch.findClientAccesses(bundle, Route.findAll(bundle), node).stream()
         .anyMatch(access -> access.listener().equals(listener));
   }
@@ -264,7 +268,8 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         .at(
             node.declaredConfig().findOrDefault("listeners").orElseThrow().keyPlace(),
             "the listener %s of %s binds to %s%s"
-                .formatted(listener.name(), node.podName(), listener.bindAddress().host(), problem))
+                .formatted(
+                    listener.name(), node.podName(), listener.bindAddress().host(), problem))
         .help("remove the host: %s://:%s"
             .formatted(listener.name(), listener.bindAddress().port()));
   }
@@ -298,9 +303,11 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       case WILDCARD -> Problem.error("which is not an address that clients can connect to");
       case LOOPBACK -> findLoopbackProblem(bundle, node, listener);
       case POD ->
-        isOwn && isAdvertisedPortClosed(node, listener) && !isExposedExternally(bundle, node, listener)
-            ? Problem.error(
-                "but listens on port %s and not on %s".formatted(listener.bindAddress().port(), port))
+        isOwn
+                && isAdvertisedPortClosed(node, listener)
+                && !isExposedExternally(bundle, node, listener)
+            ? Problem.error("but listens on port %s and not on %s"
+                .formatted(listener.bindAddress().port(), port))
             : Optional.empty();
       case BARE_POD -> Problem.error("which resolves only inside that pod");
       case BELOW_OTHER_SERVICE, NO_SERVICE ->
@@ -393,7 +400,8 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       return Problem.error("but there is no Service %s, and %s connects to that listener"
           .formatted(host, client.get().object().displayName()));
     }
-    return listener.advertisedAddress().orElseThrow().port() == listener.bindAddress().port()
+    return listener.advertisedAddress().orElseThrow().port()
+                == listener.bindAddress().port()
             && bundle.dns().resolve(host, node.workload()).kind() != ResolvedHost.Kind.HOSTS_FILE
         ? Problem.error("but there is no Service " + host)
         : Optional.empty();

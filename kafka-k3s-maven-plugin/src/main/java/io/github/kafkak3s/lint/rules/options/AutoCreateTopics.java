@@ -17,7 +17,8 @@ public final class AutoCreateTopics implements ClusterRule {
       boolean isSingleReplica = cluster.brokers().size() > 1
           && options.longValue("default.replication.factor").orElse(0L) == 1;
       boolean isDeclared = reporter.bundle().createsTopics();
-      if (options.booleanValue(AUTO_CREATE_PROPERTY).orElse(false) && (isDeclared || isSingleReplica)) {
+      if (options.booleanValue(AUTO_CREATE_PROPERTY).orElse(false)
+          && (isDeclared || isSingleReplica)) {
         report(reporter, options, isDeclared);
         break;
       }

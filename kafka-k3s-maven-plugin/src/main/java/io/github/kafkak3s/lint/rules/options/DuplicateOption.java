@@ -8,8 +8,8 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ConfigFile.Entry;
 import io.github.kafkak3s.manifests.start.EnvVariable;
@@ -30,7 +30,8 @@ public final class DuplicateOption implements NodeRule {
    * Two properties that set the same duration in different units. The property with the smaller
    * unit takes precedence.
    */
-  private record DurationPropertyPair(String smallerUnitProperty, String largerUnitProperty, double factor) {
+  private record DurationPropertyPair(
+      String smallerUnitProperty, String largerUnitProperty, double factor) {
     boolean valuesDiffer(KafkaNodeConfig options) {
       Optional<Long> time = options.longValue(smallerUnitProperty);
       Optional<Long> other = options.longValue(largerUnitProperty);
@@ -113,7 +114,8 @@ public final class DuplicateOption implements NodeRule {
     // one pod.
     boolean differs = reporter.bundle().nodesOf(node.workload()).stream()
         .anyMatch(each -> haveDifferentValues(
-            each.declaredConfig().findExplicit(effectiveName), each.declaredConfig().findExplicit(alias)));
+            each.declaredConfig().findExplicit(effectiveName),
+            each.declaredConfig().findExplicit(alias)));
     reporter
         .at(other.get().keyPlace(), alias + " is set as well as " + effectiveName)
         .about(alias)
@@ -129,7 +131,8 @@ public final class DuplicateOption implements NodeRule {
         .help("remove " + alias);
   }
 
-  private static boolean haveDifferentValues(Optional<NodeProperty> one, Optional<NodeProperty> other) {
+  private static boolean haveDifferentValues(
+      Optional<NodeProperty> one, Optional<NodeProperty> other) {
     Optional<String> value = one.flatMap(NodeProperty::value).map(String::trim);
     Optional<String> otherValue = other.flatMap(NodeProperty::value).map(String::trim);
     return value.isPresent() && otherValue.isPresent() && !value.equals(otherValue);

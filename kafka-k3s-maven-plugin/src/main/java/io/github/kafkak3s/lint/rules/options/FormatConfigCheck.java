@@ -6,8 +6,8 @@ import io.github.kafkak3s.core.kafka.StartupConfigChecks;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -36,8 +36,8 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
           .ifPresent(
               problem -> report(setting.keyPlace(), setting.name() + ": " + problem, "correct it"));
     }
-    for (StartupConfigChecks.FailedCheck rejection :
-        StartupConfigChecks.findFailures(options::longValue, option -> options.findExplicit(option).isPresent())) {
+    for (StartupConfigChecks.FailedCheck rejection : StartupConfigChecks.findFailures(
+        options::longValue, option -> options.findExplicit(option).isPresent())) {
       NodeProperty setting = options.findFirstExplicit(rejection.options()).orElseThrow();
       report(setting.keyPlace(), String.join(" and ", rejection.options()), rejection.help());
     }

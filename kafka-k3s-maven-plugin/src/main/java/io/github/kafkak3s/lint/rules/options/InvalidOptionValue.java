@@ -82,7 +82,8 @@ public final class InvalidOptionValue implements LintRule {
     if (address.isPresent() || setting.value().isEmpty()) {
       return address;
     }
-    Optional<KafkaOption> option = node.declaredConfig().catalogue().findBrokerProperty(setting.name());
+    Optional<KafkaOption> option =
+        node.declaredConfig().catalogue().findBrokerProperty(setting.name());
     Optional<String> problem =
         option.isPresent() ? option.get().findProblem(setting.value().get()) : Optional.empty();
     return problem.isPresent()

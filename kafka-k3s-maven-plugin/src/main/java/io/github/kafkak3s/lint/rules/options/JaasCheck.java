@@ -64,7 +64,10 @@ record JaasCheck(KafkaNode node, Reporter reporter) {
               text.lineLocations().apply(1),
               "%s of %s has no section %s with a login module, which the listener %s requires"
                   .formatted(
-                      text.sourceName(), node.podName(), JaasSource.DEFAULT_SECTION, listener.name()))
+                      text.sourceName(),
+                      node.podName(),
+                      JaasSource.DEFAULT_SECTION,
+                      listener.name()))
           .consequence(
               "Kafka exits with \"Could not find a 'KafkaServer' entry in the JAAS configuration\"")
           .help("name the brokers' section " + JaasSource.DEFAULT_SECTION)
@@ -78,7 +81,8 @@ record JaasCheck(KafkaNode node, Reporter reporter) {
     Optional<NodeProperty> other = unreadJaasOption();
     Place place = other
         .map(NodeProperty::definitionPlace)
-        .orElseGet(() -> node.declaredConfig().findOrDefault(LISTENERS).orElseThrow().keyPlace());
+        .orElseGet(
+            () -> node.declaredConfig().findOrDefault(LISTENERS).orElseThrow().keyPlace());
     reporter
         .at(
             place,
@@ -106,7 +110,9 @@ record JaasCheck(KafkaNode node, Reporter reporter) {
             && option.name().length()
                 > listener.prefixedPropertyName(JaasSource.JAAS_CONFIG_PROPERTY).length();
       }
-      if (option.isExplicit() && option.name().endsWith(JaasSource.JAAS_CONFIG_PROPERTY) && !isRead) {
+      if (option.isExplicit()
+          && option.name().endsWith(JaasSource.JAAS_CONFIG_PROPERTY)
+          && !isRead) {
         return Optional.of(option);
       }
     }

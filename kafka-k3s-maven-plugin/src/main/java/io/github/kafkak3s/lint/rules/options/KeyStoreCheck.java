@@ -45,8 +45,8 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
       return reportIfKeyMissing(listener, location.get(), path);
     }
     boolean isPem = PEM_FILE_NAME.matcher(path).matches();
-    boolean hasNoPassword =
-        findExplicitOption(listener, PASSWORD).isEmpty() && node.declaredConfig().isDefinitelyUnset(PASSWORD);
+    boolean hasNoPassword = findExplicitOption(listener, PASSWORD).isEmpty()
+        && node.declaredConfig().isDefinitelyUnset(PASSWORD);
     if (!isPem && !hasNoPassword) {
       return false;
     }
@@ -90,6 +90,7 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
   }
 
   private Optional<NodeProperty> findExplicitOption(NodeListener listener, String option) {
-    return node.declaredConfig().findFirstExplicit(List.of(listener.prefixedPropertyName(option), option));
+    return node.declaredConfig()
+        .findFirstExplicit(List.of(listener.prefixedPropertyName(option), option));
   }
 }

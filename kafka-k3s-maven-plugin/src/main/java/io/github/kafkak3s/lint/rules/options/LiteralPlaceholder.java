@@ -8,14 +8,14 @@ import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.PropertyOrigin;
-import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ConfigFile.Entry;
+import io.github.kafkak3s.manifests.start.EnvVariable;
 import io.github.kafkak3s.manifests.start.Placeholders;
 import io.github.kafkak3s.manifests.start.Placeholders.Reference;
-import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,10 +52,12 @@ public final class LiteralPlaceholder implements NodeRule {
       } else if (setting.isExplicit()) {
         Optional<Reference> literal = findUnexpandedPlaceholder(
                 setting.rawValue(), node.effectiveConfig(), node)
-            .or(() -> Placeholders.findUnbracedReferenceInAddress(setting.name(), setting.rawValue()));
+            .or(() ->
+                Placeholders.findUnbracedReferenceInAddress(setting.name(), setting.rawValue()));
         if (literal.isPresent() && UnreadOption.isReadByKafka(node, setting.name())) {
           boolean isCertain = setting.origin() == PropertyOrigin.SCRIPT
-              || cannotBeSubstitutedBeforeApply(literal.get(), setting.name(), setting.rawValue(), node, reporter);
+              || cannotBeSubstitutedBeforeApply(
+                  literal.get(), setting.name(), setting.rawValue(), node, reporter);
           reportPlaceholderInFile(
               reporter, setting.name(), setting.keyPlace(), literal.get(), isCertain, node);
         }
@@ -104,8 +106,8 @@ public final class LiteralPlaceholder implements NodeRule {
       Reference reference, KafkaNodeConfig options, KafkaNode node) {
     boolean isConfigured =
         options.listValue("config.providers").orElse(List.of()).contains(reference.provider());
-    boolean isAbsent =
-        reference.provider().equals("env") && node.environment().isDefinitelyUnset(reference.name());
+    boolean isAbsent = reference.provider().equals("env")
+        && node.environment().isDefinitelyUnset(reference.name());
     return isConfigured && !isAbsent || !isConfigured && !options.isComplete();
   }
 

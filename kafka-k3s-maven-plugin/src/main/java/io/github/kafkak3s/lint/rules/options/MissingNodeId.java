@@ -17,13 +17,17 @@ import java.util.stream.Stream;
 public final class MissingNodeId implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (node.usesZooKeeper() || node.declaredConfig().findExplicitOrImageDefault("node.id").isPresent()) {
+    if (node.usesZooKeeper()
+        || node.declaredConfig().findExplicitOrImageDefault("node.id").isPresent()) {
       return;
     }
-    boolean hasNone = node.declaredConfig().isDefinitelyUnset("node.id") && node.declaredConfig().isDefinitelyUnset("broker.id");
+    boolean hasNone = node.declaredConfig().isDefinitelyUnset("node.id")
+        && node.declaredConfig().isDefinitelyUnset("broker.id");
     if (hasNone && !node.roles().isEmpty()) {
       reporter
-          .at(node.declaredConfig().placeForMissingProperty(), "neither node.id nor broker.id is set")
+          .at(
+              node.declaredConfig().placeForMissingProperty(),
+              "neither node.id nor broker.id is set")
           .severity(ERROR)
           .impact(Impact.CANNOT_RUN)
           .consequence("Kafka exits with \"Missing required configuration node.id\"")

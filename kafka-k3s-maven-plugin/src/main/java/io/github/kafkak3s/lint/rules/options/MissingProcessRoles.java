@@ -24,7 +24,9 @@ public final class MissingProcessRoles implements NodeRule {
       options
           .findFirstExplicit(KRAFT_PROPERTIES)
           .ifPresent(option -> reporter
-              .at(options.placeForMissingProperty(), option.name() + " is set, but process.roles is not")
+              .at(
+                  options.placeForMissingProperty(),
+                  option.name() + " is set, but process.roles is not")
               .related(option.keyPlace(), option.name() + " is set here")
               .consequence(
                   node.release().isAtLeast(Threshold.KRAFT_ONLY)

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
  */
 record OauthBearerCheck(KafkaNode node, Reporter reporter) {
   private static final String PROPERTY_PREFIX = "sasl.oauthbearer.";
-  private static final String ALLOWED_URLS_PROPERTY = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+  private static final String ALLOWED_URLS_PROPERTY =
+      "org.apache.kafka.sasl.oauthbearer.allowed.urls";
   private static final Pattern ALLOWED_URLS_OPTION =
       Pattern.compile("-D" + Pattern.quote(ALLOWED_URLS_PROPERTY) + "=([\"']?)([^\\s\"']*)\\1");
 
@@ -83,10 +84,12 @@ record OauthBearerCheck(KafkaNode node, Reporter reporter) {
                 ? "%s is %s, but the JVM of %s has no -D%s"
                     .formatted(option.name(), url, node.podName(), ALLOWED_URLS_PROPERTY)
                 : "%s is %s, but -D%s of %s allows only %s"
-                    .formatted(option.name(), url, ALLOWED_URLS_PROPERTY, node.podName(), allowed.get()))
+                    .formatted(
+                        option.name(), url, ALLOWED_URLS_PROPERTY, node.podName(), allowed.get()))
         .consequence(
             "since Kafka 4.0 it exits at startup: \"The URL cannot be accessed due to restrictions\"")
-        .help("add -D%s=%s to KAFKA_OPTS, with exactly the same URL".formatted(ALLOWED_URLS_PROPERTY, url))
+        .help("add -D%s=%s to KAFKA_OPTS, with exactly the same URL"
+            .formatted(ALLOWED_URLS_PROPERTY, url))
         .about(option.name());
     return true;
   }
@@ -123,7 +126,8 @@ record OauthBearerCheck(KafkaNode node, Reporter reporter) {
                 && (each.name().endsWith(option) || each.name().endsWith(other)));
     if (!isSet) {
       node.declaredConfig().allProperties().stream()
-          .filter(each -> each.isExplicit() && each.name().endsWith(PROPERTY_PREFIX + "jwks.endpoint.url"))
+          .filter(each ->
+              each.isExplicit() && each.name().endsWith(PROPERTY_PREFIX + "jwks.endpoint.url"))
           .findFirst()
           .ifPresent(keys -> reporter
               .at(keys.definitionPlace(), "%s of %s is not set".formatted(option, node.podName()))

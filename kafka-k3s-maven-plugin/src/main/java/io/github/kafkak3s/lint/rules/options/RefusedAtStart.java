@@ -4,8 +4,8 @@ import io.github.kafkak3s.core.kafka.StartupConfigChecks;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -14,8 +14,8 @@ public final class RefusedAtStart implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     KafkaNodeConfig options = node.declaredConfig();
-    List<StartupConfigChecks.FailedCheck> rejections =
-        StartupConfigChecks.findFailures(options::longValue, option -> options.findExplicit(option).isPresent());
+    List<StartupConfigChecks.FailedCheck> rejections = StartupConfigChecks.findFailures(
+        options::longValue, option -> options.findExplicit(option).isPresent());
     for (StartupConfigChecks.FailedCheck rejection : rejections) {
       report(options, rejection, reporter);
     }
@@ -26,7 +26,8 @@ public final class RefusedAtStart implements TemplateRule {
     FormatConfigCheck.check(node, reporter);
   }
 
-  private static void report(KafkaNodeConfig options, StartupConfigChecks.FailedCheck rejection, Reporter reporter) {
+  private static void report(
+      KafkaNodeConfig options, StartupConfigChecks.FailedCheck rejection, Reporter reporter) {
     NodeProperty setting = options.findFirstExplicit(rejection.options()).orElseThrow();
     reporter
         .at(

@@ -38,7 +38,8 @@ public final class SizeChain implements NodeRule {
    * explicitly.
    */
   private static boolean isBelowMaxMessageSize(String limit, KafkaNodeConfig options) {
-    boolean isWritten = options.findFirstExplicit(List.of(limit, MESSAGE_MAX_BYTES)).isPresent();
+    boolean isWritten =
+        options.findFirstExplicit(List.of(limit, MESSAGE_MAX_BYTES)).isPresent();
     long message = options.longValue(MESSAGE_MAX_BYTES).orElse(0L);
     long max = options.longValue(limit).orElse(Long.MAX_VALUE);
     // Tolerate a difference of 64 bytes, because even with Kafka's defaults the replica fetch size
@@ -46,8 +47,10 @@ public final class SizeChain implements NodeRule {
     return isWritten && message - 64 > max;
   }
 
-  private static Reporter.FindingBuilder report(Reporter reporter, KafkaNodeConfig options, String limit) {
-    return TimeoutChain.reportConflictingProperties(reporter, options, MESSAGE_MAX_BYTES, options, limit);
+  private static Reporter.FindingBuilder report(
+      Reporter reporter, KafkaNodeConfig options, String limit) {
+    return TimeoutChain.reportConflictingProperties(
+        reporter, options, MESSAGE_MAX_BYTES, options, limit);
   }
 
   private static void markAsSlowFetch(Reporter.FindingBuilder report) {

@@ -42,7 +42,8 @@ public final class StorageNeverFormatted implements NodeRule {
     }
   }
 
-  private static void checkFormattedDirectories(KafkaNode node, FormatTarget target, Reporter reporter) {
+  private static void checkFormattedDirectories(
+      KafkaNode node, FormatTarget target, Reporter reporter) {
     if (target.includesLogDirectoryOf(node)) {
       checkNodeId(node, target, reporter);
     } else if (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.COMMAND

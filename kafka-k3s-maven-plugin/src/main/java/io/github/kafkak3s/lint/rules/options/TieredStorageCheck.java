@@ -4,9 +4,9 @@ import io.github.kafkak3s.core.kafka.LocalRetention;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
-import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,7 +21,8 @@ final class TieredStorageCheck {
   private static final String METADATA_MANAGER_CLASS = "remote.log.metadata.manager.class.name";
   private static final String METADATA_LISTENER_NAME = "remote.log.metadata.manager.listener.name";
   private static final String METADATA_CLIENT_PREFIX = "remote.log.metadata.common.client.";
-  private static final String METADATA_REPLICATION_FACTOR = "remote.log.metadata.topic.replication.factor";
+  private static final String METADATA_REPLICATION_FACTOR =
+      "remote.log.metadata.topic.replication.factor";
 
   private TieredStorageCheck() {}
 
@@ -36,7 +37,9 @@ final class TieredStorageCheck {
         "log.retention.bytes", options.longValue("log.retention.bytes"), options, reporter);
     long millis = options.toBrokerConfigWithDefaults().retentionMillis();
     checkLocalRetention("log.retention.ms", Optional.of(millis), options, reporter);
-    options.findExplicit(METADATA_LISTENER_NAME).ifPresent(name -> checkMetadataListener(node, name, reporter));
+    options
+        .findExplicit(METADATA_LISTENER_NAME)
+        .ifPresent(name -> checkMetadataListener(node, name, reporter));
     if (options.isDefinitelyUnset(STORAGE_MANAGER_CLASS)) {
       reportMissingOption(enable.get(), STORAGE_MANAGER_CLASS, reporter)
           .consequence("the broker has no RemoteStorageManager and exits at startup")
@@ -66,8 +69,9 @@ final class TieredStorageCheck {
       KafkaNodeConfig options = node.declaredConfig();
       if (enable.isPresent() && usesTopicBasedManager(options)) {
         Optional<NodeProperty> written = findOptionBySuffix(options, METADATA_REPLICATION_FACTOR);
-        Optional<Long> factor =
-            written.isEmpty() ? Optional.of(3L) : written.get().value().flatMap(KafkaNodeConfig::parseLong);
+        Optional<Long> factor = written.isEmpty()
+            ? Optional.of(3L)
+            : written.get().value().flatMap(KafkaNodeConfig::parseLong);
         if (factor.orElse(0L) > brokers) {
           reporter
               .at(
@@ -132,7 +136,8 @@ final class TieredStorageCheck {
    * Checks the listener through which the Kafka clients of the remote log metadata manager connect
    * to the local broker.
    */
-  private static void checkMetadataListener(KafkaNode node, NodeProperty option, Reporter reporter) {
+  private static void checkMetadataListener(
+      KafkaNode node, NodeProperty option, Reporter reporter) {
     Optional<String> name = option.value().map(String::trim);
     List<NodeListener> listeners =
         node.listeners().stream().filter(each -> !each.isController()).toList();
@@ -146,7 +151,8 @@ final class TieredStorageCheck {
       reporter
           .at(
               option.keyPlace(),
-              "%s is %s, which is not a broker listener".formatted(METADATA_LISTENER_NAME, name.get()))
+              "%s is %s, which is not a broker listener"
+                  .formatted(METADATA_LISTENER_NAME, name.get()))
           .consequence("the broker exits at startup (ConfigException)")
           .help("set it to "
               + listeners.stream().map(NodeListener::name).collect(Collectors.joining(" or ")))
@@ -164,12 +170,14 @@ final class TieredStorageCheck {
       reporter
           .at(
               option.keyPlace(),
-              "the listener %s has TLS, but no %sssl.* is set".formatted(name.get(), METADATA_CLIENT_PREFIX))
+              "the listener %s has TLS, but no %sssl.* is set"
+                  .formatted(name.get(), METADATA_CLIENT_PREFIX))
           .consequence("the broker does not trust its own certificate when it connects to the topic"
               + " __remote_log_metadata, and stops soon after startup")
           .help("set %s%sssl.truststore.* and ssl.keystore.* to the brokers' own values"
               .formatted(
-                  options.value("remote.log.metadata.manager.impl.prefix").orElse(""), METADATA_CLIENT_PREFIX))
+                  options.value("remote.log.metadata.manager.impl.prefix").orElse(""),
+                  METADATA_CLIENT_PREFIX))
           .about(METADATA_LISTENER_NAME);
     }
   }

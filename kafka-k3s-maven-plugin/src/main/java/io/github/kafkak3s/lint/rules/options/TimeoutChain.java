@@ -7,8 +7,8 @@ import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,12 +35,14 @@ public final class TimeoutChain implements ClusterRule {
         checkHeartbeatInterval(options, controllers.get(0).declaredConfig(), reporter);
       }
       if (exceedsUpperBound(REPLICA_FETCH_WAIT_MAX, REPLICA_LAG_TIME_MAX, options)) {
-        reportConflictingProperties(reporter, options, REPLICA_FETCH_WAIT_MAX, options, REPLICA_LAG_TIME_MAX)
+        reportConflictingProperties(
+                reporter, options, REPLICA_FETCH_WAIT_MAX, options, REPLICA_LAG_TIME_MAX)
             .consequence("Kafka exits at startup: a follower would leave the ISR while it waits")
             .help("set replica.fetch.wait.max.ms well below replica.lag.time.max.ms");
       }
       if (exceedsUpperBound(GROUP_MIN_SESSION_TIMEOUT, GROUP_MAX_SESSION_TIMEOUT, options)) {
-        reportConflictingProperties(reporter, options, GROUP_MIN_SESSION_TIMEOUT, options, GROUP_MAX_SESSION_TIMEOUT)
+        reportConflictingProperties(
+                reporter, options, GROUP_MIN_SESSION_TIMEOUT, options, GROUP_MAX_SESSION_TIMEOUT)
             .consequence(
                 "no session timeout is valid: consumers fail with InvalidSessionTimeoutException")
             .help("set group.min.session.timeout.ms below group.max.session.timeout.ms");
@@ -59,7 +61,8 @@ public final class TimeoutChain implements ClusterRule {
         || controller.findExplicit(BROKER_SESSION_TIMEOUT).isPresent();
     if (isWritten && interval.get() > session.get() / 2) {
       boolean isLost = interval.get() >= session.get();
-      reportConflictingProperties(reporter, broker, BROKER_HEARTBEAT_INTERVAL, controller, BROKER_SESSION_TIMEOUT)
+      reportConflictingProperties(
+              reporter, broker, BROKER_HEARTBEAT_INTERVAL, controller, BROKER_SESSION_TIMEOUT)
           .severity(isLost ? ERROR : WARNING)
           .consequence(
               isLost

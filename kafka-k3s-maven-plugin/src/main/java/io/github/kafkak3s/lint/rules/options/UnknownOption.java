@@ -91,7 +91,8 @@ public final class UnknownOption implements LintRule {
    */
   private static String helpText(UnreadOption option) {
     return NearestName.findAmong(
-            option.setting().name(), option.node().declaredConfig().catalogue().names(OptionScope.BROKER))
+            option.setting().name(),
+            option.node().declaredConfig().catalogue().names(OptionScope.BROKER))
         .filter(near -> option.status().status() == Status.UNKNOWN)
         .filter(near -> option.node().declaredConfig().findExplicit(near).isPresent())
         .map(near -> "remove it: " + near + " is set too")
@@ -120,7 +121,8 @@ public final class UnknownOption implements LintRule {
         return true;
       }
     }
-    return NearestName.findAmong(name, option.node().declaredConfig().catalogue().names(OptionScope.BROKER))
+    return NearestName.findAmong(
+            name, option.node().declaredConfig().catalogue().names(OptionScope.BROKER))
         .filter(near -> differsInOneWord(name.split("\\."), near.split("\\.")))
         .isPresent();
   }

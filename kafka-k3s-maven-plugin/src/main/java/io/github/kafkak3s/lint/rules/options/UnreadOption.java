@@ -37,12 +37,14 @@ record UnreadOption(KafkaNode node, NodeProperty setting, OptionStatus status) {
         // set. Also skip the variables of unknown images, because it is unknown how such an image
         // maps them to properties.
         boolean isNone = fact.isFromVariable()
-            && (!node.image().hasKnownEntrypoint() || fact.value().filter(String::isBlank).isPresent());
+            && (!node.image().hasKnownEntrypoint()
+                || fact.value().filter(String::isBlank).isPresent());
         if (fact.isExplicit() && !isNone) {
           OptionStatus status = catalogue.status(OptionScope.BROKER, fact.name(), file);
           // Accept a property that Kafka 3.0 removed if the node runs an older Kafka release.
           boolean isThere = status.isReadByKafkaOrPlugin()
-              || status.status() == Status.REMOVED && node.runsReleaseBefore(Threshold.OLDEST_REMOVALS);
+              || status.status() == Status.REMOVED
+                  && node.runsReleaseBefore(Threshold.OLDEST_REMOVALS);
           if (!isThere) {
             judged.add(new UnreadOption(node, fact, status));
           }
@@ -58,12 +60,16 @@ record UnreadOption(KafkaNode node, NodeProperty setting, OptionStatus status) {
    */
   static boolean isReadByKafka(KafkaNode node, String name) {
     OptionCatalogue catalogue = node.declaredConfig().catalogue();
-    return catalogue.status(OptionScope.BROKER, name, rawValuesByName(node)).isReadByKafkaOrPlugin();
+    return catalogue
+        .status(OptionScope.BROKER, name, rawValuesByName(node))
+        .isReadByKafkaOrPlugin();
   }
 
   private static Map<String, String> rawValuesByName(KafkaNode node) {
     Map<String, String> written = new HashMap<>();
-    node.declaredConfig().allProperties().forEach(fact -> written.put(fact.name(), fact.rawValue()));
+    node.declaredConfig()
+        .allProperties()
+        .forEach(fact -> written.put(fact.name(), fact.rawValue()));
     return written;
   }
 

@@ -21,17 +21,25 @@ import java.util.stream.Collectors;
 /** KK3006: reports a replication factor that exceeds the number of brokers. */
 public final class UnsatisfiableReplication implements ClusterRule {
   private static final String OFFSETS_REPLICATION_FACTOR = "offsets.topic.replication.factor";
-  private static final String SHARE_STATE_REPLICATION_FACTOR = "share.coordinator.state.topic.replication.factor";
-  private static final String TRANSACTION_LOG_REPLICATION_FACTOR = "transaction.state.log.replication.factor";
-  private static final List<String> REPLICATION_FACTOR_PROPERTIES =
-      List.of("default.replication.factor", OFFSETS_REPLICATION_FACTOR, TRANSACTION_LOG_REPLICATION_FACTOR, SHARE_STATE_REPLICATION_FACTOR);
+  private static final String SHARE_STATE_REPLICATION_FACTOR =
+      "share.coordinator.state.topic.replication.factor";
+  private static final String TRANSACTION_LOG_REPLICATION_FACTOR =
+      "transaction.state.log.replication.factor";
+  private static final List<String> REPLICATION_FACTOR_PROPERTIES = List.of(
+      "default.replication.factor",
+      OFFSETS_REPLICATION_FACTOR,
+      TRANSACTION_LOG_REPLICATION_FACTOR,
+      SHARE_STATE_REPLICATION_FACTOR);
 
   /**
    * Maps the replication factor property of each optional internal topic to the failure that occurs
    * if the topic cannot be created. Many clusters never need these topics.
    */
   private static final Map<String, String> CONSEQUENCE_BY_OPTIONAL_TOPIC_PROPERTY = Map.of(
-      TRANSACTION_LOG_REPLICATION_FACTOR, "transactional producers time out", SHARE_STATE_REPLICATION_FACTOR, "share consumers get no records");
+      TRANSACTION_LOG_REPLICATION_FACTOR,
+      "transactional producers time out",
+      SHARE_STATE_REPLICATION_FACTOR,
+      "share consumers get no records");
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -76,11 +84,13 @@ public final class UnsatisfiableReplication implements ClusterRule {
    */
   private static boolean hasFallback(TopicCreateCommand call, ManifestModel bundle, int brokers) {
     return bundle.topicCalls().stream()
-        .filter(other -> other.replicationFactor().orElse(0L) <= brokers && other.object() == call.object())
+        .filter(other ->
+            other.replicationFactor().orElse(0L) <= brokers && other.object() == call.object())
         .anyMatch(other -> other.topic().isPresent() && other.topic().equals(call.topic()));
   }
 
-  private static void checkReplicationFactorProperties(KafkaCluster cluster, int brokers, Reporter reporter) {
+  private static void checkReplicationFactorProperties(
+      KafkaCluster cluster, int brokers, Reporter reporter) {
     Map<String, NodeProperty> tooMany = new LinkedHashMap<>();
     for (String factor : REPLICATION_FACTOR_PROPERTIES) {
       for (KafkaNode broker : cluster.brokers()) {
@@ -100,7 +110,8 @@ public final class UnsatisfiableReplication implements ClusterRule {
     String factors = tooMany.values().stream()
         .map(ReplicaCounts::describeSetting)
         .collect(Collectors.joining(", "));
-    boolean isOnDemand = CONSEQUENCE_BY_OPTIONAL_TOPIC_PROPERTY.keySet().containsAll(tooMany.keySet());
+    boolean isOnDemand =
+        CONSEQUENCE_BY_OPTIONAL_TOPIC_PROPERTY.keySet().containsAll(tooMany.keySet());
     Reporter.FindingBuilder report = reporter
         .at(
             cluster.brokers().get(0).workload().replicasPlace(),

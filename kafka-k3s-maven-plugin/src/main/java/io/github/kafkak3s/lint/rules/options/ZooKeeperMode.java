@@ -22,7 +22,8 @@ public final class ZooKeeperMode implements ClusterRule {
   }
 
   private static void report(KafkaNode node, Reporter reporter) {
-    NodeProperty connect = node.declaredConfig().findExplicit("zookeeper.connect").orElseThrow();
+    NodeProperty connect =
+        node.declaredConfig().findExplicit("zookeeper.connect").orElseThrow();
     boolean isOver = node.release().isAtLeast(Threshold.KRAFT_ONLY);
     // The apache/kafka image cannot run in ZooKeeper mode in any release, because its entrypoint
     // always formats the disk, and formatting fails without process.roles.

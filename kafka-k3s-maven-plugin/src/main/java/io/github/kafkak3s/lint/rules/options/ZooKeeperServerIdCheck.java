@@ -19,13 +19,16 @@ final class ZooKeeperServerIdCheck {
   private ZooKeeperServerIdCheck() {}
 
   static void check(ManifestModel bundle, Reporter reporter) {
-    for (Workload workload : ZooKeeperDetector.findWorkloadsUsedBy(bundle, bundle.firstNodePerWorkload())) {
+    for (Workload workload :
+        ZooKeeperDetector.findWorkloadsUsedBy(bundle, bundle.firstNodePerWorkload())) {
       for (Container container : workload.containers()) {
         // Skip containers with a custom command, because the command may derive a numeric server ID
         // from the variable.
-        if (ZooKeeperDetector.runsZooKeeper(container) && container.commandLine().isEmpty()) {
+        if (ZooKeeperDetector.runsZooKeeper(container)
+            && container.commandLine().isEmpty()) {
           container.env().stream()
-              .filter(entry -> SERVER_ID_VARIABLES.contains(entry.name()) && holdsPodName(entry, container))
+              .filter(entry ->
+                  SERVER_ID_VARIABLES.contains(entry.name()) && holdsPodName(entry, container))
               .forEach(entry -> reporter
                   .at(
                       entry.place(),

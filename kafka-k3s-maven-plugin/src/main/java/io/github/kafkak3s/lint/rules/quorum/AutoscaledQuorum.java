@@ -18,7 +18,8 @@ import java.util.Set;
  * partition assignment.
  */
 public final class AutoscaledQuorum implements LintRule {
-  private static final Set<String> AUTOSCALER_KINDS = Set.of("HorizontalPodAutoscaler", "ScaledObject");
+  private static final Set<String> AUTOSCALER_KINDS =
+      Set.of("HorizontalPodAutoscaler", "ScaledObject");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {

@@ -49,7 +49,10 @@ public final class DynamicQuorumFormat implements LintRule {
       if (isFormattedByApacheImage(node) && usesDynamicQuorum(node) && !usesStaticQuorum(node)) {
         reporter
             .at(
-                node.declaredConfig().findExplicit(BOOTSTRAP_SERVERS).orElseThrow().keyPlace(),
+                node.declaredConfig()
+                    .findExplicit(BOOTSTRAP_SERVERS)
+                    .orElseThrow()
+                    .keyPlace(),
                 "the quorum is dynamic, and the image "
                     + Texts.shortenForDisplay(node.container().image().text())
                     + " formats a controller's disk without naming the initial voters")

@@ -3,10 +3,10 @@ package io.github.kafkak3s.lint.rules.quorum;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.storage.EphemeralData;
-import io.github.kafkak3s.manifests.nodes.LogDirectoryDeletion;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
+import io.github.kafkak3s.manifests.nodes.LogDirectoryDeletion;
 import java.util.List;
 import java.util.Optional;
 

@@ -34,8 +34,11 @@ public final class MissingRole implements ClusterRule {
   private static boolean hasExternalQuorum(KafkaCluster cluster, ManifestModel bundle) {
     Stream<String> voters = cluster.voterList().stream().map(Voter::host);
     Stream<String> bootstrap = cluster.nodes().stream()
-        .flatMap(node ->
-            node.declaredConfig().listValue("controller.quorum.bootstrap.servers").orElse(List.of()).stream())
+        .flatMap(node -> node
+            .declaredConfig()
+            .listValue("controller.quorum.bootstrap.servers")
+            .orElse(List.of())
+            .stream())
         .map(HostSyntax::withoutPort);
     return Stream.concat(voters, bootstrap)
         .anyMatch(host -> !bundle.resolve(host, cluster).refersToBundle());

@@ -24,8 +24,9 @@ public final class ReformatMajority implements ClusterRule {
     List<KafkaNode> controllers = cluster.controllers();
     Map<String, Place> empty = new LinkedHashMap<>();
     for (KafkaNode node : controllers) {
-      Optional<Place> place =
-          node.formatCommand().guard() != EmptyDiskGuard.NONE ? findReformatPolicyLine(node) : Optional.empty();
+      Optional<Place> place = node.formatCommand().guard() != EmptyDiskGuard.NONE
+          ? findReformatPolicyLine(node)
+          : Optional.empty();
       if (place.isPresent()) {
         empty.put(node.podName(), place.get());
       }

@@ -36,14 +36,18 @@ public final class ReplicatedByDeployment implements WorkloadRule {
     }
     boolean stopsOldFirst = object.node().textAt("spec", "strategy", "type").equals("Recreate")
         || isZero(object.node().textAt("spec", "strategy", "rollingUpdate", "maxSurge"));
-    boolean startsEmpty = isSinglePodWithEphemeralStorage(workload, reporter.bundle().nodesOf(workload));
+    boolean startsEmpty =
+        isSinglePodWithEphemeralStorage(workload, reporter.bundle().nodesOf(workload));
     reporter
         .at(
             object.keyPlaceOf("spec", "strategy"),
             object.displayName() + " runs a Kafka node"
                 + (stopsOldFirst ? "" : " by rolling updates"))
         .severity(stopsOldFirst || startsEmpty ? WARNING : ERROR)
-        .consequence(stopsOldFirst ? RECREATE_CONSEQUENCE : startsEmpty ? EMPTY_DISK_CONSEQUENCE : SHARED_DISK_CONSEQUENCE)
+        .consequence(
+            stopsOldFirst
+                ? RECREATE_CONSEQUENCE
+                : startsEmpty ? EMPTY_DISK_CONSEQUENCE : SHARED_DISK_CONSEQUENCE)
         .help("use a StatefulSet");
   }
 

@@ -101,7 +101,8 @@ public final class VotersMismatch implements ClusterRule {
   private static void checkBootstrapServers(
       KafkaNode broker, KafkaCluster cluster, Reporter reporter) {
     Optional<NodeProperty> option = broker.declaredConfig().findExplicit(QUORUM_BOOTSTRAP_SERVERS);
-    List<String> servers = broker.declaredConfig().listValue(QUORUM_BOOTSTRAP_SERVERS).orElse(List.of());
+    List<String> servers =
+        broker.declaredConfig().listValue(QUORUM_BOOTSTRAP_SERVERS).orElse(List.of());
     for (String server : servers) {
       ResolvedHost host = reporter.bundle().resolve(HostSyntax.withoutPort(server), cluster);
       if (!isUnresolvable(host) && host.kind() != ResolvedHost.Kind.NO_SUCH_POD) {
@@ -113,7 +114,8 @@ public final class VotersMismatch implements ClusterRule {
           .at(
               option.get().valuePlace(),
               "%s of %s names no Service or pod that exists: %s"
-                  .formatted(QUORUM_BOOTSTRAP_SERVERS, broker.podName(), String.join(", ", servers)))
+                  .formatted(
+                      QUORUM_BOOTSTRAP_SERVERS, broker.podName(), String.join(", ", servers)))
           .consequence("the broker finds no controller and exits")
           .help("write the Service or the pods of the controllers: <pod>.<service>:<port>");
     }
@@ -197,7 +199,8 @@ public final class VotersMismatch implements ClusterRule {
    * Returns whether the voter list includes every controller, and a majority of its entries point
    * to the right controller.
    */
-  private static boolean hasMajorityOfValidVoters(Voters voters, KafkaCluster cluster, ManifestModel bundle) {
+  private static boolean hasMajorityOfValidVoters(
+      Voters voters, KafkaCluster cluster, ManifestModel bundle) {
     Map<Integer, KafkaNode> controllers = controllersById(cluster);
     int found = 0;
     for (Voter voter : voters.voters()) {

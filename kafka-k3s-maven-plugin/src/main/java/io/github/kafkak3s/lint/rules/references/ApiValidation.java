@@ -26,7 +26,8 @@ import java.util.regex.Pattern;
 public final class ApiValidation implements LintRule {
   private static final String DEFAULT_HELP = "correct the field";
   private static final int MAX_CONFIG_MAP_CHARACTERS = 1 << 20;
-  private static final Pattern CONFIG_MAP_KEY = Pattern.compile("(?!\\.$|\\.\\.)[-._a-zA-Z0-9]{1,253}");
+  private static final Pattern CONFIG_MAP_KEY =
+      Pattern.compile("(?!\\.$|\\.\\.)[-._a-zA-Z0-9]{1,253}");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -37,7 +38,8 @@ public final class ApiValidation implements LintRule {
         report(error.place(), error.message(), help, object, reporter);
       }
       if (object.hasKind("ConfigMap") && ApiGroups.isBuiltIn(object.group())) {
-        checkConfigMap(object, (place, fault) -> report(place, fault, DEFAULT_HELP, object, reporter));
+        checkConfigMap(
+            object, (place, fault) -> report(place, fault, DEFAULT_HELP, object, reporter));
       }
     }
     for (Workload workload : bundle.workloads()) {

@@ -198,8 +198,8 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
   }
 
   private Problem wrongNamespaceProblem(K8sObject client, ResolvedHost host) {
-    boolean isShort =
-        host.namespace().equals(client.hasKind("ScaledObject") ? KEDA_NAMESPACE : client.namespace());
+    boolean isShort = host.namespace()
+        .equals(client.hasKind("ScaledObject") ? KEDA_NAMESPACE : client.namespace());
     String own = host.pod()
         .map(PodIdentity::namespace)
         .orElseGet(() -> host.service().orElseThrow().object().namespace());
@@ -219,7 +219,8 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
 
   private Optional<Problem> findMissingServiceProblem(ResolvedHost host, int port) {
     boolean isHere = host.host().indexOf('.') < 0
-        || bundle.firstNodePerWorkload().stream().anyMatch(node -> node.namespace().equals(host.namespace()));
+        || bundle.firstNodePerWorkload().stream()
+            .anyMatch(node -> node.namespace().equals(host.namespace()));
     return isHere && isBrokerPort(port)
         ? Optional.of(new Problem(
             WARNING,

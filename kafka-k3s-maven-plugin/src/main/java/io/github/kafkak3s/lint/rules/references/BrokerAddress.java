@@ -10,8 +10,8 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
+import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -197,7 +197,10 @@ public record BrokerAddress(
   }
 
   private static void collectFromConfigMap(
-      K8sObject configMap, ObjectReference reference, boolean isByFile, List<BrokerAddress> result) {
+      K8sObject configMap,
+      ObjectReference reference,
+      boolean isByFile,
+      List<BrokerAddress> result) {
     for (YamlMap.Entry entry : configMap.node().entriesAt("data")) {
       if (entry.value() instanceof YamlScalar value
           && reference.key().orElse(entry.name()).equals(entry.name())) {
@@ -247,7 +250,8 @@ public record BrokerAddress(
    * Returns whether the value that follows a key reaches the client unchanged. This is the case for
    * a whole environment variable or argument, and for a value in a properties file.
    */
-  private static boolean reachesClientUnchanged(String keyPrefix, YamlScalar node, String line, Matcher key) {
+  private static boolean reachesClientUnchanged(
+      String keyPrefix, YamlScalar node, String line, Matcher key) {
     if (node.pointer().endsWith(".properties")) {
       return line.substring(0, key.start()).matches("\\s*[\\w.-]*");
     }
@@ -267,7 +271,10 @@ public record BrokerAddress(
         if (node.listeners().isEmpty()) {
           return List.of();
         }
-        target.findTargetPort(node.workload(), port).flatMap(node::listenerAt).ifPresent(listeners::add);
+        target
+            .findTargetPort(node.workload(), port)
+            .flatMap(node::listenerAt)
+            .ifPresent(listeners::add);
       }
     }
     return List.copyOf(listeners);

@@ -10,12 +10,12 @@ import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.files.SopsDetector;
 import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.manifests.files.SopsDetector;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
+import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
@@ -68,8 +68,9 @@ public final class DanglingReference implements LintRule {
         if (reference.isOptional()) {
           continue;
         }
-        String namespace =
-            CLUSTER_SCOPED_KINDS.contains(reference.kind()) ? "" : workload.object().namespace();
+        String namespace = CLUSTER_SCOPED_KINDS.contains(reference.kind())
+            ? ""
+            : workload.object().namespace();
         Optional<K8sObject> object =
             bundle.set().find(reference.kind(), namespace, reference.name());
         if (object.isPresent()) {
@@ -83,7 +84,8 @@ public final class DanglingReference implements LintRule {
       }
     }
     if (isReadable && reporter.hasAllObjectsOfKind("Service")) {
-      new BootstrapHostCheck(bundle, OperatorCreatedObjects.mayCreatePods(reporter)).check(reporter);
+      new BootstrapHostCheck(bundle, OperatorCreatedObjects.mayCreatePods(reporter))
+          .check(reporter);
     }
   }
 
@@ -98,13 +100,13 @@ public final class DanglingReference implements LintRule {
                 && isPvcCreatedByStatefulSet(bundle, workload.object().namespace(), reference)
             || bundle.context().externalSecretNames().contains(reference.name())
             || bundle.context().isGenerated() && isNamedInKafkaYaml(reference);
-    boolean isSaidBefore =
-        reference.purpose() == ObjectReference.ReferencePurpose.FILES && reference.key().isPresent();
+    boolean isSaidBefore = reference.purpose() == ObjectReference.ReferencePurpose.FILES
+        && reference.key().isPresent();
     if (!isElsewhere && !isSaidBefore) {
       // A single Kafka node has no peers that need the Service for DNS names. If a host name under
       // the Service is used anyway, KK5016 reports it.
-      boolean hasNoPeers =
-          reference.purpose() == ObjectReference.ReferencePurpose.PEERS && bundle.hasOnlySingleNodeClusters();
+      boolean hasNoPeers = reference.purpose() == ObjectReference.ReferencePurpose.PEERS
+          && bundle.hasOnlySingleNodeClusters();
       boolean isOfCluster = reference.purpose() == ObjectReference.ReferencePurpose.STORAGE_CLASS
           && new StorageClass(reference.name(), Optional.empty()).isLikelyPreinstalled();
       boolean isMisspelt = isMisspelt(reference, bundle);
@@ -196,7 +198,8 @@ public final class DanglingReference implements LintRule {
 
   /** Returns whether a reference comes from a kafka.yaml field that names a pre-existing object. */
   private static boolean isNamedInKafkaYaml(ObjectReference reference) {
-    return CLUSTER_SCOPED_KINDS.contains(reference.kind()) || reference.purpose() == ObjectReference.ReferencePurpose.IMAGE_PULL;
+    return CLUSTER_SCOPED_KINDS.contains(reference.kind())
+        || reference.purpose() == ObjectReference.ReferencePurpose.IMAGE_PULL;
   }
 
   private static boolean lacksReferencedKey(K8sObject configMap, ObjectReference reference) {

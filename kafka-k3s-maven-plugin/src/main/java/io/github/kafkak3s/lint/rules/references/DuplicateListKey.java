@@ -62,17 +62,20 @@ public final class DuplicateListKey implements LintRule {
     checkMergeKeys("container", containers, "name", Effect.REJECTED, reporter);
     for (YamlNode container : containers) {
       checkMergeKeys("variable", container.itemsAt("env"), "name", Effect.LAST_USED, reporter);
-      checkMergeKeys("mount", container.itemsAt("volumeMounts"), "mountPath", Effect.REJECTED, reporter);
+      checkMergeKeys(
+          "mount", container.itemsAt("volumeMounts"), "mountPath", Effect.REJECTED, reporter);
       checkMergeKeys(
           "port", container.itemsAt("ports"), "containerPort protocol", Effect.LAST_USED, reporter);
     }
     checkMergeKeys("volume", spec.itemsAt("volumes"), "name", Effect.REJECTED, reporter);
-    checkMergeKeys("pull secret", spec.itemsAt("imagePullSecrets"), "name", Effect.LAST_USED, reporter);
+    checkMergeKeys(
+        "pull secret", spec.itemsAt("imagePullSecrets"), "name", Effect.LAST_USED, reporter);
     checkMergeKeys("host alias", spec.itemsAt("hostAliases"), "ip", Effect.LAST_USED, reporter);
     List<YamlNode> tolerations = spec.itemsAt("tolerations");
     checkMergeKeys("toleration", tolerations, "key operator value effect", Effect.NONE, reporter);
     List<YamlNode> spread = spec.itemsAt("topologySpreadConstraints");
-    checkMergeKeys("spread constraint", spread, "topologyKey whenUnsatisfiable", Effect.REJECTED, reporter);
+    checkMergeKeys(
+        "spread constraint", spread, "topologyKey whenUnsatisfiable", Effect.REJECTED, reporter);
     List<YamlNode> claims = workload.claimTemplates().stream()
         .map(claim -> claim.at("metadata"))
         .filter(Objects::nonNull)

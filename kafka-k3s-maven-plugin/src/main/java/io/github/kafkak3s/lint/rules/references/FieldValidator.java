@@ -52,7 +52,8 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
       // controllers write it.
       if (value.node() instanceof YamlMap map && !map.pointer().startsWith("/status")) {
         checkTypeConstraints(value, map, FieldValidationRules.constraintsFor(value.type()));
-      } else if (value.isEmptyItem() && FieldValidationRules.constraintsFor(value.type()).requiresAnyField()) {
+      } else if (value.isEmptyItem()
+          && FieldValidationRules.constraintsFor(value.type()).requiresAnyField()) {
         errors.add(value.place(), value.path() + " is empty", "remove the dash, or add the fields");
       }
     }
@@ -101,7 +102,8 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
       list.items().forEach(item -> checkValue(item, demand));
     } else if (node instanceof YamlMap map && demand.syntax().isPresent()) {
       checkMapEntries(map, demand.syntax().get());
-    } else if (node instanceof YamlScalar scalar && !ValueTypeCheck.containsSubstitutionVariable(scalar)) {
+    } else if (node instanceof YamlScalar scalar
+        && !ValueTypeCheck.containsSubstitutionVariable(scalar)) {
       demand.syntax().ifPresent(each -> checkSyntax(scalar, each));
       Optional<String> fault = demand.validationError(scalar.text());
       if (fault.isPresent()) {

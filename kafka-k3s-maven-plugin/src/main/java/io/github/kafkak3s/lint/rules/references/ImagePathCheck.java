@@ -54,7 +54,8 @@ record ImagePathCheck(Container container, Reporter reporter) {
         for (ScriptRun.MainProcess start : run.runs().get(i).mainProcesses()) {
           commands.add(start.command());
         }
-        UnknownToolCall.findFirstCall(container, script, commands).ifPresent(this::reportUnknownTool);
+        UnknownToolCall.findFirstCall(container, script, commands)
+            .ifPresent(this::reportUnknownTool);
         for (Command command : commands) {
           String path = command.words().get(0).text().valueIfKnown().orElse("");
           for (Map.Entry<String, KafkaImage> each : IMAGE_BY_PATH_PREFIX.entrySet()) {
@@ -81,7 +82,8 @@ record ImagePathCheck(Container container, Reporter reporter) {
                 : "write " + tool.nameInImage());
   }
 
-  private void reportIfPathOfOtherImage(Map.Entry<String, KafkaImage> owner, String path, Place place) {
+  private void reportIfPathOfOtherImage(
+      Map.Entry<String, KafkaImage> owner, String path, Place place) {
     KafkaImage image = container.image().kafkaImageFamily();
     if (image.hasKnownEntrypoint()
         && !image.imageSpecificPaths().contains(owner.getKey())

@@ -25,7 +25,9 @@ record JavaAgentCheck(KafkaNode node, Reporter reporter) {
     for (String name : JVM_OPTION_VARIABLES) {
       Optional<EnvVariable> variable = node.environment().get(name);
       for (String word : variable.flatMap(EnvVariable::value).orElse("").split("\\s+")) {
-        String path = word.startsWith(JAVA_AGENT_OPTION) ? word.substring(JAVA_AGENT_OPTION.length()).split("=", 2)[0] : "";
+        String path = word.startsWith(JAVA_AGENT_OPTION)
+            ? word.substring(JAVA_AGENT_OPTION.length()).split("=", 2)[0]
+            : "";
         if (path.startsWith("/") && isJarMissing(path)) {
           reporter
               .at(

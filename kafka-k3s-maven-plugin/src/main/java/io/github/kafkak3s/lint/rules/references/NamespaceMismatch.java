@@ -25,7 +25,8 @@ public final class NamespaceMismatch implements LintRule {
     MisplacedObjects misplaced = new MisplacedObjects(bundle);
     for (Workload workload : bundle.kafkaWorkloads()) {
       if (!workload.object().namespace().isEmpty()) {
-        checkRelatedObjectNamespaces(bundle, workload, relatedObjects(bundle, workload, misplaced), reporter);
+        checkRelatedObjectNamespaces(
+            bundle, workload, relatedObjects(bundle, workload, misplaced), reporter);
       }
     }
   }

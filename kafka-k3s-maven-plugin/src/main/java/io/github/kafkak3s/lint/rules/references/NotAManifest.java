@@ -6,8 +6,8 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.files.SopsDetector;
 import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.manifests.files.SopsDetector;
 import java.util.List;
 
 /**
@@ -24,8 +24,9 @@ public final class NotAManifest implements LintRule {
       boolean isListed = set.isReadByKustomize(stray.file());
       boolean isApplied = set.kustomizations().isEmpty() || isListed;
       if (isApplied && !isHelmChartFile(stray) && !SopsDetector.isFullyEncrypted(stray)) {
-        List<String> absent =
-            REQUIRED_FIELDS.stream().filter(field -> stray.textAt(field).isEmpty()).toList();
+        List<String> absent = REQUIRED_FIELDS.stream()
+            .filter(field -> stray.textAt(field).isEmpty())
+            .toList();
         String fields = String.join(" and ", absent);
         // Report an error only if the document appears to be intended as a manifest, because the
         // directory may also contain YAML files of other programs that are never passed to kubectl

@@ -26,7 +26,8 @@ public final class NotUnderstood implements LintRule {
       Set.of("Application", "ApplicationSet", "AppProject");
 
   private static final String KAFKA = "kafka";
-  private static final String LINT_BUILD_OUTPUT_HELP = "run lint on the output of kubectl kustomize";
+  private static final String LINT_BUILD_OUTPUT_HELP =
+      "run lint on the output of kubectl kustomize";
   private static final Set<String> FLUX_REFERENCE_KINDS =
       Set.of("kustomize.toolkit.fluxcd.io", "source.toolkit.fluxcd.io");
 
@@ -104,7 +105,8 @@ public final class NotUnderstood implements LintRule {
   private static Set<Place> reportUncheckedBrokers(ManifestModel bundle, Reporter reporter) {
     Set<Place> reported = new HashSet<>();
     for (Workload workload : bundle.kafkaWorkloads()) {
-      UnresolvedConstruct change = bundle.set().kustomizeOutcome().unresolvedChanges().get(workload.object());
+      UnresolvedConstruct change =
+          bundle.set().kustomizeOutcome().unresolvedChanges().get(workload.object());
       if (change != null && reported.add(change.place())) {
         reportUnresolvedAsWarning(
             change,

@@ -65,14 +65,18 @@ public final class OpenPorts {
         || !node.environment().isComplete()
         || SERVICE_MESH_PORTS.contains(port)
         || node.listeners().isEmpty()
-        || node.listeners().stream().map(each -> each.bindAddress().port()).distinct().count()
+        || node.listeners().stream()
+                .map(each -> each.bindAddress().port())
+                .distinct()
+                .count()
             < node.listeners().size()
         || node.listenerAt(port).isPresent()) {
       return false;
     }
     Pattern number = Pattern.compile("(?<![0-9])" + port + "(?![0-9])");
     for (NodeProperty fact : node.declaredConfig().allProperties()) {
-      if (!ADDRESS_SETTING_NAME.matcher(fact.name()).find() && number.matcher(fact.rawValue()).find()) {
+      if (!ADDRESS_SETTING_NAME.matcher(fact.name()).find()
+          && number.matcher(fact.rawValue()).find()) {
         return false;
       }
     }
@@ -89,7 +93,9 @@ public final class OpenPorts {
       }
       for (String field : isOther ? List.of("ports", "env", "command", "args") : COMMAND_FIELDS) {
         for (YamlScalar text : container.node().scalarsAt(field)) {
-          if (number.matcher(ADDRESS_ASSIGNMENT.matcher(text.text()).replaceAll("")).find()) {
+          if (number
+              .matcher(ADDRESS_ASSIGNMENT.matcher(text.text()).replaceAll(""))
+              .find()) {
             return false;
           }
         }

@@ -32,7 +32,8 @@ import java.util.stream.Collectors;
  * skipped, because their ports have no effect. KK7020 covers port numbers in probes.
  */
 public final class PortMismatch implements LintRule {
-  private static final Pattern MONITORING_PORT_NAME = Pattern.compile("metrics|jmx|prometheus|exporter");
+  private static final Pattern MONITORING_PORT_NAME =
+      Pattern.compile("metrics|jmx|prometheus|exporter");
   private static final String CLIENT_PORT_HELP = "use the port of a client listener";
   private static final List<String> PROBE_HANDLER_FIELDS = List.of("tcpSocket", "httpGet");
 
@@ -87,7 +88,8 @@ public final class PortMismatch implements LintRule {
         bundle.workloads().stream().filter(service::selects).toList();
     for (Service.Port port : service.ports()) {
       reportIfForwardedToController(bundle, service, port, reporter);
-      if (!port.targetPort().isEmpty() && isPortClosedInAllPods(bundle, workloads, port.targetPort())) {
+      if (!port.targetPort().isEmpty()
+          && isPortClosedInAllPods(bundle, workloads, port.targetPort())) {
         Reporter.FindingBuilder report = report(
             port.node().placeOf("targetPort"),
             service.object().displayName(),
@@ -230,7 +232,8 @@ public final class PortMismatch implements LintRule {
     ManifestModel bundle = reporter.bundle();
     ResolvedHost host = bundle.dns().resolve(address.host(), namespace);
     Optional<Service> service = host.mayExposePort(address.port())
-            || bundle.firstNodePerWorkload().stream().noneMatch(node -> host.refersTo(node.workload()))
+            || bundle.firstNodePerWorkload().stream()
+                .noneMatch(node -> host.refersTo(node.workload()))
         ? Optional.empty()
         : host.service();
     if (service.isPresent()) {
@@ -297,7 +300,8 @@ public final class PortMismatch implements LintRule {
   }
 
   /** Returns whether the given port is closed in all pods of the workloads. */
-  private static boolean isPortClosedInAllPods(ManifestModel bundle, List<Workload> workloads, String target) {
+  private static boolean isPortClosedInAllPods(
+      ManifestModel bundle, List<Workload> workloads, String target) {
     for (Workload workload : workloads) {
       boolean mayOpen = Ports.parsePort(target) == 0
           ? !isPortName(target) || Ports.resolve(workload, target).isPresent()

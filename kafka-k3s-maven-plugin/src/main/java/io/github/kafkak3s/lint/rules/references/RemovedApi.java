@@ -17,7 +17,8 @@ import java.util.Optional;
 public final class RemovedApi implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    Optional<Integer> target = bundle.context().kubernetesVersion().flatMap(ApiVersions::parseMinorVersion);
+    Optional<Integer> target =
+        bundle.context().kubernetesVersion().flatMap(ApiVersions::parseMinorVersion);
     int served = target.orElse(ApiVersions.OLDEST_SUPPORTED_MINOR);
     for (K8sObject object : bundle.set().objects()) {
       String version = object.node().textAt("apiVersion");
@@ -80,6 +81,8 @@ public final class RemovedApi implements LintRule {
   }
 
   private static String formatTargetVersion(Optional<Integer> target) {
-    return target.map(minor -> "1." + minor).orElse("1." + ApiVersions.OLDEST_SUPPORTED_MINOR + " or later");
+    return target
+        .map(minor -> "1." + minor)
+        .orElse("1." + ApiVersions.OLDEST_SUPPORTED_MINOR + " or later");
   }
 }

@@ -86,7 +86,8 @@ public final class SelectorMismatch implements LintRule {
       Workload workload = near.get();
       Reporter.FindingBuilder report = reporter
           .at(
-              object.keyPlaceOf("spec", object.hasKind("NetworkPolicy") ? "podSelector" : "selector"),
+              object.keyPlaceOf(
+                  "spec", object.hasKind("NetworkPolicy") ? "podSelector" : "selector"),
               "%s selects %s, which no pod of the bundle has"
                   .formatted(object.displayName(), formatLabels(selector)))
           .consequence(NO_MATCH_CONSEQUENCES.get(object.kind()))
@@ -139,7 +140,8 @@ public final class SelectorMismatch implements LintRule {
   }
 
   /** Returns whether a Service targets a port that the workload's Kafka nodes listen on. */
-  private static boolean listensOnServiceTargetPort(ManifestModel bundle, K8sObject object, Workload workload) {
+  private static boolean listensOnServiceTargetPort(
+      ManifestModel bundle, K8sObject object, Workload workload) {
     return object.hasKind("Service")
         && bundle.nodesOf(workload).stream()
             .anyMatch(node -> targetsClientListener(Service.of(object), node));

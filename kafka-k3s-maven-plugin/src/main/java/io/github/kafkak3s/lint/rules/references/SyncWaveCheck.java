@@ -77,7 +77,8 @@ record SyncWaveCheck(ManifestModel bundle, Reporter reporter) {
     boolean needsPeers =
         bundle.nodesOf(workload).stream().anyMatch(node -> node.voterList().size() > 1);
     for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
-      if (reference.isOptional() || reference.purpose() == ObjectReference.ReferencePurpose.PEERS && !needsPeers) {
+      if (reference.isOptional()
+          || reference.purpose() == ObjectReference.ReferencePurpose.PEERS && !needsPeers) {
         continue;
       }
       bundle
@@ -148,7 +149,10 @@ record SyncWaveCheck(ManifestModel bundle, Reporter reporter) {
         .help(
             early.get().phase().equals(late.get().phase())
                 ? "annotate %s with %s: \"%s\""
-                    .formatted(dependency.displayName(), SYNC_WAVE_ANNOTATION, early.get().wave())
+                    .formatted(
+                        dependency.displayName(),
+                        SYNC_WAVE_ANNOTATION,
+                        early.get().wave())
                 : "change the annotation %s so that %s comes first"
                     .formatted(HOOK, dependency.displayName()))
         .related(dependent.place(), "the object that needs it");

@@ -33,14 +33,15 @@ record TlsStoreFileCheck(KafkaNode node, Reporter reporter) {
       return;
     }
     for (NodeListener listener : node.listeners()) {
-      if (listener.isEncrypted() && (node.usesBuiltInSslEngineFactory(listener) || node.reloadsCertificates())) {
+      if (listener.isEncrypted()
+          && (node.usesBuiltInSslEngineFactory(listener) || node.reloadsCertificates())) {
         if (lacksPrivateKey(listener)) {
           reportMissingKeyStore(listener);
           return;
         }
         for (String option : STORE_LOCATION_PROPERTIES) {
-          Optional<NodeProperty> setting =
-              node.declaredConfig().findFirstExplicit(List.of(listener.prefixedPropertyName(option), option));
+          Optional<NodeProperty> setting = node.declaredConfig()
+              .findFirstExplicit(List.of(listener.prefixedPropertyName(option), option));
           String path = setting.flatMap(NodeProperty::value).map(String::trim).orElse("");
           if (path.startsWith("/")
               && !SYSTEM_TRUST_STORE.matcher(path).matches()
@@ -86,7 +87,9 @@ record TlsStoreFileCheck(KafkaNode node, Reporter reporter) {
             "%s of the listener %s is %s, which does not exist in %s"
                 .formatted(setting.name(), listener.name(), path, node.podName()))
         .consequence("Kafka exits at startup: Failed to load SSL "
-            + (setting.name().endsWith(STORE_LOCATION_PROPERTIES.get(0)) ? "keystore" : "truststore"))
+            + (setting.name().endsWith(STORE_LOCATION_PROPERTIES.get(0))
+                ? "keystore"
+                : "truststore"))
         .help("mount the Secret that contains it, or correct the path");
   }
 }

@@ -48,10 +48,13 @@ record UnknownToolCall(String name, String nameInImage, Place place) {
     for (String hook : List.of("postStart", "preStop")) {
       calls.add(container.commandWords("lifecycle", hook, "exec", "command"));
     }
-    return calls.stream().flatMap(words -> findFirstCall(container, words).stream()).findFirst();
+    return calls.stream()
+        .flatMap(words -> findFirstCall(container, words).stream())
+        .findFirst();
   }
 
-  private static Optional<UnknownToolCall> findFirstCall(Container container, List<YamlScalar> arguments) {
+  private static Optional<UnknownToolCall> findFirstCall(
+      Container container, List<YamlScalar> arguments) {
     Optional<ContainerScript> script = ContainerScript.of(container, arguments);
     if (script.isPresent()) {
       return findFirstCall(container, script.get().text(), script.get().run().commands());
@@ -63,7 +66,8 @@ record UnknownToolCall(String name, String nameInImage, Place place) {
   }
 
   /** Returns the first call to an unknown tool in a script. */
-  static Optional<UnknownToolCall> findFirstCall(Container container, String script, List<Command> commands) {
+  static Optional<UnknownToolCall> findFirstCall(
+      Container container, String script, List<Command> commands) {
     if (!hasKnownImageAndPath(container) || PATH_OR_FALLBACK.matcher(script).find()) {
       return Optional.empty();
     }

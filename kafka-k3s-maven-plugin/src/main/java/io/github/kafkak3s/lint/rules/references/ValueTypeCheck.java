@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 
 /** Checks the type of a YAML value the way the API server does when it decodes JSON. */
 final class ValueTypeCheck {
-  private static final Pattern SUBSTITUTION_VARIABLE = Pattern.compile("\\$\\{\\w+(?::?[-=][^}]*)?}");
+  private static final Pattern SUBSTITUTION_VARIABLE =
+      Pattern.compile("\\$\\{\\w+(?::?[-=][^}]*)?}");
 
   private ValueTypeCheck() {}
 
@@ -23,7 +24,8 @@ final class ValueTypeCheck {
    * Returns empty if the value is valid or null.
    */
   static Optional<String> findTypeError(String name, YamlNode node, Shape shape) {
-    if (node instanceof YamlScalar scalar && (scalar.isNull() || containsSubstitutionVariable(scalar))) {
+    if (node instanceof YamlScalar scalar
+        && (scalar.isNull() || containsSubstitutionVariable(scalar))) {
       return Optional.empty();
     }
     return switch (shape) {
@@ -42,7 +44,8 @@ final class ValueTypeCheck {
    * is applied.
    */
   static boolean containsSubstitutionVariable(YamlScalar scalar) {
-    return scalar.text().contains("${") && SUBSTITUTION_VARIABLE.matcher(scalar.text()).find();
+    return scalar.text().contains("${")
+        && SUBSTITUTION_VARIABLE.matcher(scalar.text()).find();
   }
 
   private static Optional<String> findScalarTypeError(String name, YamlScalar scalar, Shape shape) {

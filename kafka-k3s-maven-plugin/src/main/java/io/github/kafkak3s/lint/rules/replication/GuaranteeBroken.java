@@ -9,8 +9,8 @@ import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
 import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,8 @@ public final class GuaranteeBroken implements LintRule {
               guarantee.place(),
               "%s is %s, but ".formatted(fieldPathOf(guarantee), guarantee.toleratedFailures())
                   + proof.describeFailure(guarantee.capability(), failure))
-          .consequence(describeConsequence(guarantee.capability(), smallest.get().cause()))
+          .consequence(
+              describeConsequence(guarantee.capability(), smallest.get().cause()))
           .help(helpText(guarantee, smallest.get().cause(), proof));
     }
   }

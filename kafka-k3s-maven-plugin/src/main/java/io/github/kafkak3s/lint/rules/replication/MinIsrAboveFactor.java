@@ -30,8 +30,9 @@ public final class MinIsrAboveFactor implements ClusterRule {
     if (counts.minInSync() <= counts.replicas() || !counts.minIsr().isExplicit()) {
       return;
     }
-    boolean isUnused =
-        brokers > 1 && counts.replicas() == 1 && !reporter.bundle().usesDefaultReplicationFactor(broker);
+    boolean isUnused = brokers > 1
+        && counts.replicas() == 1
+        && !reporter.bundle().usesDefaultReplicationFactor(broker);
     reporter
         .at(
             counts.minIsr().keyPlace(),

@@ -5,8 +5,8 @@ import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,8 +16,11 @@ import java.util.Optional;
  */
 public final class MinIsrOnlyOnBrokers implements ClusterRule {
   private static final String TIERED_STORAGE_PROPERTY = "remote.log.storage.system.enable";
-  private static final List<String> TOPIC_DEFAULT_PROPERTIES =
-      List.of(ReplicaCounts.MIN_ISR, ReplicaCounts.DEFAULT_REPLICATION_FACTOR, "num.partitions", TIERED_STORAGE_PROPERTY);
+  private static final List<String> TOPIC_DEFAULT_PROPERTIES = List.of(
+      ReplicaCounts.MIN_ISR,
+      ReplicaCounts.DEFAULT_REPLICATION_FACTOR,
+      "num.partitions",
+      TIERED_STORAGE_PROPERTY);
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -61,7 +64,8 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
         .help("set " + option + " to the same value on controllers and brokers");
     // A differing replication factor is not a latent problem, because topics may already be created
     // with a single replica, as in KK3503.
-    if (!option.equals(ReplicaCounts.DEFAULT_REPLICATION_FACTOR) && !option.equals(TIERED_STORAGE_PROPERTY)) {
+    if (!option.equals(ReplicaCounts.DEFAULT_REPLICATION_FACTOR)
+        && !option.equals(TIERED_STORAGE_PROPERTY)) {
       report.markLatent();
     }
   }

@@ -30,7 +30,8 @@ public final class NoWriteSlack implements LintRule {
    * Checks a topic that a script creates. Settings that the command omits are taken from the broker
    * defaults.
    */
-  private static void checkCreatedTopic(TopicCreateCommand call, ManifestModel bundle, Reporter reporter) {
+  private static void checkCreatedTopic(
+      TopicCreateCommand call, ManifestModel bundle, Reporter reporter) {
     Optional<ReplicaCounts> inherited = findInheritedDefaults(call, bundle);
     long replicas = call.replicationFactor()
         .orElse(

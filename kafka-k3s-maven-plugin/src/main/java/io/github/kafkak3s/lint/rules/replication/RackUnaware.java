@@ -47,7 +47,8 @@ public final class RackUnaware implements ClusterRule {
         .distinct()
         .count();
     long pinned = cluster.brokers().stream()
-        .map(broker -> broker.workload().podSpec().textAt("nodeSelector", NodeRequirements.ZONE_LABEL))
+        .map(broker ->
+            broker.workload().podSpec().textAt("nodeSelector", NodeRequirements.ZONE_LABEL))
         .filter(zone -> !zone.isEmpty())
         .distinct()
         .count();

@@ -24,7 +24,8 @@ public final class RacksFewerThanFactor implements ClusterRule {
     }
   }
 
-  private static void report(Reporter reporter, KafkaNodeConfig first, int racks, ReplicaCounts counts) {
+  private static void report(
+      Reporter reporter, KafkaNodeConfig first, int racks, ReplicaCounts counts) {
     long together = (counts.replicas() + racks - 1) / racks;
     long left = counts.replicas() - together;
     reporter

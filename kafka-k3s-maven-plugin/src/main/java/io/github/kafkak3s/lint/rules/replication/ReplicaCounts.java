@@ -1,8 +1,8 @@
 package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Place;
-import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -8,7 +8,8 @@ import io.github.kafkak3s.manifests.nodes.NodeProperty;
 
 /** KK8017: reports TLS connections with host name verification disabled. */
 public final class HostnameCheckOff implements NodeRule {
-  private static final String HOSTNAME_VERIFICATION_PROPERTY = "ssl.endpoint.identification.algorithm";
+  private static final String HOSTNAME_VERIFICATION_PROPERTY =
+      "ssl.endpoint.identification.algorithm";
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {

@@ -93,7 +93,8 @@ public final class KeyInConfigMap implements LintRule {
     String key = entry.key().toLowerCase(Locale.ROOT);
     String written = entry.scalar().text().strip();
     boolean isBinary = entry.object().node().at("binaryData", entry.key()) != null;
-    return isBinary && (written.startsWith("/u3+7") || KEY_STORE_EXTENSIONS.stream().anyMatch(key::endsWith));
+    return isBinary
+        && (written.startsWith("/u3+7") || KEY_STORE_EXTENSIONS.stream().anyMatch(key::endsWith));
   }
 
   private static boolean isTrustStoreName(String key) {

@@ -16,7 +16,8 @@ import java.util.Optional;
  * KK8012: reports an authorizer or a list of PLAIN users that locks out the cluster's own nodes.
  */
 public final class Lockout implements LintRule {
-  private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+  private static final String STANDARD_AUTHORIZER =
+      "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -33,7 +34,8 @@ public final class Lockout implements LintRule {
 
   private static void checkAuthorizer(
       KafkaCluster cluster, KafkaNode node, boolean hasAcls, Reporter reporter) {
-    Optional<NodeProperty> authorizer = node.declaredConfig().findExplicit(AuthorizerSettings.CLASS_NAME_PROPERTY);
+    Optional<NodeProperty> authorizer =
+        node.declaredConfig().findExplicit(AuthorizerSettings.CLASS_NAME_PROPERTY);
     if (authorizer.isPresent()
         && authorizer.get().value().orElse("").trim().equals(STANDARD_AUTHORIZER)
         && deniesByDefault(node)) {
@@ -55,19 +57,22 @@ public final class Lockout implements LintRule {
     return !node.usesZooKeeper()
         && node.declaredConfig().isDefinitelyUnset("principal.builder.class")
         && (node.declaredConfig().isDefinitelyUnset(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY)
-            || node.declaredConfig().booleanValue(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY).equals(Optional.of(false)));
+            || node.declaredConfig()
+                .booleanValue(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY)
+                .equals(Optional.of(false)));
   }
 
   private static void checkPeerIsSuperUser(
       PeerListener peer, NodeProperty authorizer, String consequence, Reporter reporter) {
-    Optional<List<String>> known = new AuthorizerSettings(peer.node().declaredConfig()).superUsers();
+    Optional<List<String>> known =
+        new AuthorizerSettings(peer.node().declaredConfig()).superUsers();
     if (peer.listener().protocol().isEmpty() || known.isEmpty()) {
       return;
     }
     List<String> users = known.get();
     Optional<String> principal = peer.principal(reporter.bundle());
-    boolean isMissingName =
-        peer.usesDistinguishedNamePrincipal() && users.stream().noneMatch(user -> user.indexOf('=') >= 0);
+    boolean isMissingName = peer.usesDistinguishedNamePrincipal()
+        && users.stream().noneMatch(user -> user.indexOf('=') >= 0);
     boolean isDenied =
         principal.map(user -> !users.contains(user)).orElse(users.isEmpty() || isMissingName);
     if (isDenied) {

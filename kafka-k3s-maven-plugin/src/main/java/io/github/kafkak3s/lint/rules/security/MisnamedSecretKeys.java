@@ -10,7 +10,8 @@ import java.util.Locale;
 
 /** KK8003: reports a Secret key that is named like a PEM file but has other content. */
 public final class MisnamedSecretKeys implements LintRule {
-  private static final List<String> CERTIFICATE_EXTENSIONS = List.of(".crt", ".pem", ".cert", ".cer");
+  private static final List<String> CERTIFICATE_EXTENSIONS =
+      List.of(".crt", ".pem", ".cert", ".cer");
   private static final String KEY_EXTENSION = ".key";
 
   @Override

@@ -14,13 +14,16 @@ public final class NamespaceUnlabelled implements LintRule {
     for (K8sObject namespace : bundle.set().ofKind("Namespace")) {
       boolean holdsKafka = bundle.kafkaWorkloads().stream()
           .anyMatch(workload -> workload.object().namespace().equals(namespace.name()));
-      boolean isLabelled =
-          namespace.labels().keySet().stream().anyMatch(label -> label.startsWith(POD_SECURITY_LABEL_PREFIX));
+      boolean isLabelled = namespace.labels().keySet().stream()
+          .anyMatch(label -> label.startsWith(POD_SECURITY_LABEL_PREFIX));
       if (holdsKafka && !isLabelled) {
         reporter
-            .at(namespace.place(), namespace.displayName() + " has no label " + POD_SECURITY_LABEL_PREFIX + "enforce")
+            .at(
+                namespace.place(),
+                namespace.displayName() + " has no label " + POD_SECURITY_LABEL_PREFIX + "enforce")
             .consequence("the API server admits privileged pods in the brokers' namespace")
-            .help("add the label " + POD_SECURITY_LABEL_PREFIX + "enforce: restricted, once its pods comply (KK8009)");
+            .help("add the label " + POD_SECURITY_LABEL_PREFIX
+                + "enforce: restricted, once its pods comply (KK8009)");
       }
     }
   }

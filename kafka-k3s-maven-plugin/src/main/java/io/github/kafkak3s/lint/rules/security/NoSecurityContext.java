@@ -50,7 +50,8 @@ public final class NoSecurityContext implements LintRule {
         }
       }
       if (!nodes.isEmpty()) {
-        Set<Violation> violations = PodSecurity.findViolations(workload, true, PodSecurity.LATEST_VERSION);
+        Set<Violation> violations =
+            PodSecurity.findViolations(workload, true, PodSecurity.LATEST_VERSION);
         if (!violations.isEmpty()) {
           report(reporter, workload, nodes, violations, "Pod Security restricted")
               .impact(Impact.IN_PRODUCTION)

@@ -11,7 +11,9 @@ public final class OpenAuthorizer implements NodeRule {
   public void check(KafkaNode node, Reporter reporter) {
     node.declaredConfig()
         .findExplicit(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY)
-        .filter(fact -> node.declaredConfig().booleanValue(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY).orElse(false))
+        .filter(fact -> node.declaredConfig()
+            .booleanValue(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY)
+            .orElse(false))
         .ifPresent(fact -> reporter
             .at(
                 fact.definitionPlace(),

@@ -5,11 +5,11 @@ import io.github.kafkak3s.core.kafka.PrincipalRules;
 import io.github.kafkak3s.lint.rules.network.NodeCertificates;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
-import io.github.kafkak3s.manifests.nodes.SslClientAuth;
 import io.github.kafkak3s.manifests.nodes.JaasSource;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.SslClientAuth;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +27,8 @@ record PeerListener(KafkaNode node, NodeListener listener) {
    */
   static List<PeerListener> of(KafkaNode node) {
     return node.listeners().stream()
-        .filter(listener -> node.declaredConfig().isComplete() && node.isInterNodeListener(listener))
+        .filter(
+            listener -> node.declaredConfig().isComplete() && node.isInterNodeListener(listener))
         .map(listener -> new PeerListener(node, listener))
         .toList();
   }

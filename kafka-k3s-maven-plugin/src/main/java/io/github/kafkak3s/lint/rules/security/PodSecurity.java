@@ -45,7 +45,8 @@ final class PodSecurity {
   private static final Set<String> ALLOWED_SELINUX_TYPES =
       Set.of("", "container_t", "container_init_t", "container_kvm_t", "container_engine_t");
   private static final Set<String> ALLOWED_PROFILE_TYPES = Set.of("RuntimeDefault", "Localhost");
-  private static final String APP_ARMOR_ANNOTATION_PREFIX = "container.apparmor.security.beta.kubernetes.io/";
+  private static final String APP_ARMOR_ANNOTATION_PREFIX =
+      "container.apparmor.security.beta.kubernetes.io/";
 
   private final Workload workload;
   private final boolean isRestricted;

@@ -37,7 +37,9 @@ record ReadableSecretEntry(String key, Place place, String rawValue, String text
    * unreadable.
    */
   private static boolean isTemplatedOrUnreadable(String text) {
-    return text.contains("{{") || text.contains("${") || !SecretPlaceholders.hasNoPlaceholders(text);
+    return text.contains("{{")
+        || text.contains("${")
+        || !SecretPlaceholders.hasNoPlaceholders(text);
   }
 
   /** Returns whether the value is a private key or a key store. */

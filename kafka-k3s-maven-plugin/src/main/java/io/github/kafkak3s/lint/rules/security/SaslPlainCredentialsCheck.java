@@ -17,7 +17,8 @@ import java.util.Optional;
  */
 record SaslPlainCredentialsCheck(KafkaCluster cluster, Reporter reporter) {
   private static final String MECHANISM = "PLAIN";
-  private static final String PLAIN_LOGIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
+  private static final String PLAIN_LOGIN_MODULE =
+      "org.apache.kafka.common.security.plain.PlainLoginModule";
   private static final String CALLBACK_HANDLER_PROPERTY = "sasl.server.callback.handler.class";
 
   void check() {
@@ -100,7 +101,8 @@ record SaslPlainCredentialsCheck(KafkaCluster cluster, Reporter reporter) {
    * Returns the listener's PLAIN login module if there is exactly one. The module defines both the
    * node's own credentials and the users that the node accepts.
    */
-  private static Optional<LoginModuleEntry> findPlainLoginModule(JaasSource jaasSource, PeerListener peer) {
+  private static Optional<LoginModuleEntry> findPlainLoginModule(
+      JaasSource jaasSource, PeerListener peer) {
     List<LoginModuleEntry> modules = jaasSource.modules(peer.listener()).stream()
         .filter(module -> module.type().equals(PLAIN_LOGIN_MODULE))
         .toList();

@@ -51,7 +51,8 @@ public final class SealedScope implements LintRule {
     for (String field : List.of("name", "namespace")) {
       String outer = object.node().textAt("metadata", field);
       String text = object.node().textAt("spec", "template", "metadata", field);
-      boolean isFree = isForAll || field.equals("name") && hasScopeAnnotation(object, "namespace-wide");
+      boolean isFree =
+          isForAll || field.equals("name") && hasScopeAnnotation(object, "namespace-wide");
       if (!text.isEmpty() && !outer.isEmpty() && !text.equals(outer) && !isFree) {
         reporter
             .at(

@@ -19,7 +19,8 @@ public final class SecretInGit implements LintRule {
       if (entries.isEmpty()) {
         continue;
       }
-      Optional<ReadableSecretEntry> key = entries.stream().filter(ReadableSecretEntry::isPrivateKeyOrKeyStore).findFirst();
+      Optional<ReadableSecretEntry> key =
+          entries.stream().filter(ReadableSecretEntry::isPrivateKeyOrKeyStore).findFirst();
       Reporter.FindingBuilder report = reporter
           .at(
               secret.place(),

@@ -119,7 +119,8 @@ public final class SecretInPlainSight implements LintRule {
     if (passwords.isEmpty()) {
       return;
     }
-    boolean isKafka = KAFKA_OR_SASL_MENTION.matcher(name).find() || KAFKA_OR_SASL_MENTION.matcher(text).find();
+    boolean isKafka = KAFKA_OR_SASL_MENTION.matcher(name).find()
+        || KAFKA_OR_SASL_MENTION.matcher(text).find();
     for (PasswordFinder.FoundPassword found : passwords) {
       if (isPassword(found.value())) {
         reportPlainTextPassword(

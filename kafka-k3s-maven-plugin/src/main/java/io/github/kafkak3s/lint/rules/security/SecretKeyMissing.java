@@ -8,8 +8,8 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.ReferencedFiles;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.ReferencedFiles;
 import io.github.kafkak3s.manifests.nodes.RequiredFile;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
@@ -45,8 +45,9 @@ public final class SecretKeyMissing implements LintRule {
     }
     for (KafkaNode node : bundle.nodes()) {
       for (NodeProperty fact : node.declaredConfig().allProperties()) {
-        for (String path :
-            fact.isExplicit() ? ReferencedFiles.pathsReferencedBy(node.declaredConfig(), fact) : List.<String>of()) {
+        for (String path : fact.isExplicit()
+            ? ReferencedFiles.pathsReferencedBy(node.declaredConfig(), fact)
+            : List.<String>of()) {
           findKeyMountedAt(node, path, fact.name(), fact.definitionPlace())
               .flatMap(needed -> reportIfKeyMissing(node.workload(), needed, sources, reporter))
               .ifPresent(report -> report
@@ -55,7 +56,8 @@ public final class SecretKeyMissing implements LintRule {
         }
       }
       for (RequiredFile file : RequiredFile.findAllFor(node)) {
-        findKeyMountedAt(node, file.path(), file.variable().name(), file.variable().valuePlace())
+        findKeyMountedAt(
+                node, file.path(), file.variable().name(), file.variable().valuePlace())
             .flatMap(needed -> reportIfKeyMissing(node.workload(), needed, sources, reporter))
             .ifPresent(report -> report
                 .about(file.variable().name())

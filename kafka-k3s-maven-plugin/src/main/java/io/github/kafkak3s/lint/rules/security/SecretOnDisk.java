@@ -37,7 +37,8 @@ public final class SecretOnDisk implements TemplateRule {
         .isPresent();
   }
 
-  private static void reportSecretCopiedToDisk(Reporter reporter, Workload workload, ProgramCall call, Mount target) {
+  private static void reportSecretCopiedToDisk(
+      Reporter reporter, Workload workload, ProgramCall call, Mount target) {
     boolean isInit = workload.initContainers().contains(call.container());
     String field = isInit ? "initContainers" : "containers";
     reporter

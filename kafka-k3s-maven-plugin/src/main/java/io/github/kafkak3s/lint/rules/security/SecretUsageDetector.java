@@ -4,9 +4,9 @@ import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
-import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.objects.ConfigKey;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -83,8 +83,8 @@ record SecretUsageDetector(ManifestModel bundle, K8sObject secret) {
             || (workload.initContainers().contains(container)
                 ? nodes.stream().anyMatch(node -> readsSecretViaInitContainer(node, container))
                 : nodes.stream()
-                    .anyMatch(node ->
-                        !node.container().equals(container) || mayReadSecretFiles(node, mount.path())));
+                    .anyMatch(node -> !node.container().equals(container)
+                        || mayReadSecretFiles(node, mount.path())));
         if (isRead) {
           return true;
         }

@@ -16,7 +16,8 @@ public final class WrongAuthorizer implements NodeRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    Optional<NodeProperty> fact = node.declaredConfig().findExplicit(AuthorizerSettings.CLASS_NAME_PROPERTY);
+    Optional<NodeProperty> fact =
+        node.declaredConfig().findExplicit(AuthorizerSettings.CLASS_NAME_PROPERTY);
     if (!node.usesZooKeeper()
         && fact.isPresent()
         && ZOOKEEPER_AUTHORIZERS.contains(fact.get().value().orElse("").trim())) {
@@ -24,7 +25,8 @@ public final class WrongAuthorizer implements NodeRule {
     }
   }
 
-  private static void reportZooKeeperAuthorizer(Reporter reporter, KafkaNode node, NodeProperty property) {
+  private static void reportZooKeeperAuthorizer(
+      Reporter reporter, KafkaNode node, NodeProperty property) {
     boolean isGone = node.release().isAtLeast(Threshold.KRAFT_ONLY);
     reporter
         .at(

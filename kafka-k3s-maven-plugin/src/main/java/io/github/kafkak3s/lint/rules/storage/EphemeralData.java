@@ -7,11 +7,11 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.image.ForeignImageVariable;
-import io.github.kafkak3s.manifests.nodes.LogDirectoryDeletion;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.LogDirectory.Kind;
+import io.github.kafkak3s.manifests.nodes.LogDirectoryDeletion;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.start.BrokerDetector;
 import java.util.Optional;
@@ -35,7 +35,8 @@ public final class EphemeralData implements ClusterRule {
       for (LogDirectory directory : broker.logDirectories()) {
         // Skip the metadata log directory unless the cluster has a single node: a broker can
         // restore its metadata log from the controllers, and KK6010 reports that directory.
-        boolean holdsData = cluster.isSingleNode() || !LogDirOutsideVolume.isMetadataLogDirectory(directory);
+        boolean holdsData =
+            cluster.isSingleNode() || !LogDirOutsideVolume.isMetadataLogDirectory(directory);
         if (holdsData && !directory.isOnPersistentVolume()) {
           reportEphemeralBrokerData(reporter, cluster, broker, directory);
         }
@@ -83,7 +84,9 @@ public final class EphemeralData implements ClusterRule {
     // The data path of an unknown image is only a guess. The data may be meant for a PVC that is
     // mounted read-only by mistake, so report only a warning in that case.
     boolean mayBeOnClaim = !directory.path().startsWith("/")
-        && PersistentMount.findDataMount(broker).filter(claim -> claim.mount().readOnly()).isPresent();
+        && PersistentMount.findDataMount(broker)
+            .filter(claim -> claim.mount().readOnly())
+            .isPresent();
     reportNotPersistent(broker, directory, log, reporter)
         .severity(mayBeOnClaim || mayBeThrowawayCluster(cluster, broker) ? WARNING : ERROR)
         .consequence(
@@ -136,7 +139,8 @@ public final class EphemeralData implements ClusterRule {
       return "mount %s at %s".formatted(recommendedPvcKind(node), BITNAMI_DATA_DIRECTORY)
           + (directory.path().startsWith(BITNAMI_DATA_DIRECTORY + "/")
               ? ""
-              : ", and set %s to %s/data".formatted(propertyNameOf(directory), BITNAMI_DATA_DIRECTORY));
+              : ", and set %s to %s/data"
+                  .formatted(propertyNameOf(directory), BITNAMI_DATA_DIRECTORY));
     }
     // Do not suggest setting log.dirs here, because the Apache image discards all of its defaults
     // as soon as any property is set through an environment variable.
@@ -153,7 +157,9 @@ public final class EphemeralData implements ClusterRule {
   }
 
   private static String propertyNameOf(LogDirectory directory) {
-    return LogDirOutsideVolume.isMetadataLogDirectory(directory) ? directory.property().name() : "log.dirs";
+    return LogDirOutsideVolume.isMetadataLogDirectory(directory)
+        ? directory.property().name()
+        : "log.dirs";
   }
 
   /**

@@ -12,9 +12,9 @@ import java.util.Optional;
  * {@code KAFKA_GC_LOG_OPTS}.
  *
  * @param directory the directory of the log files
- * @param maxSizeMebibytes the maximum total size of the current file and the rotated files. The JVM's
- *     {@code filecount} counts only the rotated files (JDK manual, "java", section "-Xlog Output
- *     Mode").
+ * @param maxSizeMebibytes the maximum total size of the current file and the rotated files. The
+ *     JVM's {@code filecount} counts only the rotated files (JDK manual, "java", section "-Xlog
+ *     Output Mode").
  */
 record GcLog(String directory, long maxSizeMebibytes) {
   /**
@@ -27,11 +27,13 @@ record GcLog(String directory, long maxSizeMebibytes) {
 
   /** Returns a node's GC log, or empty if it has none or its JVM options are unknown. */
   static Optional<GcLog> of(KafkaNode node) {
-    if (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.UNKNOWN || !node.image().hasJava()) {
+    if (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.UNKNOWN
+        || !node.image().hasJava()) {
       return Optional.empty();
     }
     if (node.environment().isDefinitelyUnset("KAFKA_GC_LOG_OPTS")) {
-      return applicationLogDirectory(node).map(directory -> new GcLog(directory, DEFAULT_TOTAL_MEBIBYTES));
+      return applicationLogDirectory(node)
+          .map(directory -> new GcLog(directory, DEFAULT_TOTAL_MEBIBYTES));
     }
     return node.environment().knownValue("KAFKA_GC_LOG_OPTS").flatMap(GcLog::parse);
   }

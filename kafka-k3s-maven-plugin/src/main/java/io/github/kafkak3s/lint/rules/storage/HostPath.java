@@ -36,7 +36,8 @@ public final class HostPath implements LintRule {
         boolean isShared = directory.isHostPath()
             && movable.stream()
                 .filter(other -> !other.equals(node))
-                .filter(other -> SharedDirectory.findShareableDirectories(other).contains(directory))
+                .filter(
+                    other -> SharedDirectory.findShareableDirectories(other).contains(directory))
                 .anyMatch(other -> !PodPlacement.requiresSeparateNodes(node, other));
         if (isShared || directory.isHostPath() && nodes != 1) {
           reportHostPathLogDirectory(reporter, node, directory, isShared, nodes);

@@ -39,11 +39,12 @@ public final class ImplicitStorageClass implements WorkloadRule {
         .filter(claim -> claim.at("spec", "storageClassName") == null)
         .filter(claim -> claim.at("spec", "volumeName") == null)
         .findFirst()
-        .ifPresent(claim ->
-            reportMissingStorageClass(reporter, claim.keyPlaceOf("spec"), claim.textAt("metadata", "name"), object));
+        .ifPresent(claim -> reportMissingStorageClass(
+            reporter, claim.keyPlaceOf("spec"), claim.textAt("metadata", "name"), object));
   }
 
-  private static void reportMissingStorageClass(Reporter reporter, Place place, String claim, K8sObject object) {
+  private static void reportMissingStorageClass(
+      Reporter reporter, Place place, String claim, K8sObject object) {
     reporter
         .at(
             place,

@@ -26,8 +26,10 @@ public final class LocalPathDelete implements LintRule {
     int nodes = bundle.context().schedulableNodes().map(List::size).orElse(0);
     for (KafkaCluster cluster : bundle.clusters()) {
       for (KafkaNode broker : cluster.brokers()) {
-        Optional<NodeProperty> factor = broker.declaredConfig().findOrDefault(DEFAULT_REPLICATION_FACTOR);
-        boolean isSingle = broker.declaredConfig().longValue(DEFAULT_REPLICATION_FACTOR).orElse(0L) == 1;
+        Optional<NodeProperty> factor =
+            broker.declaredConfig().findOrDefault(DEFAULT_REPLICATION_FACTOR);
+        boolean isSingle =
+            broker.declaredConfig().longValue(DEFAULT_REPLICATION_FACTOR).orElse(0L) == 1;
         boolean isOneNode = nodes == 1 && cluster.brokers().size() > 1;
         if (!isSingle && !isOneNode) {
           continue;

@@ -43,7 +43,8 @@ public final class NetworkFilesystem implements TemplateRule {
    */
   record NetworkVolume(Place place, String description) {}
 
-  static Optional<NetworkVolume> findNetworkVolume(ManifestSet set, KafkaNode node, LogDirectory directory) {
+  static Optional<NetworkVolume> findNetworkVolume(
+      ManifestSet set, KafkaNode node, LogDirectory directory) {
     List<PersistentVolume> bound = directory.findBindableVolumes(set.objects(), node.podName());
     if (!bound.isEmpty()) {
       return bound.stream()

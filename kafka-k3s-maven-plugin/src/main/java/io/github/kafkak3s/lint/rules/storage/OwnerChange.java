@@ -22,7 +22,8 @@ import java.util.Set;
  * @param place the source location of the command
  */
 record OwnerChange(String container, Optional<String> user, Place place) {
-  private static final Set<String> PERMISSION_CHANGING_PROGRAMS = Set.of("chown", "chmod", "setfacl");
+  private static final Set<String> PERMISSION_CHANGING_PROGRAMS =
+      Set.of("chown", "chmod", "setfacl");
 
   /** Returns the last ownership or permission change that a node's init containers make. */
   static Optional<OwnerChange> findLastIn(KafkaNode node) {
@@ -31,7 +32,8 @@ record OwnerChange(String container, Optional<String> user, Place place) {
       for (ScriptRun script : run.isInit() ? run.runs() : List.<ScriptRun>of()) {
         for (Command command : script.commands()) {
           String program = command.program().valueIfKnown().orElse("");
-          if (PERMISSION_CHANGING_PROGRAMS.contains(program) && targetsLogVolume(node, run.container(), command)) {
+          if (PERMISSION_CHANGING_PROGRAMS.contains(program)
+              && targetsLogVolume(node, run.container(), command)) {
             Optional<String> user = program.equals("chown") && command.alwaysRuns()
                 ? parseOwnerUid(command)
                 : Optional.empty();

@@ -7,8 +7,8 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,8 @@ public final class UnboundedRetention implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     // Consider the topics that scripts create only if the bundle has one cluster. With several
     // clusters, it is unknown which cluster a script connects to.
-    List<TopicCreateCommand> created = bundle.clusters().size() == 1 ? bundle.topicCalls() : List.of();
+    List<TopicCreateCommand> created =
+        bundle.clusters().size() == 1 ? bundle.topicCalls() : List.of();
     for (KafkaNode node : bundle.firstNodePerWorkload()) {
       KafkaNodeConfig options = node.declaredConfig();
       boolean isUnbounded =
@@ -58,7 +59,10 @@ public final class UnboundedRetention implements LintRule {
    * needs space on the same disk.
    */
   private static void checkPartitionsFitDisk(
-      ManifestModel bundle, List<TopicCreateCommand> topicCalls, KafkaNode node, Reporter reporter) {
+      ManifestModel bundle,
+      List<TopicCreateCommand> topicCalls,
+      KafkaNode node,
+      Reporter reporter) {
     KafkaNodeConfig options = node.declaredConfig();
     int brokers = Math.max(1, bundle.clusterOf(node).orElseThrow().brokers().size());
     long bytes = options.longValue(RETENTION_BYTES).orElse(-1L);

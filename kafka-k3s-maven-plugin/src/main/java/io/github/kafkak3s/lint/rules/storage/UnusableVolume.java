@@ -85,8 +85,8 @@ public final class UnusableVolume implements LintRule {
       }
       for (K8sObject object : set.ofKind("PersistentVolumeClaim")) {
         if (object.node().at("spec") instanceof YamlMap spec) {
-          claims.add(
-              new PvcDefinition(object.displayName(), object.namespace(), object.name(), spec, 1, object));
+          claims.add(new PvcDefinition(
+              object.displayName(), object.namespace(), object.name(), spec, 1, object));
         }
       }
       return claims;
@@ -153,7 +153,8 @@ public final class UnusableVolume implements LintRule {
    * Reports PVC settings that the K3s local-path provisioner rejects
    * (rancher/local-path-provisioner, provisioner.go).
    */
-  private static void checkLocalPathRestrictions(PvcDefinition claim, ManifestSet set, Reporter reporter) {
+  private static void checkLocalPathRestrictions(
+      PvcDefinition claim, ManifestSet set, Reporter reporter) {
     String name = claim.spec().textAt(STORAGE_CLASS_FIELD);
     boolean isLocalPath = !name.isEmpty()
         && StorageClass.of(set.objects(), Optional.of(name))
@@ -213,7 +214,8 @@ public final class UnusableVolume implements LintRule {
    * Checks that a PVC can bind to the PersistentVolume named in its {@code volumeName} field. Such
    * a PVC cannot bind to any other volume.
    */
-  private static void checkPvcCanBindNamedVolume(PvcDefinition claim, K8sObject volume, Reporter reporter) {
+  private static void checkPvcCanBindNamedVolume(
+      PvcDefinition claim, K8sObject volume, Reporter reporter) {
     if (!(volume.node().at("spec") instanceof YamlMap of)) {
       return;
     }
@@ -231,8 +233,7 @@ public final class UnusableVolume implements LintRule {
     String fault;
     if (isShared) {
       at = asked.at("volumeName");
-      fault =
-          "has volumeName %s, but creates %s claims".formatted(volume.name(), claim.pvcCount());
+      fault = "has volumeName %s, but creates %s claims".formatted(volume.name(), claim.pvcCount());
     } else if (asked.at(STORAGE_CLASS_FIELD) != null
         && !asked.textAt(STORAGE_CLASS_FIELD).equals(storageClass)) {
       at = asked.at(STORAGE_CLASS_FIELD);
@@ -257,7 +258,10 @@ public final class UnusableVolume implements LintRule {
   }
 
   private static void checkUnusedClaimsAndVolumes(
-      ManifestModel bundle, List<PvcDefinition> claims, List<K8sObject> volumes, Reporter reporter) {
+      ManifestModel bundle,
+      List<PvcDefinition> claims,
+      List<K8sObject> volumes,
+      Reporter reporter) {
     Set<String> mounted = new HashSet<>();
     for (Workload workload : bundle.workloads()) {
       for (YamlNode volume : workload.volumes()) {
@@ -268,8 +272,8 @@ public final class UnusableVolume implements LintRule {
       boolean isUsed = claim.isTemplate()
           || mounted.contains(claim.name())
           || claims.stream()
-              .anyMatch(
-                  other -> other.isTemplate() && other.definesPvcNamed(claim.namespace(), claim.name())
+              .anyMatch(other ->
+                  other.isTemplate() && other.definesPvcNamed(claim.namespace(), claim.name())
                       || other.spec().textAt("dataSource", "name").equals(claim.name()));
       if (!isUsed && !claim.name().isEmpty()) {
         reporter

@@ -130,7 +130,8 @@ public final class JobNotRerunnable implements LintRule {
     }
   }
 
-  private static void checkJobNameHasHash(K8sObject job, List<JobScript> scripts, Reporter reporter) {
+  private static void checkJobNameHasHash(
+      K8sObject job, List<JobScript> scripts, Reporter reporter) {
     boolean holdsWork = scripts.stream().anyMatch(JobScript::callsKafkaAdminTool);
     if (holdsWork && !NAME_WITH_HASH.matcher(job.name()).matches()) {
       reporter

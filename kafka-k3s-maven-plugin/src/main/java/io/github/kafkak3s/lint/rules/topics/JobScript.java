@@ -22,7 +22,8 @@ record JobScript(String text, ScriptRun run) {
       Pattern.compile("kafka-(topics|configs|acls|storage|reassign-partitions)(\\.sh)?");
   private static final Pattern BARE_WAIT = Pattern.compile("(?m)^\\s*wait\\s*(;|#|$)");
   private static final Pattern WAIT_WITH_ARGUMENT = Pattern.compile("\\bwait\\s+(-n|[\"$%0-9])");
-  private static final Pattern TOPIC_OPTION = Pattern.compile("--topic[= ]([A-Za-z0-9._-]{1,249})(?: |$)");
+  private static final Pattern TOPIC_OPTION =
+      Pattern.compile("--topic[= ]([A-Za-z0-9._-]{1,249})(?: |$)");
   private static final Pattern PIPE_TO_GREP = Pattern.compile("\\|\\s*grep\\b[^|;&]*$");
   private static final Pattern READ_ONLY_OPTION =
       Pattern.compile(" --(?:describe|list|help|version)\\b");
@@ -78,7 +79,8 @@ record JobScript(String text, ScriptRun run) {
             return Optional.of(new IgnoredFailure(
                 program, command.place(), "wait without a process id always succeeds"));
           }
-        } else if (command.failureHandling() == Command.FailureHandling.IGNORED && !isTopicVerifiedLater(command)) {
+        } else if (command.failureHandling() == Command.FailureHandling.IGNORED
+            && !isTopicVerifiedLater(command)) {
           return Optional.of(new IgnoredFailure(program, command.place(), "there is no set -e"));
         }
       }

@@ -17,8 +17,8 @@ class JaasTest {
 
   @Test
   void parsesUserNamesButNotPasswords() {
-    JaasUsers jaas =
-        JaasUsers.parse(PLAIN_MODULE_PREFIX + "username=\"broker\" password=\"${file:/c/users:broker}\""
+    JaasUsers jaas = JaasUsers.parse(
+        PLAIN_MODULE_PREFIX + "username=\"broker\" password=\"${file:/c/users:broker}\""
             + " user_broker=\"${file:/c/users:broker}\" user_order-service=\"top secret\";");
     assertEquals(new JaasUsers(Optional.of("broker"), List.of("broker", "order-service")), jaas);
   }
@@ -27,7 +27,8 @@ class JaasTest {
   void ignoresUserNameFromConfigProvider() {
     assertEquals(
         new JaasUsers(Optional.empty(), List.of()),
-        JaasUsers.parse(PLAIN_MODULE_PREFIX + "username=\"${file:/c/users:name}\" password=\"x\";"));
+        JaasUsers.parse(
+            PLAIN_MODULE_PREFIX + "username=\"${file:/c/users:name}\" password=\"x\";"));
     assertEquals(
         new JaasUsers(Optional.empty(), List.of()), JaasUsers.parse("${file:/c/users:jaas}"));
     assertEquals(new JaasUsers(Optional.empty(), List.of()), JaasUsers.parse("<unknown>"));

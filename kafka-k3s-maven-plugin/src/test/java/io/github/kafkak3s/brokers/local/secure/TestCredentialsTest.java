@@ -133,7 +133,8 @@ class TestCredentialsTest {
 
   private Map<String, String> writePodCredentials(TestCredentials credentials, ManifestModel bundle)
       throws LocalException {
-    return credentials.writePodCredentials(bundle.nodes().get(0), HOST_NAMES, ADDRESSES, directory.resolve("secrets"));
+    return credentials.writePodCredentials(
+        bundle.nodes().get(0), HOST_NAMES, ADDRESSES, directory.resolve("secrets"));
   }
 
   /** Resolves secret file references in the same way as Kafka's config provider. */
@@ -161,7 +162,8 @@ class TestCredentialsTest {
   private static DefaultSslEngineFactory loadStores(
       ManifestModel bundle, Map<String, String> options) {
     Map<String, Object> all = new HashMap<>();
-    for (Map<String, String> each : List.of(effectiveConfigOf(bundle), resolveReferences(options))) {
+    for (Map<String, String> each :
+        List.of(effectiveConfigOf(bundle), resolveReferences(options))) {
       each.forEach((option, value) -> {
         if (option.startsWith("ssl.")) {
           boolean isSecret = option.contains("password")
@@ -204,7 +206,8 @@ class TestCredentialsTest {
   private String certificateSubjectWith(String... changes) throws Exception {
     ManifestModel bundle = securedBundleWith(changes);
     try (TestCredentials credentials = credentials(bundle)) {
-      return certificate(loadStores(bundle, writePodCredentials(credentials, bundle)).keystore())
+      return certificate(
+              loadStores(bundle, writePodCredentials(credentials, bundle)).keystore())
           .getSubjectX500Principal()
           .getName();
     }
@@ -263,18 +266,24 @@ class TestCredentialsTest {
             "    organizations:\n    - Example\n",
             "    countries: [DE]\n    organizations:\n    - Example\n"
                 + "    organizationalUnits: [Messaging]\n"));
-    assertEquals("CN=a\\, b,O=Example", certificateSubjectWith("commonName: kafka-broker", "commonName: a, b"));
     assertEquals(
-        "CN=events,OU=x", certificateSubjectWith("commonName: kafka-broker", "literalSubject: CN=events,OU=x"));
+        "CN=a\\, b,O=Example",
+        certificateSubjectWith("commonName: kafka-broker", "commonName: a, b"));
+    assertEquals(
+        "CN=events,OU=x",
+        certificateSubjectWith("commonName: kafka-broker", "literalSubject: CN=events,OU=x"));
     assertEquals(
         "",
-        certificateSubjectWith("  commonName: kafka-broker\n  subject:\n    organizations:\n    - Example\n", ""));
+        certificateSubjectWith(
+            "  commonName: kafka-broker\n  subject:\n    organizations:\n    - Example\n", ""));
   }
 
   @Test
   void derivesSubjectFromSuperUserWithoutCertificateResource() throws Exception {
     String elsewhere = "secretName: events-tls\n  commonName";
-    assertEquals("CN=kafka-broker", certificateSubjectWith(elsewhere, "secretName: other-tls\n  commonName"));
+    assertEquals(
+        "CN=kafka-broker",
+        certificateSubjectWith(elsewhere, "secretName: other-tls\n  commonName"));
     assertEquals(
         "CN=rehearsal,OU=kafka-broker",
         certificateSubjectWith(
@@ -370,7 +379,8 @@ class TestCredentialsTest {
 
   @Test
   void createsStoresForBitnamiImage() throws Exception {
-    ManifestModel bundle = bundleWithImage("bitnami/kafka:4.0.0", "KAFKA_CFG_", "KAFKA_TLS_TYPE: PEM");
+    ManifestModel bundle =
+        bundleWithImage("bitnami/kafka:4.0.0", "KAFKA_CFG_", "KAFKA_TLS_TYPE: PEM");
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> options = writePodCredentials(credentials, bundle);
       for (String listener : List.of("client", "controller")) {
@@ -418,7 +428,8 @@ class TestCredentialsTest {
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> options = writePodCredentials(credentials, bundle);
       KafkaNode node = bundle.nodes().get(0);
-      List<String> words = credentials.withTestScramUsers(node, node.formatCommand().displayArguments());
+      List<String> words =
+          credentials.withTestScramUsers(node, node.formatCommand().displayArguments());
       credentials.writeClientProperties("CLIENT", "localhost:9092");
       credentials.writeRefusedClientConfigs("CLIENT", "localhost:9092");
       assertEquals(
@@ -483,7 +494,8 @@ class TestCredentialsTest {
     ManifestModel bundle = securedBundleWith();
     try (TestCredentials credentials = credentials(bundle)) {
       KafkaNode node = bundle.nodes().get(0);
-      List<String> words = credentials.withTestScramUsers(node, node.formatCommand().displayArguments());
+      List<String> words =
+          credentials.withTestScramUsers(node, node.formatCommand().displayArguments());
       Path file = directory.resolve("clients").resolve("format.args").toAbsolutePath();
       assertEquals(
           List.of(
@@ -502,7 +514,12 @@ class TestCredentialsTest {
         users.add(matcher.group(1));
       }
       assertEquals(
-          List.of("admin", "orders", TestCredentials.SUPER_USER_CLIENT, TestCredentials.UNAUTHORIZED_CLIENT), users);
+          List.of(
+              "admin",
+              "orders",
+              TestCredentials.SUPER_USER_CLIENT,
+              TestCredentials.UNAUTHORIZED_CLIENT),
+          users);
       assertEquals(
           List.of(new LocalChange(
               List.of("events-0"),
@@ -683,7 +700,8 @@ class TestCredentialsTest {
         "super.users=User:kafka-broker;User:admin", "super.users=${dir:/etc/kafka-tls:supers}");
     try (TestCredentials credentials = credentials(bundle)) {
       assertEquals(
-          "User:kafka-broker;User:kafka-k3s-client", writePodCredentials(credentials, bundle).get("super.users"));
+          "User:kafka-broker;User:kafka-k3s-client",
+          writePodCredentials(credentials, bundle).get("super.users"));
     }
   }
 
@@ -704,8 +722,9 @@ class TestCredentialsTest {
     ManifestModel bundle =
         securedBundleWith("num.partitions=3", "num.partitions=${dir:/etc/kafka-tls:partitions}");
     try (TestCredentials credentials = credentials(bundle)) {
-      String message =
-          assertThrows(LocalException.class, () -> writePodCredentials(credentials, bundle)).getMessage();
+      String message = assertThrows(
+              LocalException.class, () -> writePodCredentials(credentials, bundle))
+          .getMessage();
       assertEquals(
           "deploy/configmap.yaml:17:5: num.partitions of pod events-0 is"
               + " ${dir:/etc/kafka-tls:partitions}, which refers to a file that is not in the"

@@ -73,8 +73,8 @@ public class ImageConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       String name = "KAFKA_LISTENER_NAME_CLIENT_SCRAM_SHA_512_SASL_JAAS_CONFIG";
       String right = "KAFKA_LISTENER_NAME_CLIENT_SCRAM___SHA___512_SASL_JAAS_CONFIG";
-      WrapperResult setUp =
-          runDockerWrapper(nodes, nodes.combinedNodeConfig(0, 0).lines(), Map.of(name, "a", right, "b"));
+      WrapperResult setUp = runDockerWrapper(
+          nodes, nodes.combinedNodeConfig(0, 0).lines(), Map.of(name, "a", right, "b"));
       assertEquals(
           "a", setUp.options().getProperty("listener.name.client.scram.sha.512.sasl.jaas.config"));
       assertEquals(
@@ -85,7 +85,8 @@ public class ImageConsequences {
   @Reproduces("KK4011")
   void serviceVariablesReplaceDefaultConfig(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      WrapperResult alone = runDockerWrapper(nodes, List.of(), Map.of("KAFKA_SERVICE_HOST", "10.43.7.9"));
+      WrapperResult alone =
+          runDockerWrapper(nodes, List.of(), Map.of("KAFKA_SERVICE_HOST", "10.43.7.9"));
       assertEquals(Map.of("service.host", "10.43.7.9"), alone.options());
       assertTrue(alone.result().exitCode() != 0, alone.result()::toString);
     }

@@ -384,7 +384,8 @@ public class StartConsequences {
       BareNode first = nodes.createNode(0, validConfig(nodes)).format().startAndAwaitClientPort();
       PropertiesLines twin = validConfig(nodes)
           .with(
-              "listeners", nodes.formatListener("PLAINTEXT", 1) + "," + nodes.formatListener("CONTROLLER", 1));
+              "listeners",
+              nodes.formatListener("PLAINTEXT", 1) + "," + nodes.formatListener("CONTROLLER", 1));
       BareNode.ProcessResult ended = nodes.createNode(1, twin).start().awaitExit();
       // Check only for a failure, because it varies between runs which process fails. The broker
       // locks the directory only after the controller has written to its log.

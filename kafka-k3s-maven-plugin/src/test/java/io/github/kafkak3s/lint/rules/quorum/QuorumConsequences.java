@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.Reproduces;
 import java.util.List;
 import java.util.Set;
@@ -128,7 +128,8 @@ public class QuorumConsequences {
   @Reproduces("KK2113")
   void dynamicQuorumWithoutInitialVoterElectsNoLeader(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      PropertiesLines dynamic = BareNodes.withShortRegistrationTimeout(nodes.combinedNodeConfig(0, 0))
+      PropertiesLines dynamic = BareNodes.withShortRegistrationTimeout(
+              nodes.combinedNodeConfig(0, 0))
           .without("controller.quorum.voters")
           .with("controller.quorum.bootstrap.servers", "kafka-0:" + BareNodes.CONTROLLER_PORT);
       BareNode node = nodes.createNode(0, dynamic);

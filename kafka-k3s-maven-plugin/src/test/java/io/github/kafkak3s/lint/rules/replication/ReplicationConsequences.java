@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.Reproduces;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
-import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.LabClient;
+import io.github.kafkak3s.lab.PropertiesLines;
 import io.github.kafkak3s.lab.Reproduces;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,9 @@ public class SecurityConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode broker = null;
       for (int id = 0; id < 2; id++) {
-        PropertiesLines options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(1, 0))
+        PropertiesLines options = (id == 0
+                ? nodes.combinedNodeConfig(0, 0)
+                : nodes.brokerConfig(1, 0))
             .with("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
             .with("inter.broker.listener.name", "PLAINTEXT")
             .with("sasl.enabled.mechanisms", "PLAIN")
@@ -128,7 +130,8 @@ public class SecurityConsequences {
   @Reproduces("KK8017")
   void anyCertificateNamePassesWithoutHostnameVerification(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      PropertiesLines checked = configWithControllerTls(nodes, createSelfSignedKeyStore(nodes.workingDirectory()));
+      PropertiesLines checked =
+          configWithControllerTls(nodes, createSelfSignedKeyStore(nodes.workingDirectory()));
       BareNode refused = nodes
           .createNode(0, BareNodes.withShortRegistrationTimeout(checked))
           .format()
@@ -149,7 +152,9 @@ public class SecurityConsequences {
           .combinedNodeConfig(0, 0)
           .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL")
           .with("ssl.keystore.type", "PEM")
-          .with("ssl.keystore.location", writeSec1PemFile(nodes.workingDirectory()).toString());
+          .with(
+              "ssl.keystore.location",
+              writeSec1PemFile(nodes.workingDirectory()).toString());
       BareNode.ProcessResult ended =
           nodes.createNode(0, options).format().start().awaitExit();
       assertEquals(1, ended.exitCode());
@@ -162,7 +167,8 @@ public class SecurityConsequences {
    * certificate.
    */
   private static Path writeSec1PemFile(Path directory) throws Exception {
-    KeyStore store = KeyStore.getInstance(createSelfSignedKeyStore(directory).toFile(), KEY_STORE_PASSWORD);
+    KeyStore store =
+        KeyStore.getInstance(createSelfSignedKeyStore(directory).toFile(), KEY_STORE_PASSWORD);
     byte[] whole = store.getKey("elsewhere", KEY_STORE_PASSWORD).getEncoded();
     // PKCS#8 is a sequence of a version, an algorithm and the SEC 1 key.
     int algorithm = derContentOffset(whole, 0) + 3;
