@@ -14,6 +14,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 5947a678724de3a39a1dbd08ffea4e40acc68cfdb6b7e05dde586a8c35ea1ecb
+    kafka-k3s/jar-sha256: 6f8ec952bf063fbd94bc360d47fd754808a4ce5861db8ead5b21edfbc7bd3588
 binaryData:
   node.jar: BASE64
