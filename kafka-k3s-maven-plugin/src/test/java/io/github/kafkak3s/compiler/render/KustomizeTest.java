@@ -22,7 +22,7 @@ class KustomizeTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.github.kafkak3s.lab.LabBundles#everyBundle")
+  @MethodSource("io.github.kafkak3s.lab.LabBundles#allBundleDirectories")
   void buildsBundleUnchanged(Path bundle) throws Exception {
     Kustomize.assertBuildOutputMatchesFiles(bundle);
   }

@@ -29,15 +29,15 @@ class RenderingClassLoadingTest {
   void rendersWithoutLoadingJacksonOrBuilders() throws Exception {
     Set<String> loaded = new TreeSet<>();
     try (ModelLoader loader = new ModelLoader(loaded)) {
-      Method smallest = loader.loadClass(Clusters.class.getName()).getDeclaredMethod("smallest");
-      smallest.setAccessible(true);
+      Method minimalCluster = loader.loadClass(Clusters.class.getName()).getDeclaredMethod("minimalCluster");
+      minimalCluster.setAccessible(true);
       Class<?> findings = loader.loadClass(Findings.class.getName());
       Method render = loader
           .loadClass(Renderer.class.getName())
           .getMethod("render", loader.loadClass(Cluster.class.getName()), List.class, findings);
       Object objects = render.invoke(
           null,
-          smallest.invoke(null),
+          minimalCluster.invoke(null),
           List.of(),
           findings.getDeclaredConstructor().newInstance());
       assertEquals(9, ((List<?>) objects).size());

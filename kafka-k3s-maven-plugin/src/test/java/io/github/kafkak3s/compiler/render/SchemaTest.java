@@ -42,7 +42,7 @@ class SchemaTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.github.kafkak3s.lab.LabBundles#everyBundle")
+  @MethodSource("io.github.kafkak3s.lab.LabBundles#allBundleDirectories")
   void acceptsEveryGeneratedManifest(Path bundle) throws Exception {
     for (Manifest manifest : Manifest.readAll(bundle)) {
       for (Path release : listReleaseDirectories()) {
