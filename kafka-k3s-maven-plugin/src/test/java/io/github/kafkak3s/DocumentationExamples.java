@@ -35,8 +35,8 @@ public final class DocumentationExamples {
   }
 
   /**
-   * Returns a page's example files, keyed by name: a complete kafka.yaml, manifests that start with
-   * a file name comment, and Java classes.
+   * Returns the example files in a page, keyed by file name. An example is a complete kafka.yaml, a
+   * Java class, or a manifest that starts with a file name comment.
    */
   public static Map<String, String> readExampleFiles(Path page) throws IOException {
     String text = Files.readString(page).replace("\r\n", "\n");

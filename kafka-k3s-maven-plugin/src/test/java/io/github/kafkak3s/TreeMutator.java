@@ -85,7 +85,7 @@ public final class TreeMutator {
 
   private void indexDonorFragments(String parentKey, MutableYamlTree parent, Set<String> seen) {
     for (MutableYamlTree child : parent.children) {
-      String childPlace = child.key.isEmpty() ? parentKey : child.key;
+      String childLocation = child.key.isEmpty() ? parentKey : child.key;
       if (child.size() <= MAX_FRAGMENT_SIZE
           && seen.add(parentKey + " " + child.key + child.toJson())) {
         below.computeIfAbsent(parentKey, key -> new ArrayList<>()).add(child);
@@ -93,7 +93,7 @@ public final class TreeMutator {
           byKey.computeIfAbsent(child.key, key -> new ArrayList<>()).add(child);
         }
       }
-      indexDonorFragments(childPlace, child, seen);
+      indexDonorFragments(childLocation, child, seen);
     }
   }
 

@@ -124,7 +124,7 @@ final class CompilationBuilder {
             .ifPresent(
                 each -> findings.add(
                     CompilerRules.VERSION_MISMATCH,
-                    each.place(),
+                    each.location(),
                     "environments have Kafka %s and %s with the same digest, which decides what runs"
                         .formatted(
                             pinned.get(digest).tag().orElse(""), reference.tag().orElse("")),
@@ -144,7 +144,7 @@ final class CompilationBuilder {
         ? new Finding(
             finding.rule(),
             finding.severity(),
-            finding.place(),
+            finding.location(),
             "in environment %s: %s"
                 .formatted(
                     EnvironmentAdvice.joinNames(affectedEnvironments, affectedEnvironments.size()),

@@ -134,7 +134,7 @@ final class DefaultsSelector {
         currentRendering
             .notes()
             .add("%s would come with this change, but kafka.yaml does not fit: line %s: %s"
-                .formatted(description, error.place().line(), error.message()));
+                .formatted(description, error.location().line(), error.message()));
         return Optional.empty();
       }
     }

@@ -8,7 +8,7 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
@@ -89,7 +89,7 @@ final class ExtraManifests {
     for (Located<String> pattern : patterns) {
       for (Path path : findMatchingFiles(pattern, findings)) {
         if (seen.add(path)) {
-          addManifestFile(path, pattern.place(), names, objects, selection, findings);
+          addManifestFile(path, pattern.location(), names, objects, selection, findings);
         }
       }
     }
@@ -98,7 +98,7 @@ final class ExtraManifests {
 
   private void addManifestFile(
       Path path,
-      Place pattern,
+      SourceLocation pattern,
       Set<String> names,
       Set<String> objects,
       MatchedManifests selection,
@@ -128,7 +128,7 @@ final class ExtraManifests {
         if (!objects.add(kustomizeId(object))) {
           findings.add(
               PATCH_FAILED,
-              document.place(),
+              document.location(),
               "the bundle already contains %s".formatted(kustomizeId(object)),
               "remove it here, or change the generated one with spec.patches");
         }
@@ -143,7 +143,7 @@ final class ExtraManifests {
     if (text.contains("\\") || segments.contains("..") || segments.contains("")) {
       findings.add(
           WRONG_TYPE,
-          pattern.place(),
+          pattern.location(),
           "\"%s\" is not a pattern for files next to or below kafka.yaml".formatted(text),
           "write it like src/main/k8s/*.yaml: relative, with '/', without '..'");
       return found;
@@ -154,14 +154,14 @@ final class ExtraManifests {
     } catch (IOException e) {
       findings.add(
           PATCH_FAILED,
-          pattern.place(),
+          pattern.location(),
           "the files of \"%s\" cannot be listed: %s".formatted(text, YamlSource.describeError(e)),
           "");
       return found;
     } catch (PatternSyntaxException e) {
       findings.add(
           WRONG_TYPE,
-          pattern.place(),
+          pattern.location(),
           "\"%s\" is not a pattern: %s".formatted(text, e.getDescription()),
           "");
       return found;
@@ -169,7 +169,7 @@ final class ExtraManifests {
     if (found.isEmpty() || found.size() > MAX_FILES) {
       findings.add(
           PATCH_FAILED,
-          pattern.place(),
+          pattern.location(),
           found.isEmpty()
               ? "no file matches \"%s\"".formatted(text)
               : "more than %s files match \"%s\"".formatted(MAX_FILES, text),
@@ -224,17 +224,21 @@ final class ExtraManifests {
     if (text.filter(t -> t.startsWith(GeneratedFileMarkers.HEADER)).isPresent()) {
       own.add(
           PATCH_FAILED,
-          Place.ofFile(name),
+          SourceLocation.ofFile(name),
           "this manifest is generated: the output directory cannot be part of extraManifests",
           "write a pattern that does not match the output directory");
     }
     documents.forEach(document -> checkDocument(document, own));
     if (documents.isEmpty() && !own.hasErrors()) {
-      own.add(PATCH_FAILED, Place.ofFile(name), "this manifest contains no object", "remove it");
+      own.add(
+          PATCH_FAILED,
+          SourceLocation.ofFile(name),
+          "this manifest contains no object",
+          "remove it");
     }
     own.sorted()
         .forEach(f -> findings.add(
-            new Finding(PATCH_FAILED, f.severity(), f.place(), f.message(), f.help())));
+            new Finding(PATCH_FAILED, f.severity(), f.location(), f.message(), f.help())));
     return own.hasErrors()
         ? Optional.empty()
         : text.map(content -> new Manifest(name, content, documents));
@@ -245,7 +249,7 @@ final class ExtraManifests {
     if (!fileName.endsWith(".yaml") && !fileName.endsWith(".yml")) {
       findings.add(
           PATCH_FAILED,
-          Place.ofFile(name),
+          SourceLocation.ofFile(name),
           "the name of an extra manifest must end in .yaml or .yml",
           "rename it, or write a pattern that does not match it");
     }
@@ -253,14 +257,14 @@ final class ExtraManifests {
       if (!path.toRealPath().startsWith(directory.toRealPath())) {
         findings.add(
             PATCH_FAILED,
-            Place.ofFile(name),
+            SourceLocation.ofFile(name),
             "this link points out of the project",
             "copy the file");
       }
     } catch (IOException e) {
       findings.add(
           PATCH_FAILED,
-          Place.ofFile(name),
+          SourceLocation.ofFile(name),
           "this cannot be read: " + YamlSource.describeError(e),
           "");
     }
@@ -270,7 +274,7 @@ final class ExtraManifests {
     if (document.textAt("apiVersion").isBlank() || document.textAt("kind").isBlank()) {
       findings.add(
           PATCH_FAILED,
-          document.place(),
+          document.location(),
           "this is not a Kubernetes object: it has no apiVersion and kind",
           "");
       return;
@@ -278,7 +282,7 @@ final class ExtraManifests {
     if (document.textAt("apiVersion").startsWith("kustomize.config.k8s.io/")) {
       findings.add(
           PATCH_FAILED,
-          document.place(),
+          document.location(),
           "a kustomization cannot be part of the bundle, which has its own",
           "leave it out");
     }
@@ -286,7 +290,7 @@ final class ExtraManifests {
         && document.textAt("metadata", "name").isBlank()) {
       findings.add(
           PATCH_FAILED,
-          document.place(),
+          document.location(),
           "this object has no metadata.name; Kustomize rejects it",
           "");
     }

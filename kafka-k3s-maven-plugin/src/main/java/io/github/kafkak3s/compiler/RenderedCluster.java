@@ -66,7 +66,7 @@ record RenderedCluster(
     for (PatchSpec spec : Located.withoutLocations(file.spec().value(KafkaSpec.PATCHES))) {
       PatchSpec.Target target = spec.value(PatchSpec.TARGET);
       patches.add(new ObjectPatch(
-          target.get(PatchSpec.Target.NAME).place(),
+          target.get(PatchSpec.Target.NAME).location(),
           target.value(PatchSpec.Target.KIND),
           target.value(PatchSpec.Target.NAME),
           Located.withoutLocations(spec.value(PatchSpec.PATCH))));

@@ -11,7 +11,7 @@ import io.github.kafkak3s.compiler.spec.PatchSpec;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.compiler.spec.SpecSection;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.yaml.JsonPointer;
 import java.util.ArrayList;
@@ -63,8 +63,8 @@ public record SourceMap(KafkaFile file) {
    *     name
    * @param value the generated value that the finding points to
    */
-  public Place locate(String field, String property, GeneratedValue value) {
-    Place patch = findPatchLocation(value);
+  public SourceLocation locate(String field, String property, GeneratedValue value) {
+    SourceLocation patch = findPatchLocation(value);
     if (patch != null) {
       return patch;
     }
@@ -86,7 +86,7 @@ public record SourceMap(KafkaFile file) {
       Located<Object> passed =
           podFields(value).get(JsonPointer.tokens(value.pointer()).get(3));
       if (passed != null) {
-        return passed.place();
+        return passed.location();
       }
     }
     return switch (value.kind()) {
@@ -144,7 +144,7 @@ public record SourceMap(KafkaFile file) {
     return value.name().equals(file.name() + "-exporter");
   }
 
-  private Place topicsOrUsersLocation() {
+  private SourceLocation topicsOrUsersLocation() {
     return nearestKeyLocation(
         "spec", file.spec().value(KafkaSpec.TOPICS).isEmpty() ? "users" : "topics");
   }
@@ -153,7 +153,7 @@ public record SourceMap(KafkaFile file) {
    * Returns the source location of the topic or user that is named in a line of the provisioner's
    * state file, such as {@code topic orders partitions=12}.
    */
-  private Place topicOrUserLocation(String line) {
+  private SourceLocation topicOrUserLocation(String line) {
     String[] words = line.split("[ =]", 3);
     if (words[0].equals("drain") || words[0].equals("throttle")) {
       return nearestKeyLocation(
@@ -164,16 +164,16 @@ public record SourceMap(KafkaFile file) {
         : topicsOrUsersLocation();
   }
 
-  private Place imageLocation() {
-    Place image = nearestKeyLocation("spec", "image", "tag");
+  private SourceLocation imageLocation() {
+    SourceLocation image = nearestKeyLocation("spec", "image", "tag");
     return file.spec().find(KafkaSpec.IMAGE).isPresent()
         ? image
         : nearestKeyLocation("spec", "version");
   }
 
   /** Returns the location of the last patch operation that wrote the value, or null. */
-  private Place findPatchLocation(GeneratedValue value) {
-    Place found = null;
+  private SourceLocation findPatchLocation(GeneratedValue value) {
+    SourceLocation found = null;
     for (PatchSpec patch : Located.withoutLocations(file.spec().value(KafkaSpec.PATCHES))) {
       boolean isHere =
           patch.value(PatchSpec.TARGET).value(PatchSpec.Target.KIND).equals(value.kind())
@@ -183,7 +183,7 @@ public record SourceMap(KafkaFile file) {
           isHere ? patch.value(PatchSpec.PATCH) : List.<Located<PatchOperation>>of()) {
         String path = operation.value().path();
         if (!path.isEmpty() && (value.pointer() + "/").startsWith(path + "/")) {
-          found = operation.place();
+          found = operation.location();
         }
       }
     }
@@ -199,7 +199,7 @@ public record SourceMap(KafkaFile file) {
             && name.substring(targetName.length()).matches("-[0-9a-f]{10}");
   }
 
-  private Place metadataLocation(GeneratedValue value) {
+  private SourceLocation metadataLocation(GeneratedValue value) {
     String pool = poolNameOf(value.name(), "");
     boolean isNamedAfterPool = !pool.isEmpty() && !pool.equals(file.name());
     if (value.pointer().startsWith("/metadata/name") && !value.pointer().contains("space")) {
@@ -218,7 +218,7 @@ public record SourceMap(KafkaFile file) {
     return "";
   }
 
-  private Place poolFieldLocation(String pool, GeneratedValue value) {
+  private SourceLocation poolFieldLocation(String pool, GeneratedValue value) {
     List<String> steps = JsonPointer.tokens(value.pointer());
     String field = String.join("/", steps.subList(Math.min(1, steps.size()), steps.size()));
     if (field.startsWith("replicas")) {
@@ -244,7 +244,7 @@ public record SourceMap(KafkaFile file) {
         : poolFieldLocation(pool);
   }
 
-  private Place podFieldLocation(String pool, String field, GeneratedValue value) {
+  private SourceLocation podFieldLocation(String pool, String field, GeneratedValue value) {
     if (field.endsWith("/image")) {
       return imageLocation();
     }
@@ -272,7 +272,7 @@ public record SourceMap(KafkaFile file) {
         : poolFieldLocation(pool);
   }
 
-  private Place containerFieldLocation(String pool, String field, GeneratedValue value) {
+  private SourceLocation containerFieldLocation(String pool, String field, GeneratedValue value) {
     if (field.startsWith("ports")) {
       return nearestKeyLocation("spec", "listeners");
     }
@@ -287,7 +287,8 @@ public record SourceMap(KafkaFile file) {
         : poolFieldLocation(pool);
   }
 
-  private Place configMapValueLocation(String pool, String property, GeneratedValue value) {
+  private SourceLocation configMapValueLocation(
+      String pool, String property, GeneratedValue value) {
     if (pool.isEmpty()) {
       return nearestKeyLocation("spec");
     }
@@ -303,7 +304,7 @@ public record SourceMap(KafkaFile file) {
     return propertyLocation(pool, option.strip());
   }
 
-  private Place propertyLocation(String pool, String name) {
+  private SourceLocation propertyLocation(String pool, String name) {
     if (file.tree().at("spec", "nodePools", pool, "config", name) != null) {
       return poolFieldLocation(pool, "config", name);
     }
@@ -339,14 +340,14 @@ public record SourceMap(KafkaFile file) {
    * Returns the source location of a field, which is either a cluster-level field or a field of the
    * given pool.
    */
-  private Place fieldLocation(String pool, String name) {
+  private SourceLocation fieldLocation(String pool, String name) {
     return switch (name) {
       case "listeners", "podDisruptionBudget", "metrics" -> nearestKeyLocation("spec", name);
       default -> poolFieldLocation(pool, name);
     };
   }
 
-  private Place poolFieldLocation(String pool, String... fields) {
+  private SourceLocation poolFieldLocation(String pool, String... fields) {
     List<String> path = new ArrayList<>(List.of("spec", "nodePools"));
     if (!pool.isEmpty()) {
       path.add(pool);
@@ -356,9 +357,9 @@ public record SourceMap(KafkaFile file) {
   }
 
   /** Returns the source location of the last key in the path that is present in kafka.yaml. */
-  private Place nearestKeyLocation(String... path) {
+  private SourceLocation nearestKeyLocation(String... path) {
     return file.tree().at(path[0]) == null
-        ? file.metadata().get(Metadata.NAME).place()
-        : file.tree().keyPlaceOf(path);
+        ? file.metadata().get(Metadata.NAME).location()
+        : file.tree().keyLocationOf(path);
   }
 }

@@ -27,8 +27,8 @@ record ForwardedBroker(
   private static final int BUFFER_SIZE = 64 * 1024;
 
   /**
-   * The number of later requests after which the proxy stops tracking an unanswered request. The
-   * limit is needed because Produce requests with {@code acks=0} never get a response.
+   * The maximum number of unanswered requests that the proxy tracks. The limit is needed because
+   * Produce requests with {@code acks=0} never get a response.
    */
   private static final int MAX_PENDING_REQUESTS = 100_000;
 

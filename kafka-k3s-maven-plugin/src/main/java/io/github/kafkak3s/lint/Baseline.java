@@ -4,8 +4,8 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.UNUSED_SUPPRESSION;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -98,9 +98,9 @@ public final class Baseline {
     }
     for (Finding finding : findings) {
       Finding.Identity identity = finding.identity();
-      String place = identity.pointer().isEmpty() ? "" : " " + identity.pointer();
-      entries.add(executionId + " " + finding.rule().id() + " " + identity.object() + place + "\t"
-          + identity.fingerprint());
+      String location = identity.pointer().isEmpty() ? "" : " " + identity.pointer();
+      entries.add(executionId + " " + finding.rule().id() + " " + identity.object() + location
+          + "\t" + identity.fingerprint());
     }
     StringBuilder text = new StringBuilder(HEADER);
     for (String entry : entries) {
@@ -146,7 +146,7 @@ public final class Baseline {
       if (!met.contains(fingerprint)) {
         findings.add(
             UNUSED_SUPPRESSION,
-            new Place(file, line, 1, ""),
+            new SourceLocation(file, line, 1, ""),
             "this finding no longer exists",
             "remove the line, or write the baseline again");
       }

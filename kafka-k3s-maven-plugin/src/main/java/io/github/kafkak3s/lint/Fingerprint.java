@@ -2,7 +2,7 @@ package io.github.kafkak3s.lint;
 
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.JsonPointer;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -40,8 +40,8 @@ final class Fingerprint {
    * not the line number or file name.
    */
   static String key(ObjectFinding objectFinding) {
-    Place place = objectFinding.place();
-    String directory = place.file().substring(0, place.file().lastIndexOf('/') + 1);
+    SourceLocation location = objectFinding.location();
+    String directory = location.file().substring(0, location.file().lastIndexOf('/') + 1);
     String pointer = relativePointerOf(objectFinding);
     return String.join(
         "\n",
@@ -60,7 +60,7 @@ final class Fingerprint {
    */
   static String objectIdOf(ObjectFinding objectFinding) {
     if (objectFinding.sourceObject().isEmpty()) {
-      return objectFinding.place().file();
+      return objectFinding.location().file();
     }
     K8sObject object = objectFinding.sourceObject().get();
     String name = object.qualifiedName();
@@ -71,7 +71,7 @@ final class Fingerprint {
 
   /** Returns the JSON pointer of a finding, relative to its object. */
   static String relativePointerOf(ObjectFinding objectFinding) {
-    String pointer = objectFinding.place().pointer();
+    String pointer = objectFinding.location().pointer();
     String start = objectFinding.sourceObject().isPresent()
         ? objectFinding.sourceObject().get().node().pointer()
         : "";
@@ -87,13 +87,13 @@ final class Fingerprint {
     // not exist in the source object.
     Optional<K8sObject> holder = objectFinding
         .sourceObject()
-        .filter(object -> object.file().equals(objectFinding.place().file()))
+        .filter(object -> object.file().equals(objectFinding.location().file()))
         .or(objectFinding::object);
     String[] path = JsonPointer.tokens(pointer).toArray(new String[0]);
     if (holder.isEmpty() || !(holder.get().node().at(path) instanceof YamlScalar scalar)) {
       return "";
     }
-    int line = objectFinding.place().line() - scalar.line();
+    int line = objectFinding.location().line() - scalar.line();
     // A location after the scalar's first line refers to a line of a block scalar.
     return line < 1 ? scalar.text().strip() : lineOf(scalar.text(), line);
   }

@@ -3,10 +3,10 @@ package io.github.kafkak3s.lint;
 import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.InputRules;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.time.LocalDate;
@@ -206,7 +206,7 @@ public final class LintRun {
   }
 
   private static String ruleAndLocationKey(Finding finding) {
-    return finding.rule().id() + "\n" + finding.place();
+    return finding.rule().id() + "\n" + finding.location();
   }
 
   private Finding withEnvironmentAdvice(Finding finding) {
@@ -237,8 +237,8 @@ public final class LintRun {
    */
   private boolean isDuplicate(ObjectFinding objectFinding, ManifestModel bundle) {
     Finding finding = objectFinding.finding();
-    boolean isTraced = !objectFinding.place().equals(finding.place());
-    String file = finding.place().file();
+    boolean isTraced = !objectFinding.location().equals(finding.location());
+    String file = finding.location().file();
     String directory = bundle.set().directory();
     // Treat a directory without workloads as shared, because several bundles may include it.
     boolean isShared = bundle.workloads().isEmpty()
@@ -262,15 +262,15 @@ public final class LintRun {
         objectFinding.valueName(),
         objectFinding.object().get(),
         pointer,
-        objectFinding.place(),
+        objectFinding.location(),
         Fingerprint.valueTextOf(objectFinding, pointer)));
     if (source.isEmpty()) {
       return objectFinding;
     }
     List<RelatedLocation> related = new ArrayList<>();
-    related.add(new RelatedLocation(objectFinding.place(), "what it compiles to", true));
+    related.add(new RelatedLocation(objectFinding.location(), "what it compiles to", true));
     related.addAll(objectFinding.finding().related());
-    Finding finding = objectFinding.finding().withLocations(source.get().place(), related);
+    Finding finding = objectFinding.finding().withLocations(source.get().location(), related);
     boolean hasOwnHelp = source.get().isKafkaYaml() && !compiled.help().isEmpty();
     return objectFinding.withFinding(hasOwnHelp ? finding.withHelp(compiled.help()) : finding);
   }
@@ -366,8 +366,8 @@ public final class LintRun {
    * Returns the locations of unused rule overrides and of unused suppression comments outside the
    * bundles. Call this method after all bundles have been checked.
    */
-  public Set<Place> unusedSuppressionLocations() {
-    Set<Place> unneeded = new HashSet<>(outside.unusedLocations());
+  public Set<SourceLocation> unusedSuppressionLocations() {
+    Set<SourceLocation> unneeded = new HashSet<>(outside.unusedLocations());
     unneeded.addAll(decisions.unusedLocations());
     return unneeded;
   }

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint;
 
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +32,10 @@ public record LintSettings(
    *
    * @param severity the new severity, or empty if the rule is disabled
    * @param reason the user's justification
-   * @param place the location of the override
+   * @param location the location of the override
    */
-  public record SeverityOverride(Optional<Severity> severity, String reason, Place place) {}
+  public record SeverityOverride(
+      Optional<Severity> severity, String reason, SourceLocation location) {}
 
   public LintSettings {
     rules = Collections.unmodifiableMap(new TreeMap<>(rules));

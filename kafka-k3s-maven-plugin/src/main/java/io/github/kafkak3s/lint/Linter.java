@@ -129,7 +129,7 @@ final class Linter {
     for (ObjectFinding each : findings) {
       named.add(
           each.isInObjectSourceFile()
-                  && !FileNames.isKustomization(each.place().file())
+                  && !FileNames.isKustomization(each.location().file())
                   && !known.contains(each.keyIgnoringRenames())
               ? each.withKustomizationNote(builder)
               : each);
@@ -255,12 +255,13 @@ final class Linter {
     List<RelatedLocation> related = new ArrayList<>(worst.finding().related());
     for (ObjectFinding other : findings) {
       if (other != worst && related.size() < MAX_RELATED_LOCATIONS) {
-        related.add(new RelatedLocation(other.finding().place(), other.finding().message()));
+        related.add(
+            new RelatedLocation(other.finding().location(), other.finding().message()));
       }
     }
     Finding finding = worst.finding();
     return worst
-        .withFinding(finding.withLocations(finding.place(), related))
+        .withFinding(finding.withLocations(finding.location(), related))
         .withCanonicalFinding(first);
   }
 

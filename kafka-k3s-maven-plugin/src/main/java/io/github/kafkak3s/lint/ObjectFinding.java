@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param object the object that contains the finding's location
  * @param sourceObject the object as written in the source file, before an overlay renamed it or
  *     moved the value into another object
- * @param place the location in the bundle. The finding itself may instead point to the source that
- *     the value was generated from
+ * @param location the location in the bundle. The finding itself may instead point to the source
+ *     that the value was generated from
  * @param canonicalFinding the finding that suppressions and baselines are matched against in place
  *     of this finding. It is either the first of several merged findings, or this finding at its
  *     location before a patch was applied
@@ -30,7 +30,7 @@ record ObjectFinding(
     String host,
     Optional<K8sObject> object,
     Optional<K8sObject> sourceObject,
-    Place place,
+    SourceLocation location,
     Optional<ObjectFinding> canonicalFinding,
     String key) {
   private static final String KUSTOMIZATION_NOTE_PREFIX = ", as built by ";
@@ -38,17 +38,17 @@ record ObjectFinding(
   /** Creates a finding that is located in the bundle itself. */
   ObjectFinding(
       Finding finding, String about, Optional<K8sObject> object, Optional<K8sObject> written) {
-    this(finding, about, "", object, written, finding.place(), Optional.empty(), "");
+    this(finding, about, "", object, written, finding.location(), Optional.empty(), "");
   }
 
   ObjectFinding withFinding(Finding newFinding) {
     return new ObjectFinding(
-        newFinding, valueName, host, object, sourceObject, place, canonicalFinding, key);
+        newFinding, valueName, host, object, sourceObject, location, canonicalFinding, key);
   }
 
   ObjectFinding withHost(String name) {
     return new ObjectFinding(
-        finding, valueName, name, object, sourceObject, place, canonicalFinding, key);
+        finding, valueName, name, object, sourceObject, location, canonicalFinding, key);
   }
 
   ObjectFinding withFingerprintKey() {
@@ -58,7 +58,7 @@ record ObjectFinding(
         host,
         object,
         sourceObject,
-        place,
+        location,
         canonicalFinding,
         Fingerprint.key(canonical()));
   }
@@ -73,14 +73,14 @@ record ObjectFinding(
    * the given finding.
    */
   ObjectFinding withCanonicalFinding(ObjectFinding other) {
-    boolean isFirst = place.equals(other.place) && valueName.equals(other.valueName);
+    boolean isFirst = location.equals(other.location) && valueName.equals(other.valueName);
     return new ObjectFinding(
         finding,
         valueName,
         host,
         object,
         sourceObject,
-        place,
+        location,
         isFirst ? Optional.empty() : Optional.of(other),
         key);
   }
@@ -90,7 +90,7 @@ record ObjectFinding(
     return sourceObject.isPresent()
         && object.isPresent()
         && sourceObject.get().equals(object.get().beforeKustomize())
-        && sourceObject.get().file().equals(place.file());
+        && sourceObject.get().file().equals(location.file());
   }
 
   /** Returns a copy whose message states that it applies to the output of a kustomization. */
@@ -113,7 +113,7 @@ record ObjectFinding(
       message = restoreOriginalName(message, "", now.namespace(), "/", before.namespace());
       message = restoreOriginalName(message, ".", now.namespace(), "", before.namespace());
     }
-    return finding.rule().id() + "\n" + finding.place() + "\n" + message;
+    return finding.rule().id() + "\n" + finding.location() + "\n" + message;
   }
 
   private static String restoreOriginalName(
@@ -140,7 +140,7 @@ record ObjectFinding(
 
   /** Returns a key that is equal for all findings with the same file, line and JSON pointer. */
   Object valueKey() {
-    Place at = finding.place();
+    SourceLocation at = finding.location();
     return List.of(at.file(), at.line(), at.pointer());
   }
 
@@ -160,6 +160,6 @@ record ObjectFinding(
    * is no object.
    */
   Object objectKey() {
-    return object.isPresent() ? object.get().node() : finding.place().file();
+    return object.isPresent() ? object.get().node() : finding.location().file();
   }
 }

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -32,16 +32,17 @@ final class ObjectIndex {
   /**
    * A YAML key or value that belongs to an object but is defined in another file, such as a patch.
    *
-   * @param place the location of the definition
-   * @param originalPlace the location of the value that it replaced, or {@code place} if it
+   * @param location the location of the definition
+   * @param originalLocation the location of the value that it replaced, or {@code location} if it
    *     replaced nothing
    */
-  private record PatchedValue(K8sObject object, Place place, Place originalPlace) {}
+  private record PatchedValue(
+      K8sObject object, SourceLocation location, SourceLocation originalLocation) {}
 
   /** A position in a file. */
   private record Position(int line, int column) implements Comparable<Position> {
-    static Position of(Place place) {
-      return new Position(place.line(), place.column());
+    static Position of(SourceLocation location) {
+      return new Position(location.line(), location.column());
     }
 
     @Override
@@ -92,14 +93,14 @@ final class ObjectIndex {
   private void indexObject(K8sObject object) {
     byFile
         .computeIfAbsent(object.file(), file -> new TreeMap<>())
-        .put(Position.of(object.place()), object);
+        .put(Position.of(object.location()), object);
   }
 
   /** Recursively indexes the keys and values of an object that are defined in other files. */
   private void addPatchedValues(YamlNode node, K8sObject object) {
-    indexPatchedValue(node.place(), locationBeforePatch(node), object);
+    indexPatchedValue(node.location(), locationBeforePatch(node), object);
     for (YamlMap.Entry entry : node.entriesAt()) {
-      indexPatchedValue(entry.keyPlace(), entry.originalKey().place(), object);
+      indexPatchedValue(entry.keyLocation(), entry.originalKey().location(), object);
       addPatchedValues(entry.value(), object);
     }
     for (YamlNode item : node.itemsAt()) {
@@ -111,25 +112,26 @@ final class ObjectIndex {
    * Returns the original location of a list item that a patch rewrote. For any other YAML node,
    * returns the node's own location.
    */
-  private static Place locationBeforePatch(YamlNode node) {
+  private static SourceLocation locationBeforePatch(YamlNode node) {
     for (YamlMap.Entry entry : node.entriesAt()) {
-      Place first = entry.originalKey().place();
+      SourceLocation first = entry.originalKey().location();
       if (entry.originalKey() != entry.key() && entry.key().file().equals(node.file())) {
         String pointer = first.pointer().substring(0, first.pointer().lastIndexOf('/'));
-        return new Place(first.file(), first.line(), first.column(), pointer);
+        return new SourceLocation(first.file(), first.line(), first.column(), pointer);
       }
     }
-    return node.place();
+    return node.location();
   }
 
-  private void indexPatchedValue(Place place, Place originalPlace, K8sObject object) {
-    if (!place.file().equals(object.file())
-        || !place.equals(originalPlace)
+  private void indexPatchedValue(
+      SourceLocation location, SourceLocation originalLocation, K8sObject object) {
+    if (!location.file().equals(object.file())
+        || !location.equals(originalLocation)
         || isGenerated(object)) {
       parts
-          .computeIfAbsent(place.file(), file -> new TreeMap<>())
-          .computeIfAbsent(Position.of(place), start -> new ArrayList<>())
-          .add(new PatchedValue(object, place, originalPlace));
+          .computeIfAbsent(location.file(), file -> new TreeMap<>())
+          .computeIfAbsent(Position.of(location), start -> new ArrayList<>())
+          .add(new PatchedValue(object, location, originalLocation));
     }
   }
 
@@ -154,9 +156,9 @@ final class ObjectIndex {
       Predicate<Optional<K8sObject>> isUnrelated) {
     PatchedValue part = patchedValueAt(finding, checkedObject, isUnrelated);
     Optional<K8sObject> object =
-        part == null ? objectAt(finding.place()) : Optional.of(part.object());
-    K8sObject kustomization = kustomizations.get(finding.place().file());
-    if (finding.place().pointer().startsWith("/secretGenerator/")) {
+        part == null ? objectAt(finding.location()) : Optional.of(part.object());
+    K8sObject kustomization = kustomizations.get(finding.location().file());
+    if (finding.location().pointer().startsWith("/secretGenerator/")) {
       // Treat the location as a Secret, so that source excerpts mask its values.
       kustomization =
           part == null ? object.map(ObjectIndex::placeholderSecretFor).orElse(null) : null;
@@ -168,10 +170,10 @@ final class ObjectIndex {
         kustomization == null
             ? object.map(K8sObject::beforeKustomize)
             : Optional.of(kustomization));
-    return part == null || part.originalPlace().equals(part.place())
+    return part == null || part.originalLocation().equals(part.location())
         ? found
         : found.withCanonicalFinding(toObjectFinding(
-            finding.withLocations(part.originalPlace(), List.of()), valueName, part.object()));
+            finding.withLocations(part.originalLocation(), List.of()), valueName, part.object()));
   }
 
   /**
@@ -181,10 +183,10 @@ final class ObjectIndex {
    */
   private PatchedValue patchedValueAt(
       Finding finding, K8sObject checkedObject, Predicate<Optional<K8sObject>> isUnrelated) {
-    Place place = finding.place();
-    NavigableMap<Position, List<PatchedValue>> ofFile = parts.get(place.file());
+    SourceLocation location = finding.location();
+    NavigableMap<Position, List<PatchedValue>> ofFile = parts.get(location.file());
     Map.Entry<Position, List<PatchedValue>> last =
-        ofFile == null ? null : ofFile.floorEntry(Position.of(place));
+        ofFile == null ? null : ofFile.floorEntry(Position.of(location));
     if (last == null) {
       return null;
     }
@@ -195,7 +197,7 @@ final class ObjectIndex {
         .thenComparing(part -> !isUnrelated.test(Optional.of(part.object())));
     // Match by JSON pointer, because all lines of a block scalar share the scalar's pointer.
     return last.getValue().stream()
-        .filter(part -> part.place().pointer().equals(place.pointer()))
+        .filter(part -> part.location().pointer().equals(location.pointer()))
         .reduce((one, later) -> order.compare(one, later) > 0 ? one : later)
         .orElse(null);
   }
@@ -204,12 +206,12 @@ final class ObjectIndex {
    * Returns the last object that starts at or before a location. Falls back to the first object in
    * the file, because a finding may point to line 1, before any object starts.
    */
-  private Optional<K8sObject> objectAt(Place place) {
-    NavigableMap<Position, K8sObject> objects = byFile.get(place.file());
+  private Optional<K8sObject> objectAt(SourceLocation location) {
+    NavigableMap<Position, K8sObject> objects = byFile.get(location.file());
     if (objects == null) {
       return Optional.empty();
     }
-    Map.Entry<Position, K8sObject> last = objects.floorEntry(Position.of(place));
+    Map.Entry<Position, K8sObject> last = objects.floorEntry(Position.of(location));
     return Optional.of(last != null ? last.getValue() : objects.firstEntry().getValue());
   }
 }

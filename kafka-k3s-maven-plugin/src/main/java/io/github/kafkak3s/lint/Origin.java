@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.Optional;
 
@@ -22,20 +22,25 @@ public interface Origin {
    *     it
    * @param object the object that contains the value
    * @param pointer the JSON pointer of the value within the object
-   * @param place the location of the value
+   * @param location the location of the value
    * @param text the scalar's text, the affected line of a block scalar, or an empty string for a
    *     map or list
    */
   record Value(
-      String field, String valueName, K8sObject object, String pointer, Place place, String text) {}
+      String field,
+      String valueName,
+      K8sObject object,
+      String pointer,
+      SourceLocation location,
+      String text) {}
 
   /**
    * The source of a value.
    *
-   * @param place the location that the user should edit
+   * @param location the location that the user should edit
    * @param isKafkaYaml whether that location is in kafka.yaml, as opposed to an extra manifest
    */
-  record Source(Place place, boolean isKafkaYaml) {}
+  record Source(SourceLocation location, boolean isKafkaYaml) {}
 
   /**
    * Returns the source that a value was generated from, or empty if the user edits the value

@@ -3,9 +3,9 @@ package io.github.kafkak3s.lint;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Fix;
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.ArrayList;
@@ -59,13 +59,13 @@ public final class Reporter {
   /**
    * Reports a finding with the rule's default severity. Add details through the returned builder.
    *
-   * @param place the source location of the problem. For a missing field, pass the location of the
-   *     key of the map that should contain the field
+   * @param location the source location of the problem. For a missing field, pass the location of
+   *     the key of the map that should contain the field
    * @param message a description of the problem, including any conflicting values, without a final
    *     period
    */
-  public FindingBuilder at(Place place, String message) {
-    FindingBuilder report = new FindingBuilder(place, message);
+  public FindingBuilder at(SourceLocation location, String message) {
+    FindingBuilder report = new FindingBuilder(location, message);
     builders.add(report);
     return report;
   }
@@ -84,8 +84,8 @@ public final class Reporter {
     private String host = "";
     private boolean affectsKafka;
 
-    private FindingBuilder(Place place, String message) {
-      this.finding = new Finding(asked.rule(), place, message, "");
+    private FindingBuilder(SourceLocation location, String message) {
+      this.finding = new Finding(asked.rule(), location, message, "");
     }
 
     /**
@@ -130,7 +130,7 @@ public final class Reporter {
       return with(finding.withFix(Optional.of(edit)));
     }
 
-    public FindingBuilder related(Place location, String text) {
+    public FindingBuilder related(SourceLocation location, String text) {
       related.add(new RelatedLocation(location, text));
       return this;
     }
@@ -172,7 +172,7 @@ public final class Reporter {
     }
 
     Finding build(HelpVariableRewriter names) {
-      return finding.withLocations(finding.place(), related).withHelp(names.rewriteHelp(help));
+      return finding.withLocations(finding.location(), related).withHelp(names.rewriteHelp(help));
     }
 
     /** Returns the checked object, or null if the rule checks several objects at once. */

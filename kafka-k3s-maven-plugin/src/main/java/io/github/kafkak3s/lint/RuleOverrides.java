@@ -5,9 +5,9 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.UNUSED_SUPPRESSION;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -23,7 +23,7 @@ import java.util.Set;
 final class RuleOverrides {
   private final Map<LintSettings, Map<Rule, Optional<LintSettings.SeverityOverride>>> asked =
       new IdentityHashMap<>();
-  private final Set<Place> used = new HashSet<>();
+  private final Set<SourceLocation> used = new HashSet<>();
 
   /** Returns the override for a rule in the given settings, and marks it as used. */
   Optional<LintSettings.SeverityOverride> findAndMarkUsed(Rule rule, LintSettings settings) {
@@ -31,7 +31,7 @@ final class RuleOverrides {
         .computeIfAbsent(settings, any -> new HashMap<>())
         .computeIfAbsent(rule, any -> findApplicableOverride(rule, settings));
     if (decision.isPresent()) {
-      used.add(decision.get().place());
+      used.add(decision.get().location());
     }
     return decision;
   }
@@ -56,8 +56,8 @@ final class RuleOverrides {
    * Reports invalid overrides and returns the IDs of the disabled rules, keyed by the location of
    * the override.
    */
-  private Map<Place, String> validateAndListDisabledRules(Findings problems) {
-    Map<Place, String> offs = new HashMap<>();
+  private Map<SourceLocation, String> validateAndListDisabledRules(Findings problems) {
+    Map<SourceLocation, String> offs = new HashMap<>();
     for (LintSettings settings : asked.keySet()) {
       for (Map.Entry<String, LintSettings.SeverityOverride> each :
           settings.rules().entrySet()) {
@@ -66,15 +66,15 @@ final class RuleOverrides {
         Optional<RuleTable.Row> row = RuleTable.find(name);
         if (row.isEmpty()) {
           String help = NearestName.didYouMeanHint(name, RuleTable.slugs());
-          problems.add(UNUSED_SUPPRESSION, decision.place(), "no rule is named " + name, help);
+          problems.add(UNUSED_SUPPRESSION, decision.location(), "no rule is named " + name, help);
         } else if (decision.reason().isBlank()) {
           problems.add(
               UNUSED_SUPPRESSION,
-              decision.place(),
+              decision.location(),
               "the decision about " + name + " has no reason and no effect",
               "add one");
         } else if (decision.severity().isEmpty() && !row.get().isRetired()) {
-          offs.put(decision.place(), row.get().rule().id());
+          offs.put(decision.location(), row.get().rule().id());
         }
       }
     }
@@ -85,8 +85,8 @@ final class RuleOverrides {
    * Returns the locations of overrides that disable a rule that reported nothing. Call this method
    * after all findings have been processed.
    */
-  Set<Place> unusedLocations() {
-    Set<Place> unneeded =
+  Set<SourceLocation> unusedLocations() {
+    Set<SourceLocation> unneeded =
         new HashSet<>(validateAndListDisabledRules(new Findings()).keySet());
     unneeded.removeAll(used);
     return unneeded;
@@ -98,10 +98,10 @@ final class RuleOverrides {
    */
   List<Finding> invalidOrUnusedOverrideFindings() {
     Findings faults = new Findings();
-    validateAndListDisabledRules(faults).forEach((place, id) -> {
-      if (!used.contains(place)) {
+    validateAndListDisabledRules(faults).forEach((location, id) -> {
+      if (!used.contains(location)) {
         faults.add(
-            UNUSED_SUPPRESSION, place, "there is no finding of " + id, "remove this decision");
+            UNUSED_SUPPRESSION, location, "there is no finding of " + id, "remove this decision");
       }
     });
     return faults.sorted();

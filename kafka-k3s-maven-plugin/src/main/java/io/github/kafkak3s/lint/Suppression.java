@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,17 +9,18 @@ import java.util.Optional;
 /**
  * A parsed suppression, such as {@code KK3501,KK3504 until=2027-01-31 reason}.
  *
- * @param place the location of the suppression
+ * @param location the location of the suppression
  * @param rules the rule IDs or slugs, as written
  * @param until the last day on which the suppression applies, as unparsed text, or empty if it
  *     never expires
  * @param reason the user's justification, or an empty string
  */
-record Suppression(Place place, List<String> rules, Optional<String> until, String reason) {
+record Suppression(
+    SourceLocation location, List<String> rules, Optional<String> until, String reason) {
   private static final String UNTIL = "until=";
 
   /** Parses a suppression. Never fails, even on malformed text. */
-  static Suppression parse(Place place, String text) {
+  static Suppression parse(SourceLocation location, String text) {
     String[] words = text.strip().split("\\s+");
     List<String> rules = new ArrayList<>();
     int next = 0;
@@ -38,6 +39,6 @@ record Suppression(Place place, List<String> rules, Optional<String> until, Stri
       next++;
     }
     String reason = String.join(" ", Arrays.asList(words).subList(next, words.length));
-    return new Suppression(place, List.copyOf(rules), until, reason);
+    return new Suppression(location, List.copyOf(rules), until, reason);
   }
 }

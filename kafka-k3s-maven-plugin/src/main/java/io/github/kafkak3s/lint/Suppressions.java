@@ -5,8 +5,8 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.UNUSED_SUPPRESSION;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -33,7 +33,7 @@ final class Suppressions {
   private final List<Entry> entries = new ArrayList<>();
   private final Map<RuleInScope, List<Entry>> bySubject = new HashMap<>();
   private final Set<String> shared = new HashSet<>();
-  private final Set<Place> expired = new HashSet<>();
+  private final Set<SourceLocation> expired = new HashSet<>();
 
   /**
    * A rule ID and the scope in which the rule is suppressed. The scope is either a {@link Line} or
@@ -42,8 +42,8 @@ final class Suppressions {
   private record RuleInScope(String ruleId, Object scope) {}
 
   private record Line(String file, int number) {
-    static Line of(Place place) {
-      return new Line(place.file(), place.line());
+    static Line of(SourceLocation location) {
+      return new Line(location.file(), location.line());
     }
   }
 
@@ -87,18 +87,19 @@ final class Suppressions {
       IgnoreComment.collect(text.getKey(), text.getValue(), comments);
     }
     for (IgnoreComment comment : comments) {
-      Place place = new Place(comment.file(), comment.line(), comment.column(), "");
-      List<Line> lines = List.of(Line.of(place), new Line(comment.file(), comment.targetLine()));
-      add(Suppression.parse(place, comment.text()), new HashSet<>(lines));
+      SourceLocation location =
+          new SourceLocation(comment.file(), comment.line(), comment.column(), "");
+      List<Line> lines = List.of(Line.of(location), new Line(comment.file(), comment.targetLine()));
+      add(Suppression.parse(location, comment.text()), new HashSet<>(lines));
     }
   }
 
   private void addAnnotation(K8sObject object) {
     if (object.node().at("metadata", "annotations", ANNOTATION) instanceof YamlScalar scalar) {
-      Place place = object.keyPlaceOf("metadata", "annotations", ANNOTATION);
+      SourceLocation location = object.keyLocationOf("metadata", "annotations", ANNOTATION);
       for (String part : scalar.text().split("[;\n]")) {
         if (!part.isBlank()) {
-          add(Suppression.parse(place, part), Set.of(object.node()));
+          add(Suppression.parse(location, part), Set.of(object.node()));
         }
       }
     }
@@ -107,14 +108,14 @@ final class Suppressions {
   private void add(Suppression suppression, Set<?> scopes) {
     Optional<String> fault = validationError(suppression);
     if (fault.isPresent()) {
-      reportInvalid(suppression.place(), fault.get(), "");
+      reportInvalid(suppression.location(), fault.get(), "");
       return;
     }
     for (String name : suppression.rules()) {
       Optional<RuleTable.Row> row = RuleTable.find(name);
       if (row.isEmpty()) {
         String hint = NearestName.didYouMeanHint(name, RuleTable.slugs());
-        reportInvalid(suppression.place(), "no rule is named " + name, hint);
+        reportInvalid(suppression.location(), "no rule is named " + name, hint);
         continue;
       }
       String ruleId = row.get().currentRule().id();
@@ -140,7 +141,7 @@ final class Suppressions {
       String until = suppression.until().get();
       try {
         if (LocalDate.parse(until).isBefore(today)) {
-          expired.add(suppression.place());
+          expired.add(suppression.location());
           return Optional.of("the suppression of " + names + " has expired on " + until);
         }
       } catch (DateTimeException e) {
@@ -150,11 +151,11 @@ final class Suppressions {
     return Optional.empty();
   }
 
-  private void reportInvalid(Place place, String message, String hint) {
+  private void reportInvalid(SourceLocation location, String message, String hint) {
     String help = hint.isEmpty()
         ? "write # kafka-k3s:ignore <rule> [until=<date>] <reason>, or remove it"
         : hint;
-    faults.add(UNUSED_SUPPRESSION, place, message, help);
+    faults.add(UNUSED_SUPPRESSION, location, message, help);
   }
 
   /** Returns whether a finding is suppressed, and marks the matching suppressions as used. */
@@ -165,10 +166,10 @@ final class Suppressions {
     Set<Object> subjects = new HashSet<>();
     // When a manifest is copied into the bundle, its suppression comments are in the copy but its
     // findings point to the original file, so check both locations.
-    subjects.add(Line.of(found.finding().place()));
-    subjects.add(Line.of(found.place()));
+    subjects.add(Line.of(found.finding().location()));
+    subjects.add(Line.of(found.location()));
     if (found.canonicalFinding().isPresent()) {
-      subjects.add(Line.of(found.canonicalFinding().get().place()));
+      subjects.add(Line.of(found.canonicalFinding().get().location()));
     }
     found.object().ifPresent(object -> subjects.add(object.node()));
     boolean covered = false;
@@ -185,14 +186,14 @@ final class Suppressions {
    * Returns the locations of suppressions that have expired or match no finding. Call this method
    * after all findings have been processed.
    */
-  Set<Place> unusedLocations() {
-    Set<Place> unneeded = new HashSet<>(expired);
-    Map<Place, List<Entry>> byPlace =
-        entries.stream().collect(Collectors.groupingBy(entry -> entry.suppression.place()));
-    byPlace.forEach((place, of) -> {
+  Set<SourceLocation> unusedLocations() {
+    Set<SourceLocation> unneeded = new HashSet<>(expired);
+    Map<SourceLocation, List<Entry>> byLocation =
+        entries.stream().collect(Collectors.groupingBy(entry -> entry.suppression.location()));
+    byLocation.forEach((location, of) -> {
       boolean isWhole = of.size() == of.get(0).suppression.rules().size();
       if (isWhole && of.stream().noneMatch(entry -> entry.used)) {
-        unneeded.add(place);
+        unneeded.add(location);
       }
     });
     return unneeded;
@@ -204,10 +205,10 @@ final class Suppressions {
    */
   List<Finding> invalidOrUnusedSuppressionFindings() {
     for (Entry entry : entries) {
-      if (!entry.used && !shared.contains(entry.suppression.place().file())) {
+      if (!entry.used && !shared.contains(entry.suppression.location().file())) {
         faults.add(
             UNUSED_SUPPRESSION,
-            entry.suppression.place(),
+            entry.suppression.location(),
             "there is no finding here of " + entry.ruleId,
             "remove the suppression");
       }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param port the external port, or 0 if unknown
  */
 public record ExternalAccess(
-    Type type, K8sObject object, NodeListener listener, int port, Place place) {
+    Type type, K8sObject object, NodeListener listener, int port, SourceLocation location) {
   /** The mechanism that exposes a listener. */
   public enum Type {
     /** A Service of type NodePort, which opens a port on every Kubernetes node. */
@@ -94,13 +94,13 @@ public record ExternalAccess(
     if (service.type().equals("NodePort")) {
       int opened = Ports.parsePort(port.node().textAt("nodePort"));
       paths.add(
-          new ExternalAccess(Type.NODE_PORT, service.object(), listener, opened, port.place()));
+          new ExternalAccess(Type.NODE_PORT, service.object(), listener, opened, port.location()));
     }
     if (service.type().equals("LoadBalancer")
         || !service.isHeadless()
             && !service.object().node().itemsAt("spec", "externalIPs").isEmpty()) {
-      paths.add(
-          new ExternalAccess(Type.ADDRESS, service.object(), listener, port.port(), port.place()));
+      paths.add(new ExternalAccess(
+          Type.ADDRESS, service.object(), listener, port.port(), port.location()));
     }
   }
 
@@ -115,7 +115,8 @@ public record ExternalAccess(
         if (target.refersTo(service, port)) {
           Type type = route.isHttp() ? Type.HTTP_ROUTE : Type.ROUTE;
           for (int opened : target.proxyPorts()) {
-            paths.add(new ExternalAccess(type, route.object(), listener, opened, target.place()));
+            paths.add(
+                new ExternalAccess(type, route.object(), listener, opened, target.location()));
           }
         }
       }
@@ -125,11 +126,12 @@ public record ExternalAccess(
   private static void addHostPortPaths(KafkaNode node, List<ExternalAccess> paths) {
     K8sObject object = node.workload().object();
     if (node.workload().isOnHostNetwork()) {
-      Place place = node.workload().podSpec().at("hostNetwork").place();
+      SourceLocation location = node.workload().podSpec().at("hostNetwork").location();
       for (NodeListener listener : node.listeners()) {
         int port = listener.bindAddress().port();
         findNonLoopbackListener(node, port)
-            .ifPresent(each -> paths.add(new ExternalAccess(Type.HOST, object, each, port, place)));
+            .ifPresent(
+                each -> paths.add(new ExternalAccess(Type.HOST, object, each, port, location)));
       }
       return;
     }
@@ -139,7 +141,7 @@ public record ExternalAccess(
           ? Optional.empty()
           : findNonLoopbackListener(node, Ports.parsePort(each.textAt("containerPort")));
       if (listener.isPresent()) {
-        paths.add(new ExternalAccess(Type.HOST, object, listener.get(), opened, each.place()));
+        paths.add(new ExternalAccess(Type.HOST, object, listener.get(), opened, each.location()));
       }
     }
   }

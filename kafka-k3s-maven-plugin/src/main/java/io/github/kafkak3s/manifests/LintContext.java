@@ -29,7 +29,7 @@ public record LintContext(
     Optional<KafkaRelease> release,
     Set<String> externalSecretNames,
     boolean isGenerated,
-    List<Guarantee> guarantees,
+    List<AvailabilityGuarantee> guarantees,
     Optional<Integer> minIsr) {
   private static final int MAX_NODES = 10_000;
 

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.dns.ClusterDns;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
@@ -83,7 +83,7 @@ public record ManifestModel(
         default -> recordIfOperatorResource(object, unknowns);
       }
     }
-    unknowns.sort(Comparator.comparing(UnresolvedConstruct::place));
+    unknowns.sort(Comparator.comparing(UnresolvedConstruct::location));
     ClusterDns dns = new ClusterDns(set, List.copyOf(services), workloads);
     return new ManifestModel(
         set,
@@ -113,7 +113,7 @@ public record ManifestModel(
     };
     if (isOperators) {
       unknowns.add(new UnresolvedConstruct(
-          object.place(),
+          object.location(),
           "what is generated from " + object.displayName() + " (" + object.group() + ")"));
     }
   }
@@ -198,10 +198,10 @@ public record ManifestModel(
    * Returns the location for findings about the whole bundle: the first line of the first Kafka
    * workload. Returns empty if no workload runs Kafka.
    */
-  public Optional<Place> bundleLocation() {
+  public Optional<SourceLocation> bundleLocation() {
     return nodes.isEmpty()
         ? Optional.empty()
-        : Optional.of(nodes.get(0).workload().object().place());
+        : Optional.of(nodes.get(0).workload().object().location());
   }
 
   /**

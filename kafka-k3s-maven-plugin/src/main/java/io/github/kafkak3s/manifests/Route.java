@@ -1,7 +1,7 @@
 package io.github.kafkak3s.manifests;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -51,10 +51,14 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
    * @param port the port's number or name
    * @param proxyPorts the external ports of the proxy that forward to this port; 0 represents an
    *     unknown port
-   * @param place the source location where the route refers to the Service
+   * @param location the source location where the route refers to the Service
    */
   public record Target(
-      String namespace, String service, String port, List<Integer> proxyPorts, Place place) {
+      String namespace,
+      String service,
+      String port,
+      List<Integer> proxyPorts,
+      SourceLocation location) {
     boolean refersTo(Service candidate, Service.Port servicePort) {
       return service.equals(candidate.name())
           && K8sObject.mayBeSameNamespace(namespace, candidate.object().namespace())
@@ -178,7 +182,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
               each.textAt("port", "name"),
               each.textAt("servicePort")),
           proxyPorts,
-          each.place()));
+          each.location()));
     }
     return List.copyOf(targets);
   }
@@ -199,8 +203,8 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
       if (opened > 0) {
         Matcher to = NGINX_TCP_ENTRY.matcher(entry.value().textAt().trim());
         if (to.matches()) {
-          targets.add(
-              new Target(to.group(1), to.group(2), to.group(3), List.of(opened), entry.keyPlace()));
+          targets.add(new Target(
+              to.group(1), to.group(2), to.group(3), List.of(opened), entry.keyLocation()));
         }
       }
     }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.files.ManifestSet;
@@ -21,14 +21,14 @@ import java.util.regex.Pattern;
  *
  * @param object the Kubernetes object that runs the command
  * @param text the expanded command line, with {@code <unknown>} for unresolved parts
- * @param place the location where the command starts
+ * @param location the location where the command starts
  * @param partitions the partition count, if given as a number
  * @param replicationFactor the replication factor, if given as a number
  */
 public record TopicCreateCommand(
     K8sObject object,
     String text,
-    Place place,
+    SourceLocation location,
     Optional<Long> partitions,
     Optional<Long> replicationFactor) {
   private static final String TOPICS_TOOL = "kafka-topics";
@@ -87,7 +87,7 @@ public record TopicCreateCommand(
         calls.add(new TopicCreateCommand(
             workload.object(),
             text,
-            command.place(),
+            command.location(),
             extractNumber(PARTITIONS_OPTION, text),
             parseReplicationFactor(text)));
       }
@@ -117,7 +117,7 @@ public record TopicCreateCommand(
             calls.add(new TopicCreateCommand(
                 map,
                 "--" + lines[i],
-                state.placeOfLine(i + 1),
+                state.locationOfLine(i + 1),
                 extractNumber(DECLARED_PARTITIONS, lines[i]),
                 extractNumber(DECLARED_FACTOR, lines[i])));
           }

@@ -75,7 +75,7 @@ final class ClusterSearchResult {
       others.add(set.directory().isEmpty() ? "." : set.directory());
       for (Workload workload : bundle.workloads()) {
         for (Container container : workload.containers()) {
-          lines.add(container.node().place() + ": container " + container.name() + " of "
+          lines.add(container.node().location() + ": container " + container.name() + " of "
               + workload.object().displayName() + ", image " + container.image().text()
               + container.commandWords("command").stream()
                   .findFirst()
@@ -85,12 +85,12 @@ final class ClusterSearchResult {
       }
       for (K8sObject object : set.ofKind(KafkaFileReader.KIND)) {
         if (object.node().textAt("apiVersion").equals(KafkaFileReader.API_VERSION)) {
-          lines.add(object.place() + ": this is a kafka.yaml, not a manifest; rehearse it with"
+          lines.add(object.location() + ": this is a kafka.yaml, not a manifest; rehearse it with"
               + " -Dkafka-k3s.file instead of -Dkafka-k3s.manifests");
         }
       }
       for (UnresolvedConstruct unknown : bundle.unresolvedConstructs()) {
-        lines.add(unknown.place() + ": not followed: " + unknown.description());
+        lines.add(unknown.location() + ": not followed: " + unknown.description());
       }
     }
   }

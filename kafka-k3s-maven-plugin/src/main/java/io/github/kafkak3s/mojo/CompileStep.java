@@ -10,7 +10,7 @@ import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
 import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.bundle.BundleStore;
@@ -197,7 +197,7 @@ record CompileStep(
           && !accepted.contains(TransitionRules.NEW_CLUSTER_WITHOUT_BOOTSTRAP.id())) {
         findings.add(
             TransitionRules.NEW_CLUSTER_WITHOUT_BOOTSTRAP,
-            bootstrap.place(),
+            bootstrap.location(),
             "%s/%s is new, but bootstrap is false: controllers with empty disks wait for a running cluster"
                 .formatted(relativeOutputPath(), directory),
             "set bootstrap: true; if the cluster is already running, no change is needed");
@@ -294,7 +294,7 @@ record CompileStep(
           : "the environments are " + String.join(", ", fullCompilation.environments());
       findings.add(
           InputRules.UNKNOWN_ENVIRONMENT,
-          Place.ofFile(fileName()),
+          SourceLocation.ofFile(fileName()),
           "there is no environment \"" + environment + "\"; " + declared,
           NearestName.didYouMeanHint(environment, fullCompilation.environments()));
       return Optional.empty();

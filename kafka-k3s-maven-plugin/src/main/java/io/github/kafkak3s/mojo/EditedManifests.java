@@ -3,7 +3,7 @@ package io.github.kafkak3s.mojo;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.SourceMap;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlList;
@@ -49,7 +49,7 @@ final class EditedManifests {
       compilation.files().forEach((directory, file) -> {
         if (name.startsWith(directory + "/")) {
           forEachEditLocation(
-              item, new SourceMap(file), place -> fields.add(formatLocation(prefix, place)));
+              item, new SourceMap(file), location -> fields.add(formatLocation(prefix, location)));
         }
       });
     }
@@ -58,7 +58,7 @@ final class EditedManifests {
 
   /** Passes the kafka.yaml location of each edited value in a generated file to the consumer. */
   private static void forEachEditLocation(
-      ComparedFile item, SourceMap origins, Consumer<Place> locationConsumer) {
+      ComparedFile item, SourceMap origins, Consumer<SourceLocation> locationConsumer) {
     Findings faults = new Findings();
     Optional<YamlNode> committed = YamlSource.read(
             item.path(), item.name(), YamlLimits.MANIFESTS, faults)
@@ -77,10 +77,10 @@ final class EditedManifests {
     }
   }
 
-  private static String formatLocation(String prefix, Place place) {
-    String field = place.pointer().replaceFirst("^/", "").replace('/', '.');
+  private static String formatLocation(String prefix, SourceLocation location) {
+    String field = location.pointer().replaceFirst("^/", "").replace('/', '.');
     return Texts.escapeInvisible(
-        "%s (%s%s:%s)".formatted(field, prefix, place.file(), place.line()));
+        "%s (%s%s:%s)".formatted(field, prefix, location.file(), location.line()));
   }
 
   /**
@@ -93,7 +93,7 @@ final class EditedManifests {
     if (one == null || other == null) {
       YamlNode only = one == null ? other : one;
       differenceConsumer.accept(
-          only.place().pointer(), only instanceof YamlScalar scalar ? scalar.text() : "");
+          only.location().pointer(), only instanceof YamlScalar scalar ? scalar.text() : "");
     } else if (one instanceof YamlMap map && other instanceof YamlMap otherMap) {
       Set<String> names = new LinkedHashSet<>(map.byName().keySet());
       names.addAll(otherMap.byName().keySet());
@@ -110,9 +110,9 @@ final class EditedManifests {
       Stream.concat(
               others.stream().filter(line -> !lines.contains(line)),
               lines.stream().filter(line -> !others.contains(line)))
-          .forEach(line -> differenceConsumer.accept(one.place().pointer(), line));
+          .forEach(line -> differenceConsumer.accept(one.location().pointer(), line));
     } else {
-      differenceConsumer.accept(one.place().pointer(), "");
+      differenceConsumer.accept(one.location().pointer(), "");
     }
   }
 

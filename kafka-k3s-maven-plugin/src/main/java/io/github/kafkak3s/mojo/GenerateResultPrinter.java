@@ -115,7 +115,7 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
     String output = step.relativeOutputPath() + "/";
     String directories = transitions.sorted().stream()
         .filter(finding -> finding.severity() == Severity.ERROR)
-        .map(finding -> finding.place().file())
+        .map(finding -> finding.location().file())
         .filter(file -> file.startsWith(output))
         .map(file -> displayDirectory(file.substring(output.length()).split("/")[0]))
         .distinct()

@@ -69,8 +69,8 @@ final class ImportTask {
     List<ManifestSet> directories =
         ManifestReader.readBundles(manifests, paths.relativeToProject(manifests), faults);
     List<String> unreadable = faults.sorted().stream()
-        .map(
-            fault -> "Could not be read: " + fault.place() + " (" + fault.rule().id() + ").")
+        .map(fault ->
+            "Could not be read: " + fault.location() + " (" + fault.rule().id() + ").")
         .toList();
     List<ImportedCluster> clusters = SourceTree.findClusters(directories, catalogues).stream()
         .map(cluster -> cluster.withClosingComments(unreadable))
@@ -111,8 +111,8 @@ final class ImportTask {
         .map(cluster -> "\n  "
             + Texts.escapeInvisible(
                 isByName
-                    ? cluster.qualifiedName() + "  " + cluster.place()
-                    : cluster.place().replaceFirst(":[0-9]+:[0-9]+$", "") + "  "
+                    ? cluster.qualifiedName() + "  " + cluster.location()
+                    : cluster.location().replaceFirst(":[0-9]+:[0-9]+$", "") + "  "
                         + cluster.qualifiedName()))
         .collect(Collectors.joining());
     if (named.isEmpty() && name != null) {

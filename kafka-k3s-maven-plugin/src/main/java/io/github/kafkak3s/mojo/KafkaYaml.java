@@ -2,7 +2,7 @@ package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -38,11 +38,11 @@ final class KafkaYaml {
    */
   static void reportMissing(
       BuildModule module, String outputName, boolean hasBundles, Findings findings) {
-    Place place = Place.ofFile(DEFAULT_FILE_NAME);
+    SourceLocation location = SourceLocation.ofFile(DEFAULT_FILE_NAME);
     if (hasBundles) {
       findings.add(
           InputRules.UNREADABLE_INPUT,
-          place,
+          location,
           "there is no such file, but " + outputName + " has manifests generated from it",
           "restore it, set kafka-k3s.file to its new path, or delete " + outputName);
     } else if (module.session().getProjects().indexOf(module.project()) <= 0
@@ -50,7 +50,7 @@ final class KafkaYaml {
         && module.session().getAllProjects().stream().noneMatch(KafkaYaml::hasKafkaYaml)) {
       findings.add(
           InputRules.UNREADABLE_INPUT,
-          place,
+          location,
           "there is no such file in any module",
           "run " + module.mavenCommand("init", Map.of()) + " to write a starter file");
     }

@@ -15,14 +15,14 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Metadata;
 import io.github.kafkak3s.compiler.spec.TargetSpec;
 import io.github.kafkak3s.compiler.spec.TlsSpec;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.lint.LintSettings;
 import io.github.kafkak3s.lint.Origin;
-import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
-import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.FailureDomain;
 import io.github.kafkak3s.manifests.KubernetesNode;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -84,8 +84,8 @@ final class LintContexts {
     return secrets;
   }
 
-  private static List<Guarantee> declaredGuarantees(KafkaSpec spec) {
-    List<Guarantee> guarantees = new ArrayList<>();
+  private static List<AvailabilityGuarantee> declaredGuarantees(KafkaSpec spec) {
+    List<AvailabilityGuarantee> guarantees = new ArrayList<>();
     if (spec.find(KafkaSpec.GUARANTEES).isPresent()) {
       GuaranteesSpec said = spec.value(KafkaSpec.GUARANTEES);
       addGuarantee(Capability.WRITES, said.optionalValue(GuaranteesSpec.WRITES), guarantees);
@@ -100,13 +100,13 @@ final class LintContexts {
   private static void addGuarantee(
       Capability promise,
       Optional<ToleratedFailures> toleratedFailures,
-      List<Guarantee> guarantees) {
+      List<AvailabilityGuarantee> guarantees) {
     for (FailureDomain domain : List.of(FailureDomain.NODE, FailureDomain.ZONE)) {
       toleratedFailures
           .flatMap(each -> each.find(
               domain == FailureDomain.NODE ? ToleratedFailures.NODES : ToleratedFailures.ZONES))
-          .ifPresent(count ->
-              guarantees.add(new Guarantee(promise, domain, count.value(), count.place())));
+          .ifPresent(count -> guarantees.add(
+              new AvailabilityGuarantee(promise, domain, count.value(), count.location())));
     }
   }
 
@@ -143,7 +143,7 @@ final class LintContexts {
     return new LintSettings.SeverityOverride(
         toSeverity(ruleOverride.value().value(LintSpec.RuleOverride.SEVERITY)),
         ruleOverride.value().value(LintSpec.RuleOverride.REASON),
-        ruleOverride.place());
+        ruleOverride.location());
   }
 
   private static Set<String> ignoredInfos(KafkaSpec spec) {
@@ -175,12 +175,12 @@ final class LintContexts {
       String source =
           compilation.extraManifestSources().get(object.file().substring(output.length() + 1));
       if (source != null) {
-        Place place = value.place();
+        SourceLocation location = value.location();
         // Subtract one from the line number, because the copied manifest has the generated header
         // as an extra first line.
-        int line = Math.max(1, place.line() - 1);
-        return Optional.of(
-            new Origin.Source(new Place(source, line, place.column(), place.pointer()), false));
+        int line = Math.max(1, location.line() - 1);
+        return Optional.of(new Origin.Source(
+            new SourceLocation(source, line, location.column(), location.pointer()), false));
       }
       if (!PLUGIN_NAME.equals(object.labels().get(MANAGED_BY))) {
         return Optional.empty();

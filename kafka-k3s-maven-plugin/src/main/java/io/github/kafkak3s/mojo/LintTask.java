@@ -4,8 +4,8 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RelatedLocation;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -119,11 +119,11 @@ final class LintTask {
     LintSettings settings =
         lint.lintCompiledManifests(step.fileName(), step.relativeOutputPath(), compilation, minIsr);
     lint.addNonBundleFindings(compilerFindings.sorted(), settings);
-    Place file = Place.ofFile(step.fileName());
+    SourceLocation file = SourceLocation.ofFile(step.fileName());
     for (Finding change : changes.sorted()) {
       if (change.rule().equals(TransitionRules.MIN_ISR_CHANGE_IGNORED)) {
         // Report the finding in kafka.yaml, where the user made the change.
-        RelatedLocation committed = new RelatedLocation(change.place(), "the committed value");
+        RelatedLocation committed = new RelatedLocation(change.location(), "the committed value");
         lint.addNonBundleFindings(
             List.of(change.withLocations(file, List.of(committed))), settings);
       }
@@ -131,7 +131,7 @@ final class LintTask {
     List<RelatedLocation> files =
         step.compareWithOutputDirectory(compilation).driftedFiles().stream()
             .map(item -> new RelatedLocation(
-                Place.ofFile(item.name()), "this " + item.state().description()))
+                SourceLocation.ofFile(item.name()), "this " + item.state().description()))
             .toList();
     if (!files.isEmpty()) {
       Finding stale = new Finding(

@@ -53,7 +53,7 @@ class PageExamplesTest {
 
   private static Stream<String> messageLinesOf(Finding finding) {
     return Stream.of(
-        finding.toString().substring(finding.place().toString().length() + 2),
+        finding.toString().substring(finding.location().toString().length() + 2),
         "  help: " + finding.help());
   }
 

@@ -60,7 +60,7 @@ class PatchedVariablesTest {
       throws IOException {
     compileStatefulSetWithVariable(list, "{name: " + name + ", value: other}");
     assertEquals(List.of(help), findings.sorted().stream().map(Finding::help).toList());
-    assertEquals(12, findings.sorted().get(0).place().line());
+    assertEquals(12, findings.sorted().get(0).location().line());
   }
 
   private String compileStatefulSetWithVariable(String list, String variable) throws IOException {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,9 +85,9 @@ class SourceMapTest {
   /** Returns the kafka.yaml text from a value's source location to the end of the line. */
   private static String sourceTextOf(
       String text, String field, String property, SourceMap.GeneratedValue value) {
-    Place place = new SourceMap(parseKafkaYaml(text)).locate(field, property, value);
-    String line = text.lines().toList().get(place.line() - 1);
-    return line.substring(place.column() - 1);
+    SourceLocation location = new SourceMap(parseKafkaYaml(text)).locate(field, property, value);
+    String line = text.lines().toList().get(location.line() - 1);
+    return line.substring(location.column() - 1);
   }
 
   @Test

@@ -51,11 +51,11 @@ class AppliedObjectsTest {
    * console masks their values.
    */
   private static Finding assertSecretIsMasked(ObjectFinding found) {
-    if (found.place().pointer().startsWith("/secretGenerator/")) {
+    if (found.location().pointer().startsWith("/secretGenerator/")) {
       assertEquals(
           "Secret",
           Fingerprint.objectIdOf(found).split(" ", -1)[0],
-          found.place().toString());
+          found.location().toString());
     }
     return found.finding();
   }

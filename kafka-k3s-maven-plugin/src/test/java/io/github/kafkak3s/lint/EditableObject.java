@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kubernetes.ApiFields;
 import io.github.kafkak3s.core.yaml.JsonPointer;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -34,16 +34,16 @@ final class EditableObject {
    * JSON pointer may refer to a value that does not exist yet.
    */
   @SuppressWarnings("unchecked")
-  EditableObject(String text, Place place) {
+  EditableObject(String text, SourceLocation location) {
     Object found = Map.of();
     for (YamlNode node :
-        YamlReader.readAll(place.file(), text, YamlLimits.MANIFESTS, new Findings())) {
+        YamlReader.readAll(location.file(), text, YamlLimits.MANIFESTS, new Findings())) {
       Object tree = mutableCopy(YamlTrees.toOrderedTree(node));
       documents.add(tree);
-      found = node.line() <= place.line() ? tree : found;
+      found = node.line() <= location.line() ? tree : found;
     }
     object = found instanceof Map ? (Map<String, Object>) found : new LinkedHashMap<>();
-    path = JsonPointer.tokens(place.pointer());
+    path = JsonPointer.tokens(location.pointer());
   }
 
   private static Object mutableCopy(Object tree) {

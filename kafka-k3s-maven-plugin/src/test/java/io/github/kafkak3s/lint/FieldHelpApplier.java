@@ -121,17 +121,17 @@ final class FieldHelpApplier {
    * Returns the files with the help applied, or empty if the help is not a supported single edit.
    */
   static Optional<Map<String, String>> apply(Map<String, String> texts, Finding finding) {
-    String text = texts.get(finding.place().file());
-    if (text == null || !finding.place().file().matches(".*\\.ya?ml")) {
+    String text = texts.get(finding.location().file());
+    if (text == null || !finding.location().file().matches(".*\\.ya?ml")) {
       return Optional.empty();
     }
     for (Map.Entry<String, Edit> each : EDITS.entrySet()) {
       Matcher help = Pattern.compile(each.getKey()).matcher(finding.help());
       if (help.find()) {
-        EditableObject object = new EditableObject(text, finding.place());
+        EditableObject object = new EditableObject(text, finding.location());
         if (!object.object().isEmpty() && each.getValue().edit(object, help.toMatchResult())) {
           Map<String, String> edited = new TreeMap<>(texts);
-          edited.put(finding.place().file(), object.text());
+          edited.put(finding.location().file(), object.text());
           return Optional.of(edited);
         }
       }

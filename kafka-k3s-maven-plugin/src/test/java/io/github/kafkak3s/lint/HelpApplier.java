@@ -49,12 +49,12 @@ final class HelpApplier {
   static Optional<Map<String, String>> apply(Map<String, String> texts, Finding finding) {
     for (Map.Entry<Pattern, Edit> each : EDITS.entrySet()) {
       Matcher help = each.getKey().matcher(finding.help());
-      String text = texts.get(finding.place().file());
+      String text = texts.get(finding.location().file());
       if (help.find() && text != null) {
         List<String> lines = new ArrayList<>(Arrays.asList(text.split("\n", -1)));
-        if (each.getValue().edit(lines, finding.place().line() - 1, help.toMatchResult())) {
+        if (each.getValue().edit(lines, finding.location().line() - 1, help.toMatchResult())) {
           Map<String, String> edited = new TreeMap<>(texts);
-          edited.put(finding.place().file(), String.join("\n", lines));
+          edited.put(finding.location().file(), String.join("\n", lines));
           return Optional.of(edited);
         }
       }

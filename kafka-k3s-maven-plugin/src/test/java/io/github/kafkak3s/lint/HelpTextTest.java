@@ -104,7 +104,7 @@ class HelpTextTest {
       if (finding.rule().id().equals(id) && finding.cause().isEmpty()) {
         applyHelp(ruleCase.texts(), finding)
             .ifPresent(edited -> all.put(
-                "%s %s:%s".formatted(id, name, finding.place().line()),
+                "%s %s:%s".formatted(id, name, finding.location().line()),
                 new AppliedHelp(
                     finding, ruleCase, new RuleCase(edited, ruleCase.context(), new TreeSet<>()))));
       }
@@ -153,7 +153,7 @@ class HelpTextTest {
   private static List<String> matchingMessages(List<Finding> findings, Finding target) {
     return findings.stream()
         .filter(finding -> finding.rule().equals(target.rule()))
-        .filter(finding -> finding.place().pointer().equals(target.place().pointer()))
+        .filter(finding -> finding.location().pointer().equals(target.location().pointer()))
         .map(Finding::message)
         .filter(target.message()::equals)
         .toList();

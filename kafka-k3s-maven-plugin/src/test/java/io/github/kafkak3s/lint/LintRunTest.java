@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -61,8 +61,8 @@ class LintRunTest {
       List.of(),
       Optional.empty());
 
-  private static final Place OVERRIDE_LOCATION =
-      new Place("kafka.yaml", 9, 5, "/spec/lint/rules/KK7004");
+  private static final SourceLocation OVERRIDE_LOCATION =
+      new SourceLocation("kafka.yaml", 9, 5, "/spec/lint/rules/KK7004");
 
   private static LintRun newLintRun(Baseline baseline, boolean keepsAll) {
     return new LintRun(Bundles.rulesWithIds("KK7004", "KK9001"), TODAY, baseline, keepsAll);
@@ -201,13 +201,16 @@ class LintRunTest {
     whole.addSuppressionComments(comment);
     assertEquals(
         List.of("kafka.yaml:1 KK0009 warning"), formatFindings(whole.finish(LintSettings.DEFAULT)));
-    assertEquals(Set.of(new Place("kafka.yaml", 1, 1, "")), whole.unusedSuppressionLocations());
+    assertEquals(
+        Set.of(new SourceLocation("kafka.yaml", 1, 1, "")), whole.unusedSuppressionLocations());
   }
 
   @Test
   void appliesIgnoreCommentsOfCopiedManifest() {
     Origin original = value -> Optional.of(new Origin.Source(
-        new Place("k8s/own.yaml", value.place().line() - 1, value.place().column(), ""), false));
+        new SourceLocation(
+            "k8s/own.yaml", value.location().line() - 1, value.location().column(), ""),
+        false));
     String text = "# header\n"
         + brokerWithComment(
             "image: apache/kafka:latest", "# kafka-k3s:ignore KK9001,KK9002 a test bed");
@@ -474,7 +477,8 @@ class LintRunTest {
 
   @Test
   void staleOutputIsNeverBaselined() {
-    Finding stale = new Finding(STALE_OUTPUT, ERROR, Place.ofFile("kafka.yaml"), "it is stale", "");
+    Finding stale =
+        new Finding(STALE_OUTPUT, ERROR, SourceLocation.ofFile("kafka.yaml"), "it is stale", "");
     LintRun first = newLintRun(Baseline.empty(), true);
     first.add(stale, LintSettings.DEFAULT);
     assertEquals(1, first.baselineText("", "./").lines().count());
@@ -505,7 +509,11 @@ class LintRunTest {
   void reportsFindingOutsideAnyBundle() {
     LintRun run = newLintRun(Baseline.empty(), false);
     Finding finding = new Finding(
-        RuleTable.rule("KK7004"), WARNING, Place.ofFile("deploy/x.yaml"), "it is stale", "");
+        RuleTable.rule("KK7004"),
+        WARNING,
+        SourceLocation.ofFile("deploy/x.yaml"),
+        "it is stale",
+        "");
     run.add(finding, LintSettings.DEFAULT);
     LintReport report = run.finish(LintSettings.DEFAULT);
     assertEquals(List.of("deploy/x.yaml:0 KK7004 warning"), formatFindings(report));

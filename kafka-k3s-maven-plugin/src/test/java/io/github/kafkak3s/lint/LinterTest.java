@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.LintContext;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +73,8 @@ class LinterTest {
     }
   }
 
-  private static Place placeAt(int line, String pointer) {
-    return new Place("x.yaml", line, 3, pointer);
+  private static SourceLocation locationAt(int line, String pointer) {
+    return new SourceLocation("x.yaml", line, 3, pointer);
   }
 
   private static List<String> lint(StubRule... rules) {
@@ -91,24 +91,24 @@ class LinterTest {
   @Test
   void keepsOneFindingPerObject() {
     StubRule rule = new StubRule("KK1001", reporter -> {
-      reporter.at(placeAt(12, "/data/a"), "third");
-      reporter.at(placeAt(6, "/data/b"), "second");
-      reporter.at(placeAt(5, "/data/a"), "first").severity(WARNING);
+      reporter.at(locationAt(12, "/data/a"), "third");
+      reporter.at(locationAt(6, "/data/b"), "second");
+      reporter.at(locationAt(5, "/data/a"), "first").severity(WARNING);
     });
     assertEquals(List.of("x.yaml:6 KK1001 error", "x.yaml:12 KK1001 error"), lint(rule));
     Finding worst = runRules(rule).get(0);
     assertEquals("second", worst.message());
-    assertEquals(List.of(new RelatedLocation(placeAt(5, "/data/a"), "first")), worst.related());
+    assertEquals(List.of(new RelatedLocation(locationAt(5, "/data/a"), "first")), worst.related());
     assertEquals(3, lint(rule.perValue()).size());
   }
 
   @Test
   void keepsFindingWithWorstImpactPerObject() {
     StubRule rule = new StubRule("KK5014", reporter -> {
-      reporter.at(placeAt(5, "/data/a"), "clients").impact(Impact.CANNOT_SERVE);
-      reporter.at(placeAt(6, "/data/b"), "brokers").impact(Impact.CANNOT_REPLICATE);
+      reporter.at(locationAt(5, "/data/a"), "clients").impact(Impact.CANNOT_SERVE);
+      reporter.at(locationAt(6, "/data/b"), "brokers").impact(Impact.CANNOT_REPLICATE);
       reporter
-          .at(placeAt(6, "/data/b"), "a warning")
+          .at(locationAt(6, "/data/b"), "a warning")
           .impact(Impact.RECORDS_LOST)
           .severity(WARNING);
     });
@@ -121,12 +121,12 @@ class LinterTest {
     StubRule exact = new StubRule(
         "KK5016",
         reporter ->
-            reporter.at(placeAt(5, "/data/a"), "controller.quorum.voters").host("a-0.peers"));
+            reporter.at(locationAt(5, "/data/a"), "controller.quorum.voters").host("a-0.peers"));
     StubRule other = new StubRule("KK5002", reporter -> {
-      reporter.at(placeAt(5, "/data/a"), "controller.quorum.voters").host("a-0.other");
-      reporter.at(placeAt(6, "/data/b"), "a Service").host("kafka.peers.svc");
+      reporter.at(locationAt(5, "/data/a"), "controller.quorum.voters").host("a-0.other");
+      reporter.at(locationAt(6, "/data/b"), "a Service").host("kafka.peers.svc");
       reporter
-          .at(placeAt(12, "/data/a"), "the same Service")
+          .at(locationAt(12, "/data/a"), "the same Service")
           .host("a-1.peers.shop.svc.cluster.local");
     });
     assertEquals(
@@ -136,10 +136,10 @@ class LinterTest {
 
   @Test
   void moreSpecificRuleWinsForSameValue() {
-    StubRule exact = new StubRule("KK3001", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
+    StubRule exact = new StubRule("KK3001", reporter -> reporter.at(locationAt(5, "/data/a"), "x"));
     StubRule other = new StubRule("KK3009", reporter -> {
-      reporter.at(placeAt(5, "/data/a"), "same");
-      reporter.at(placeAt(6, "/data/b"), "another value");
+      reporter.at(locationAt(5, "/data/a"), "same");
+      reporter.at(locationAt(6, "/data/b"), "another value");
     });
     assertEquals(
         List.of("x.yaml:5 KK3001 error", "x.yaml:6 KK3009 error"),
@@ -149,10 +149,10 @@ class LinterTest {
   @Test
   void distinguishesValuesAtSameLocationByName() {
     StubRule exact = new StubRule(
-        "KK3001", reporter -> reporter.at(placeAt(5, "/data/a"), "x").about("node.id"));
+        "KK3001", reporter -> reporter.at(locationAt(5, "/data/a"), "x").about("node.id"));
     StubRule other = new StubRule("KK3009", reporter -> {
-      reporter.at(placeAt(5, "/data/a"), "same").about("node.id");
-      reporter.at(placeAt(5, "/data/a"), "another").about("log.dirs");
+      reporter.at(locationAt(5, "/data/a"), "same").about("node.id");
+      reporter.at(locationAt(5, "/data/a"), "another").about("log.dirs");
     });
     StubRule first = exact.perValue().superseding("KK3009");
     assertEquals(2, lint(first, other.perValue()).size());
@@ -160,10 +160,10 @@ class LinterTest {
 
   @Test
   void moreSpecificRuleWinsForSameObject() {
-    StubRule exact = new StubRule("KK4001", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
+    StubRule exact = new StubRule("KK4001", reporter -> reporter.at(locationAt(5, "/data/a"), "x"));
     StubRule other = new StubRule("KK3002", reporter -> {
-      reporter.at(placeAt(6, "/data/b"), "same object");
-      reporter.at(placeAt(12, "/data/a"), "another object");
+      reporter.at(locationAt(6, "/data/b"), "same object");
+      reporter.at(locationAt(12, "/data/a"), "another object");
     });
     assertEquals(
         List.of("x.yaml:5 KK4001 error", "x.yaml:12 KK3002 error"),
@@ -172,9 +172,9 @@ class LinterTest {
 
   @Test
   void supersededFindingDoesNotHideOthers() {
-    StubRule most = new StubRule("KK4001", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
-    StubRule more = new StubRule("KK3002", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
-    StubRule least = new StubRule("KK3004", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
+    StubRule most = new StubRule("KK4001", reporter -> reporter.at(locationAt(5, "/data/a"), "x"));
+    StubRule more = new StubRule("KK3002", reporter -> reporter.at(locationAt(5, "/data/a"), "x"));
+    StubRule least = new StubRule("KK3004", reporter -> reporter.at(locationAt(5, "/data/a"), "x"));
     assertEquals(
         List.of("x.yaml:5 KK3004 error", "x.yaml:5 KK4001 error"),
         lint(more.superseding("KK3004"), most.superseding("KK3002"), least));
@@ -182,16 +182,16 @@ class LinterTest {
 
   @Test
   void linksEffectsToTheirCause() {
-    StubRule cause = new StubRule("KK2101", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
-    StubRule effect = new StubRule("KK2102", reporter -> reporter.at(placeAt(6, "/data/b"), "y"))
+    StubRule cause = new StubRule("KK2101", reporter -> reporter.at(locationAt(5, "/data/a"), "x"));
+    StubRule effect = new StubRule("KK2102", reporter -> reporter.at(locationAt(6, "/data/b"), "y"))
         .causedBy("KK2101");
     StubRule told = new StubRule(
-        "KK1002", reporter -> reporter.at(placeAt(12, "/data/a"), "z").causedBy("KK1001"));
+        "KK1002", reporter -> reporter.at(locationAt(12, "/data/a"), "z").causedBy("KK1001"));
     assertEquals(
         List.of("", "KK2101", ""),
         runRules(cause, effect, told).stream().map(Finding::cause).toList());
     assertEquals(List.of(""), runRules(effect).stream().map(Finding::cause).toList());
-    StubRule root = new StubRule("KK1001", reporter -> reporter.at(placeAt(6, "/data/b"), "x"));
+    StubRule root = new StubRule("KK1001", reporter -> reporter.at(locationAt(6, "/data/b"), "x"));
     assertEquals(
         List.of("", "KK1001"), runRules(root, told).stream().map(Finding::cause).toList());
   }
@@ -200,7 +200,7 @@ class LinterTest {
   void lowersAvailabilityImpactForSingleNode() {
     Rule rule = StubRule.rule("KK7004", Impact.UNAVAILABLE, WARNING);
     StubRule grace =
-        new StubRule(rule, false, List.of(), List.of(), told -> told.at(placeAt(5, ""), "x"));
+        new StubRule(rule, false, List.of(), List.of(), told -> told.at(locationAt(5, ""), "x"));
     String pods = """
         apiVersion: apps/v1
         kind: StatefulSet
@@ -224,9 +224,9 @@ class LinterTest {
 
   @Test
   void sortsByLocationThenRuleId() {
-    StubRule b = new StubRule("KK9002", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
-    StubRule a = new StubRule("KK1002", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
-    StubRule first = new StubRule("KK9005", reporter -> reporter.at(placeAt(1, ""), "x"));
+    StubRule b = new StubRule("KK9002", reporter -> reporter.at(locationAt(5, "/data/a"), "x"));
+    StubRule a = new StubRule("KK1002", reporter -> reporter.at(locationAt(5, "/data/a"), "x"));
+    StubRule first = new StubRule("KK9005", reporter -> reporter.at(locationAt(1, ""), "x"));
     assertEquals(
         List.of("x.yaml:1 KK9005 error", "x.yaml:5 KK1002 error", "x.yaml:5 KK9002 error"),
         lint(b, a, first));

@@ -102,7 +102,7 @@ class OverlayFindingLocationTest {
 
   private static List<String> formatFindings(List<Finding> findings) {
     return findings.stream()
-        .map(finding -> finding.place() + " " + finding.rule().id())
+        .map(finding -> finding.location() + " " + finding.rule().id())
         .toList();
   }
 

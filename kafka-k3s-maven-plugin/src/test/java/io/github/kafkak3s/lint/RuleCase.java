@@ -2,11 +2,11 @@ package io.github.kafkak3s.lint;
 
 import io.github.kafkak3s.LineEdits;
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kubernetes.Quantity;
-import io.github.kafkak3s.manifests.Guarantee;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee;
 import io.github.kafkak3s.manifests.KubernetesNode;
 import io.github.kafkak3s.manifests.LintContext;
 import java.io.IOException;
@@ -120,19 +120,19 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
         .findFirst();
   }
 
-  private static List<Guarantee> parseGuarantees(String text) {
-    List<Guarantee> guarantees = new ArrayList<>();
+  private static List<AvailabilityGuarantee> parseGuarantees(String text) {
+    List<AvailabilityGuarantee> guarantees = new ArrayList<>();
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String[] words = lines.get(i).split("[.=]");
       if (words[0].equals("guarantee")) {
-        guarantees.add(new Guarantee(
-            Guarantee.Capability.valueOf(words[1].toUpperCase(Locale.ROOT)),
+        guarantees.add(new AvailabilityGuarantee(
+            AvailabilityGuarantee.Capability.valueOf(words[1].toUpperCase(Locale.ROOT)),
             words[2].equals("nodeFailures")
-                ? Guarantee.FailureDomain.NODE
-                : Guarantee.FailureDomain.ZONE,
+                ? AvailabilityGuarantee.FailureDomain.NODE
+                : AvailabilityGuarantee.FailureDomain.ZONE,
             Integer.parseInt(words[3]),
-            new Place(CONTEXT_FILE, i + 1, 1, "/" + words[1] + "/" + words[2])));
+            new SourceLocation(CONTEXT_FILE, i + 1, 1, "/" + words[1] + "/" + words[2])));
       }
     }
     return guarantees;
@@ -179,8 +179,8 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
   static String formatFinding(Finding finding) {
     return "%s:%s %s %s"
         .formatted(
-            finding.place().file(),
-            finding.place().line(),
+            finding.location().file(),
+            finding.location().line(),
             finding.rule().id(),
             finding.severity().label());
   }

@@ -92,7 +92,7 @@ class GeneratedManifestsModelTest {
           FormatCommand.EmptyDiskGuard.CONTROLLERS, node.formatCommand().guard());
       assertEquals(22, node.formatCommand().clusterId().orElseThrow().length());
       assertFalse(node.formatCommand().hasRandomClusterId());
-      assertEquals("kafka/kafka-configmap.yaml", node.formatCommand().place().file());
+      assertEquals("kafka/kafka-configmap.yaml", node.formatCommand().location().file());
     }
   }
 }

@@ -126,7 +126,7 @@ class HandWrittenManifestsTest {
     assertEquals(List.of(), node.unreadFiles());
     assertEquals(Optional.of("1"), node.effectiveConfig().value("min.insync.replicas"));
     assertEquals(Optional.of("1"), node.declaredConfig().value("min.insync.replicas"));
-    assertEquals(6, node.declaredConfig().placeForMissingProperty().line());
+    assertEquals(6, node.declaredConfig().locationForMissingProperty().line());
     assertEquals(LogDirectory.Kind.EMPTY_DIR, node.logDirectories().get(0).kind());
   }
 

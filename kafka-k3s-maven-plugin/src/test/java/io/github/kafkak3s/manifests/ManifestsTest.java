@@ -73,7 +73,8 @@ class ManifestsTest {
     assertEquals(
         List.of("deploy/b/c/ns.json", "deploy/b/c/ns.yml"),
         List.copyOf(sets.get(1).texts().keySet()));
-    assertEquals("deploy/b/c/ns.yml:1:1", sets.get(1).objects().get(1).place().toString());
+    assertEquals(
+        "deploy/b/c/ns.yml:1:1", sets.get(1).objects().get(1).location().toString());
     assertEquals(List.of(), findingTexts());
   }
 
@@ -215,7 +216,7 @@ class ManifestsTest {
     List<ManifestSet> sets =
         ManifestReader.readBundles(root.resolve("a.yaml"), "k8s/a.yaml", findings);
     assertEquals("k8s", sets.get(0).directory());
-    assertEquals("k8s/a.yaml:1:1", sets.get(0).objects().get(0).place().toString());
+    assertEquals("k8s/a.yaml:1:1", sets.get(0).objects().get(0).location().toString());
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
@@ -43,10 +43,10 @@ class SeedTest {
       assertEquals(Optional.of(1), node.nodeId());
       assertEquals(
           "kafka-statefulset.yaml:44",
-          formatLocation(node.nodeIdProperty().orElseThrow().definitionPlace()));
+          formatLocation(node.nodeIdProperty().orElseThrow().definitionLocation()));
       assertEquals(
           "kafka-statefulset.yaml:45",
-          formatLocation(node.nodeIdProperty().orElseThrow().valuePlace()));
+          formatLocation(node.nodeIdProperty().orElseThrow().valueLocation()));
     }
     assertEquals(Optional.of(Set.of(1)), seed.clusters().get(0).brokerIds());
   }
@@ -60,8 +60,9 @@ class SeedTest {
             new Voter(2, "kafka-1.kafka", 9093),
             new Voter(3, "kafka-2.kafka", 9093)),
         voters.voters());
-    assertEquals("kafka-statefulset.yaml:46", formatLocation(voters.property().definitionPlace()));
-    assertEquals("kafka-statefulset.yaml:47", formatLocation(voters.property().valuePlace()));
+    assertEquals(
+        "kafka-statefulset.yaml:46", formatLocation(voters.property().definitionLocation()));
+    assertEquals("kafka-statefulset.yaml:47", formatLocation(voters.property().valueLocation()));
   }
 
   @Test
@@ -79,7 +80,7 @@ class SeedTest {
     assertEquals(1, node.unreadFiles().size());
     ConfigFile file = node.unreadFiles().get(0);
     assertEquals("/etc/kafka/server.properties", file.path());
-    assertEquals("kafka-configmap.yaml:7", formatLocation(file.keyPlace()));
+    assertEquals("kafka-configmap.yaml:7", formatLocation(file.keyLocation()));
     assertEquals(16, file.properties().orElseThrow().entries().size());
     assertEquals(
         "kafka-configmap.yaml:23",
@@ -87,7 +88,7 @@ class SeedTest {
             .orElseThrow()
             .byName()
             .get("transaction.state.log.min.isr")
-            .place()));
+            .location()));
   }
 
   @Test
@@ -105,15 +106,16 @@ class SeedTest {
         node.declaredConfig().value("advertised.listeners"));
     NodeProperty advertised =
         node.declaredConfig().findExplicit("advertised.listeners").orElseThrow();
-    assertEquals("kafka-configmap.yaml:10", formatLocation(advertised.keyPlace()));
+    assertEquals("kafka-configmap.yaml:10", formatLocation(advertised.keyLocation()));
     assertEquals("PLAINTEXT://${HOSTNAME}:9092", advertised.rawValue());
     assertTrue(node.declaredConfig().isDefinitelyUnset("process.roles"));
     assertTrue(node.effectiveConfig().isDefinitelyUnset("listeners"));
     assertEquals(
-        "kafka-configmap.yaml:8", formatLocation(node.declaredConfig().placeForMissingProperty()));
+        "kafka-configmap.yaml:8",
+        formatLocation(node.declaredConfig().locationForMissingProperty()));
     assertEquals(
         "kafka-statefulset.yaml:43",
-        formatLocation(node.effectiveConfig().placeForMissingProperty()));
+        formatLocation(node.effectiveConfig().locationForMissingProperty()));
   }
 
   @Test
@@ -124,7 +126,7 @@ class SeedTest {
     assertTrue(data.isVolumeRoot());
     assertEquals(Optional.empty(), data.storageClass());
     assertEquals("10Gi", data.size().orElseThrow().toCanonicalForm());
-    assertEquals("kafka-configmap.yaml:14", formatLocation(data.property().keyPlace()));
+    assertEquals("kafka-configmap.yaml:14", formatLocation(data.property().keyLocation()));
   }
 
   @Test
@@ -152,7 +154,7 @@ class SeedTest {
     assertEquals(List.of(), seed.policiesOf(nodes.get(0).workload()));
   }
 
-  private static String formatLocation(Place place) {
-    return place.file() + ":" + place.line();
+  private static String formatLocation(SourceLocation location) {
+    return location.file() + ":" + location.line();
   }
 }

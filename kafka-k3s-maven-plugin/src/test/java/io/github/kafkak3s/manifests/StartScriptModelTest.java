@@ -53,7 +53,7 @@ class StartScriptModelTest {
     assertTrue(node.effectiveConfig().isComplete());
     assertEquals(KafkaStartMethod.Mechanism.IMAGE, node.startMethod().mechanism());
     assertEquals(PropertyOrigin.SCRIPT, node.nodeIdProperty().orElseThrow().origin());
-    assertEquals(16, node.nodeIdProperty().orElseThrow().definitionPlace().line());
+    assertEquals(16, node.nodeIdProperty().orElseThrow().definitionLocation().line());
     assertEquals(
         Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effectiveConfig().value("listeners"));
     assertEquals(FormatCommand.Formatter.IMAGE, node.formatCommand().formatter());
@@ -110,12 +110,12 @@ class StartScriptModelTest {
         node.effectiveConfig()
             .findOrDefault("log.dirs")
             .orElseThrow()
-            .keyPlace()
+            .keyLocation()
             .line());
     assertEquals(FormatCommand.Formatter.SCRIPT, node.formatCommand().formatter());
     assertTrue(node.formatCommand().hasRandomClusterId());
     assertEquals(FormatCommand.EmptyDiskGuard.NONE, node.formatCommand().guard());
-    assertEquals(17, node.formatCommand().place().line());
+    assertEquals(17, node.formatCommand().location().line());
   }
 
   @Test
@@ -235,7 +235,7 @@ class StartScriptModelTest {
     assertEquals(
         "cp -r /etc/kafka/secrets/* /etc/kafka/secrets-data/",
         copying.runs().get(0).commands().get(0).text());
-    assertEquals(31, copying.runs().get(0).commands().get(0).place().line());
+    assertEquals(31, copying.runs().get(0).commands().get(0).location().line());
   }
 
   private static final String SHARED_CONFIG_MANIFEST = """

@@ -84,7 +84,7 @@ class HostileManifestsTest {
 
   private List<String> lintAndListFindings(String text) throws IOException {
     return lint(Map.of("a.yaml", text)).findings().stream()
-        .map(finding -> finding.place().toString() + " " + finding.rule().id())
+        .map(finding -> finding.location().toString() + " " + finding.rule().id())
         .toList();
   }
 
@@ -284,8 +284,8 @@ class HostileManifestsTest {
     assertHasFinding(
         "KK1015",
         report.findings().stream()
-            .filter(finding -> finding.place().file().endsWith("kustomization.yaml"))
-            .map(finding -> finding.place() + " " + finding.rule().id())
+            .filter(finding -> finding.location().file().endsWith("kustomization.yaml"))
+            .map(finding -> finding.location() + " " + finding.rule().id())
             .toList());
   }
 

@@ -15,7 +15,7 @@ import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.lint.Baseline;
 import io.github.kafkak3s.lint.BundleFindings;
@@ -223,8 +223,8 @@ final class LintFuzzTarget {
     lines.putIfAbsent("kafka.yaml", 1);
     for (Finding finding : report.findings()) {
       assertHasMessage(finding);
-      Place place = finding.place();
-      assertTrue(place.line() <= lines.getOrDefault(place.file(), -1), finding::toString);
+      SourceLocation location = finding.location();
+      assertTrue(location.line() <= lines.getOrDefault(location.file(), -1), finding::toString);
     }
     outputs.forEach(output -> renderOutput(output, report, texts));
     return report;

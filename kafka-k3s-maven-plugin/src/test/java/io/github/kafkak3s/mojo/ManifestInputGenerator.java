@@ -5,13 +5,13 @@ import io.github.kafkak3s.Choices;
 import io.github.kafkak3s.GoodBundles;
 import io.github.kafkak3s.ManifestMutator;
 import io.github.kafkak3s.compiler.GoldenBundles;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintSettings;
 import io.github.kafkak3s.lint.RegisteredRule;
 import io.github.kafkak3s.lint.RuleCases;
-import io.github.kafkak3s.manifests.Guarantee;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee;
 import io.github.kafkak3s.manifests.LintContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  * seed manifests and the output of other tools.
  */
 final class ManifestInputGenerator {
-  private static final Place PLACEHOLDER_LOCATION = new Place("kafka.yaml", 1, 1, "");
+  private static final SourceLocation PLACEHOLDER_LOCATION =
+      new SourceLocation("kafka.yaml", 1, 1, "");
 
   private final List<SortedMap<String, String>> bundles = new ArrayList<>();
   private final List<String> kustomizations = new ArrayList<>();
@@ -134,9 +135,9 @@ final class ManifestInputGenerator {
             none.release(),
             Set.of(),
             false,
-            List.of(new Guarantee(
-                choices.pick(List.of(Guarantee.Capability.values())),
-                choices.pick(List.of(Guarantee.FailureDomain.values())),
+            List.of(new AvailabilityGuarantee(
+                choices.pick(List.of(AvailabilityGuarantee.Capability.values())),
+                choices.pick(List.of(AvailabilityGuarantee.FailureDomain.values())),
                 choices.nextIntBelow(4),
                 PLACEHOLDER_LOCATION)),
             Optional.empty());

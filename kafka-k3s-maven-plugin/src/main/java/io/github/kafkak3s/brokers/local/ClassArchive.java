@@ -180,20 +180,20 @@ final class ClassArchive {
     if (directory.isEmpty() || !Files.isRegularFile(recorded)) {
       return;
     }
-    Path place = directory.get();
-    Path unfinished = place.resolve(UUID.randomUUID() + TEMP_SUFFIX);
+    Path location = directory.get();
+    Path unfinished = location.resolve(UUID.randomUUID() + TEMP_SUFFIX);
     try {
-      Files.createDirectories(place);
+      Files.createDirectories(location);
       CRC32C sum = new CRC32C();
       try (OutputStream out = new CheckedOutputStream(Files.newOutputStream(unfinished), sum)) {
         Files.copy(recorded, out);
       }
       Files.move(
           unfinished,
-          place.resolve(archiveFileName(sum.getValue())),
+          location.resolve(archiveFileName(sum.getValue())),
           StandardCopyOption.ATOMIC_MOVE);
       Files.delete(recorded);
-      deleteOldArchives(place);
+      deleteOldArchives(location);
     } catch (IOException e) {
       deleteQuietly(unfinished);
     }

@@ -67,12 +67,12 @@ record ClusterBuilder(
         // Reject the pod name, because it is used as a directory name and could point outside the
         // run directory.
         throw new LocalException(
-            object.placeOf("metadata", "name") + ": the name of " + object.displayName() + " is "
+            object.locationOf("metadata", "name") + ": the name of " + object.displayName() + " is "
                 + fault.get() + ", so Kubernetes creates no pod for it. Correct it.");
       }
       if (!names.add(node.podName())) {
         throw new LocalException(
-            node.workload().replicasPlace() + ": the pods of " + object.displayName()
+            node.workload().replicasLocation() + ": the pods of " + object.displayName()
                 + " have no stable names, so they cannot be told apart. Use a StatefulSet.");
       }
     }
@@ -93,7 +93,7 @@ record ClusterBuilder(
     }
     for (Workload workload : bundle.workloads()) {
       if (bundle.nodesOf(workload).isEmpty() && !Provisioner.isRunBy(workload)) {
-        sentences.add(workload.object().displayName() + " (" + workload.object().place()
+        sentences.add(workload.object().displayName() + " (" + workload.object().location()
             + "): it is not a Kafka node");
       }
     }
@@ -104,7 +104,7 @@ record ClusterBuilder(
                   && node.container().name().equals(container.name())))
           .map(container ->
               "container " + container.name() + " of " + workload.object().displayName() + " ("
-                  + container.place() + "): it does not run Kafka")
+                  + container.location() + "): it does not run Kafka")
           .forEach(sentences::add);
     }
     if (!bundle.policies().isEmpty()) {
@@ -127,10 +127,10 @@ record ClusterBuilder(
   List<PodPlan> build(JavaCommand java) throws LocalException, IOException {
     List<PodBuilder> builders = new ArrayList<>();
     for (KafkaNode node : nodes) {
-      Path place = Files.createDirectories(
+      Path location = Files.createDirectories(
           directory.resolve("pods").resolve(node.podName().replace('?', 'x')));
       builders.add(
-          new PodBuilder(node, network.address(node), place, settings, changes, credentials));
+          new PodBuilder(node, network.address(node), location, settings, changes, credentials));
     }
     List<ServerPropertiesBuilder> servers =
         builders.stream().map(PodBuilder::serverProperties).toList();
@@ -162,7 +162,7 @@ record ClusterBuilder(
         plans.add(builder.build(java, hosts, logging, network));
       } catch (InvalidPathException e) {
         throw new LocalException(
-            node.startMethod().place() + ": pod " + node.podName() + " names \""
+            node.startMethod().location() + ": pod " + node.podName() + " names \""
                 + Texts.escapeInvisible(e.getInput())
                 + "\", which is not a valid path on this machine ("
                 + e.getReason() + "). Use a different path.");

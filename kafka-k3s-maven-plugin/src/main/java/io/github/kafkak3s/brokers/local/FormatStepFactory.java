@@ -37,7 +37,7 @@ record FormatStepFactory(
       return FormatStep.NONE;
     }
     if (format.formatter() == FormatCommand.Formatter.UNKNOWN) {
-      throw new LocalException(format.place() + ": this plugin cannot tell how the disk of pod "
+      throw new LocalException(format.location() + ": this plugin cannot tell how the disk of pod "
           + node.podName() + " is formatted, so it cannot do the same here. Call kafka-storage"
           + " format in a plain command or script of the manifests.");
     }
@@ -79,7 +79,7 @@ record FormatStepFactory(
     }
     return node.formatCommand()
         .clusterId()
-        .orElseThrow(() -> new LocalException(node.formatCommand().clusterIdPlace()
+        .orElseThrow(() -> new LocalException(node.formatCommand().clusterIdLocation()
             + ": the cluster id that pod " + node.podName()
             + " formats its disk with is not in the manifests. Write it there."));
   }
@@ -123,7 +123,7 @@ record FormatStepFactory(
         default -> {
           if (word.contains(ShellText.PLACEHOLDER)) {
             throw new LocalException(
-                node.formatCommand().place() + ": an argument of kafka-storage format"
+                node.formatCommand().location() + ": an argument of kafka-storage format"
                     + " of pod " + node.podName() + " is not in the manifests: " + word
                     + ". Write it there.");
           }
@@ -136,7 +136,7 @@ record FormatStepFactory(
 
   private void rejectInitialControllersOnSharedAddress(KafkaNode node) throws LocalException {
     if (!settings.singleNode() && !settings.usesPerPodAddresses()) {
-      throw new LocalException(node.formatCommand().place() + ": pod " + node.podName()
+      throw new LocalException(node.formatCommand().location() + ": pod " + node.podName()
           + " writes the addresses of the controllers to its disk (--initial-controllers), so they"
           + " cannot be replaced by ports of this machine. Start a single node"
           + " (kafka-k3s.local.nodes=1).");
@@ -153,7 +153,7 @@ record FormatStepFactory(
         .anyMatch(("reformat=" + node.podName())::equals);
     return isShut && !isAllowed && node.isController()
         ? Optional.of(node.podName() + " has an empty disk, and the cluster has already formed: the"
-            + " policy of the script at " + format.place() + " does not let an empty disk of a"
+            + " policy of the script at " + format.location() + " does not let an empty disk of a"
             + " controller be formatted.")
         : Optional.empty();
   }

@@ -61,20 +61,20 @@ final class PodBuilder {
 
   private void requireRunnablePod() throws LocalException {
     if (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.UNKNOWN) {
-      throw new LocalException(node.startMethod().place() + ": the start command of pod "
+      throw new LocalException(node.startMethod().location() + ": the start command of pod "
           + node.podName() + " is not supported, so the pod cannot run here. Start Kafka by"
           + " kafka-server-start with a properties file of the bundle, or by the entrypoint of"
           + " apache/kafka, confluentinc/cp-kafka or bitnami/kafka.");
     }
     if (node.roles().isEmpty()) {
       throw new LocalException(
-          node.declaredConfig().placeForMissingProperty() + ": the roles of pod " + node.podName()
-              + " are not known, so it cannot run here. Set process.roles.");
+          node.declaredConfig().locationForMissingProperty() + ": the roles of pod "
+              + node.podName() + " are not known, so it cannot run here. Set process.roles.");
     }
     if (node.nodeId().isEmpty()) {
       throw new LocalException(node.nodeIdProperty()
-              .map(NodeProperty::valuePlace)
-              .orElse(node.declaredConfig().placeForMissingProperty())
+              .map(NodeProperty::valueLocation)
+              .orElse(node.declaredConfig().locationForMissingProperty())
           + ": the id of pod " + node.podName()
           + " is not known, so it cannot run here. Set node.id.");
     }

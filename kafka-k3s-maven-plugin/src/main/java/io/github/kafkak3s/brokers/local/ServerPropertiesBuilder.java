@@ -222,7 +222,7 @@ final class ServerPropertiesBuilder {
         .map(variables::replaceUnknownHostsWithPodAddress)
         .filter(text -> !text.contains(ShellText.PLACEHOLDER))
         .orElseThrow(() -> new LocalException(
-            option.valuePlace() + ": the value of " + option.name() + " of pod " + node.podName()
+            option.valueLocation() + ": the value of " + option.name() + " of pod " + node.podName()
                 + " is not in the bundle, so Kafka cannot be started with it here. Write it"
                 + " there, or use a bundle that has it."));
   }

@@ -183,7 +183,7 @@ final class SharedAddressNetwork implements Network {
     List<ListenerAddress> listeners = pod.listeners();
     if (listeners.isEmpty()) {
       throw new LocalException(
-          pod.node().declaredConfig().placeForMissingProperty() + ": the listeners of pod "
+          pod.node().declaredConfig().locationForMissingProperty() + ": the listeners of pod "
               + pod.node().podName() + " cannot be read: " + pod.listenersText()
               + ". Write them as NAME://host:port, with commas between.");
     }

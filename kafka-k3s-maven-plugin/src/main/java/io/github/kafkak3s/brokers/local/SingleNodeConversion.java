@@ -26,7 +26,7 @@ final class SingleNodeConversion {
 
   static KafkaNode firstBroker(KafkaCluster cluster) throws LocalException {
     if (cluster.brokers().isEmpty()) {
-      throw new LocalException(cluster.nodes().get(0).workload().object().place()
+      throw new LocalException(cluster.nodes().get(0).workload().object().location()
           + ": none of the cluster's nodes is known to be a broker, so the cluster cannot be"
           + " reduced to one node. Set process.roles.");
     }

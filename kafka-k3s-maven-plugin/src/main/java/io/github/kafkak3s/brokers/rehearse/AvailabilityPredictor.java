@@ -6,9 +6,9 @@ import io.github.kafkak3s.brokers.rehearse.TimelineRecorder.Replicas;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
-import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.FailureDomain;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.Collection;
@@ -50,7 +50,7 @@ final class AvailabilityPredictor {
    * Returns the smallest failure that breaks a guarantee's promise. The failure is counted in
    * Kubernetes nodes or in zones, depending on the guarantee.
    */
-  Optional<MinimalFailure> smallestFailure(Guarantee guarantee) {
+  Optional<MinimalFailure> smallestFailure(AvailabilityGuarantee guarantee) {
     return smallestFailure(
         guarantee.capability(),
         guarantee.domain() == FailureDomain.NODE ? FailureType.NODE : FailureType.ZONE);
@@ -66,7 +66,7 @@ final class AvailabilityPredictor {
    * that breaks the guarantee's promise, but cover only as many Kubernetes nodes or zones as the
    * guarantee tolerates. Returns an empty list if the model has no result.
    */
-  List<String> podsToKill(Guarantee guarantee) {
+  List<String> podsToKill(AvailabilityGuarantee guarantee) {
     return smallestFailure(guarantee).stream()
         .flatMap(smallest -> smallest.failedPods().stream())
         .limit(guarantee.toleratedFailures())

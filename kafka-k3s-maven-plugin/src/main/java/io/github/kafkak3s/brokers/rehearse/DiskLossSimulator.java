@@ -3,8 +3,8 @@ package io.github.kafkak3s.brokers.rehearse;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.PodHandle;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
-import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,8 +53,8 @@ final class DiskLossSimulator {
   }
 
   /**
-   * Returns the sets of pods whose disks are emptied as soon as all pods in the set are down. The
-   * sets are computed on the first call.
+   * Returns the planned disk losses, computing them on the first call. Each is a set of pods that
+   * will lose their disks once all of them are down.
    */
   List<List<String>> plannedPodSets() {
     if (planned.isEmpty() && isWanted) {
@@ -190,7 +190,7 @@ final class DiskLossSimulator {
    * Returns the pods that go down in the failures that a guarantee tolerates. Returns an empty list
    * if the cluster could not recover from losing the disks of those pods.
    */
-  private List<String> affectedPods(Guarantee guarantee) {
+  private List<String> affectedPods(AvailabilityGuarantee guarantee) {
     List<String> pods = model
         .smallestFailure(guarantee)
         .filter(each -> each.size() > guarantee.toleratedFailures())
@@ -264,14 +264,14 @@ final class DiskLossSimulator {
         .toList();
   }
 
-  private boolean coversGuarantee(Guarantee guarantee, List<String> lost) {
+  private boolean coversGuarantee(AvailabilityGuarantee guarantee, List<String> lost) {
     List<String> taken = affectedPods(guarantee);
     return taken.size() > guarantee.toleratedFailures()
         ? lost.containsAll(taken)
         : lost.size() >= guarantee.toleratedFailures();
   }
 
-  private String reasonNotTested(Guarantee guarantee) {
+  private String reasonNotTested(AvailabilityGuarantee guarantee) {
     Optional<MinimalFailure> smallest = model.smallestFailure(guarantee);
     if (smallest.isPresent() && smallest.get().size() <= guarantee.toleratedFailures()) {
       return "according to the model it does not hold, so only the disks step tests it";

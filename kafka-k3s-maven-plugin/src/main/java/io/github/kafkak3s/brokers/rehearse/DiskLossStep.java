@@ -4,7 +4,7 @@ import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.PodHandle;
 import io.github.kafkak3s.brokers.rehearse.TimelineRecorder.Replicas;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

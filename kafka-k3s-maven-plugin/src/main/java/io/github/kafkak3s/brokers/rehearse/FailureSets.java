@@ -4,8 +4,8 @@ import io.github.kafkak3s.brokers.rehearse.TimelineRecorder.Replicas;
 import io.github.kafkak3s.lint.proof.AffectedComponent;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
-import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -38,7 +38,7 @@ final class FailureSets {
   static List<List<String>> choose(
       RehearsalContext context,
       AvailabilityPredictor model,
-      List<Guarantee> guarantees,
+      List<AvailabilityGuarantee> guarantees,
       List<List<String>> diskLossSets,
       boolean omitSinglePods) {
     FailureSets found = new FailureSets(context);

@@ -1,14 +1,14 @@
 package io.github.kafkak3s.brokers.rehearse;
 
 import io.github.kafkak3s.lint.report.NumberFormat;
-import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The guarantees declared in kafka.yaml, and the implicit guarantees expected of every cluster. */
-record Guarantees(List<Guarantee> declaredGuarantees) {
+record Guarantees(List<AvailabilityGuarantee> declaredGuarantees) {
   /** The implicit guarantee for every cluster with more than one broker. */
   static final String WRITES_DURING_ROLLING_UPDATE = "writes continue during a rolling update";
 
@@ -47,7 +47,7 @@ record Guarantees(List<Guarantee> declaredGuarantees) {
   /** Describes each guarantee that the rehearsal cannot test. */
   List<String> untestedGuarantees(AvailabilityPredictor model) {
     List<String> untried = new ArrayList<>();
-    for (Guarantee each : declaredGuarantees) {
+    for (AvailabilityGuarantee each : declaredGuarantees) {
       if (each.capability() != Capability.DURABILITY
           && model.smallestFailure(each).isEmpty()) {
         untried.add("the guarantee %s: it is not known which pods a %s failure takes down"
@@ -58,7 +58,7 @@ record Guarantees(List<Guarantee> declaredGuarantees) {
   }
 
   /** Formats a guarantee, for example {@code writes: 1 node failure}. */
-  static String describe(Guarantee guarantee) {
+  static String describe(AvailabilityGuarantee guarantee) {
     return guarantee.capability().displayName() + ": "
         + NumberFormat.countWithNoun(
             guarantee.toleratedFailures(), guarantee.domain().displayName() + " failure");

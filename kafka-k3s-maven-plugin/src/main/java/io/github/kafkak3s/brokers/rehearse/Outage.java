@@ -3,7 +3,7 @@ package io.github.kafkak3s.brokers.rehearse;
 import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalException;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.List;
 import java.util.Optional;
 

@@ -6,7 +6,7 @@ import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.PodHandle;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
 import io.github.kafkak3s.lint.proof.RollingUpdate;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.objects.Probe;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.rehearse.RehearsalContext.Topic;
 import io.github.kafkak3s.lint.proof.TopicGroup;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

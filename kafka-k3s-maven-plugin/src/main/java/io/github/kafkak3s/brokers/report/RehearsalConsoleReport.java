@@ -8,7 +8,7 @@ import io.github.kafkak3s.brokers.rehearse.StepResult.Outcome;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.report.NumberFormat;
 import io.github.kafkak3s.lint.report.UntrustedText;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -10,7 +10,7 @@ import io.github.kafkak3s.brokers.rehearse.StepResult.Outcome;
 import io.github.kafkak3s.core.diagnostics.SecretMask;
 import io.github.kafkak3s.lint.report.NumberFormat;
 import io.github.kafkak3s.lint.report.ReportContext;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

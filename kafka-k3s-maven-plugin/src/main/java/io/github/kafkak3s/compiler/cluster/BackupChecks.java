@@ -30,7 +30,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
     } else if (cluster.spec().find(KafkaSpec.RESTORE).isPresent()) {
       findings.add(
           MISSING_FIELD,
-          cluster.spec().get(KafkaSpec.RESTORE).place(),
+          cluster.spec().get(KafkaSpec.RESTORE).location(),
           "restore needs the repository in backup",
           "add backup: {repository: …}, with every: never if this cluster only restores");
     }
@@ -40,7 +40,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
     if (repository.value().matches("[a-z0-9]+:(?:[a-z]+://)?[^/]*@.*")) {
       findings.add(
           PLAIN_SECRET,
-          repository.place(),
+          repository.location(),
           "the repository URL contains credentials, which would be committed to Git",
           "remove them from the URL, and put them into the Secret of backup.secret");
     }
@@ -52,7 +52,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
       if (Quantity.of(request).compareTo(Quantity.of(limit)) > 0) {
         findings.add(
             WRONG_TYPE,
-            backup.spec().get(BackupSpec.RESOURCES).place(),
+            backup.spec().get(BackupSpec.RESOURCES).location(),
             "the %s request of the backup pods, %s, is above their limit, %s"
                 .formatted(name, request, limit),
             "set both requests.%1$s and limits.%1$s".formatted(name));
@@ -64,7 +64,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
     if (pool.name().matches("backup(-program)?|restore")) {
       findings.add(
           INVALID_NAME,
-          pool.spec().place(),
+          pool.spec().location(),
           "the pool name \"%s\" is reserved in a cluster with backup".formatted(pool.name()),
           "choose another name");
     }
@@ -75,7 +75,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
     if (name.length() > MAX_CRON_JOB_NAME_LENGTH) {
       findings.add(
           INVALID_NAME,
-          pool.spec().place(),
+          pool.spec().location(),
           "the CronJob would be named \"%s\", %s characters; %s are allowed"
               .formatted(name, name.length(), MAX_CRON_JOB_NAME_LENGTH),
           "choose a shorter name; names are never truncated");
@@ -83,7 +83,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
     if (pool.storage().directory().equals(".")) {
       findings.add(
           WRONG_TYPE,
-          cluster.spec().get(KafkaSpec.BACKUP).place(),
+          cluster.spec().get(KafkaSpec.BACKUP).location(),
           ("backup needs a directory next to the log directory, but the pool %s has logDir: \".\":"
                   + " Kafka would not start with that directory among its partitions")
               .formatted(pool.name()),
@@ -97,7 +97,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
         && !backup.spec().excludes(topic.name())) {
       findings.add(
           WRONG_TYPE,
-          cluster.spec().value(KafkaSpec.TOPICS).get(topic.name()).place(),
+          cluster.spec().value(KafkaSpec.TOPICS).get(topic.name()).location(),
           "\"%s\" has tiered storage, so a backup of the disks would miss its older records"
               .formatted(topic.name()),
           "add it to backup.exclude");
@@ -109,7 +109,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
             .isPresent()) {
       findings.add(
           WRONG_TYPE,
-          cluster.spec().value(KafkaSpec.TOPICS).get(topic.name()).place(),
+          cluster.spec().value(KafkaSpec.TOPICS).get(topic.name()).location(),
           "\"%s\" has state: absent, so it would be deleted right after its restore"
               .formatted(topic.name()),
           "remove state: absent");

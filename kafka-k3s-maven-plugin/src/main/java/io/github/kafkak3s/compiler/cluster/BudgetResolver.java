@@ -11,8 +11,8 @@ import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Fix;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     } else if (voters > 0 && toleratedVoterFailures(voters) == 0) {
       findings.add(
           EVEN_VOTERS,
-          spec.get(KafkaSpec.NODE_POOLS).place(),
+          spec.get(KafkaSpec.NODE_POOLS).location(),
           "%s %s no failure: draining a node stops the quorum"
               .formatted(voters, voters == 1 ? "controller tolerates" : "controllers tolerate"),
           voters == 1
@@ -77,13 +77,13 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
 
   private void reportNoToleratedFailure() {
     Setting tightest = leastFaultTolerantReplication().orElseThrow();
-    Place place = locationOf(tightest.minIsrOption())
+    SourceLocation location = locationOf(tightest.minIsrOption())
         .or(() -> locationOf(tightest.factorOption()))
-        .orElse(spec.get(KafkaSpec.NODE_POOLS).place());
+        .orElse(spec.get(KafkaSpec.NODE_POOLS).location());
     Rule rule = tightest.internal() ? INTERNAL_TOPIC_MIN_ISR : NO_SPARE_REPLICA_FOR_WRITES;
     Finding finding = new Finding(
         rule,
-        place,
+        location,
         ("%s=%s with %s=%s for %s: any restart blocks writes with acks=all, so no PodDisruptionBudget"
                 + " is possible")
             .formatted(
@@ -100,12 +100,12 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
    * Returns the location of a Kafka property in kafka.yaml, checking the pools before
    * {@code spec.config}.
    */
-  private Optional<Place> locationOf(String option) {
+  private Optional<SourceLocation> locationOf(String option) {
     return Stream.concat(
             pools.stream().map(pool -> pool.spec().value(PoolSpec.CONFIG)),
             Stream.of(spec.value(KafkaSpec.CONFIG)))
         .filter(config -> config.containsKey(option))
-        .map(config -> config.get(option).place())
+        .map(config -> config.get(option).location())
         .findFirst();
   }
 

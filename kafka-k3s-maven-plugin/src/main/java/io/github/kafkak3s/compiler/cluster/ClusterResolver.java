@@ -17,8 +17,8 @@ import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
 import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
@@ -113,7 +113,7 @@ public final class ClusterResolver {
       notes.add("reformat has no effect any more, and can be removed: controllers join the running"
           + " cluster with an empty disk by themselves");
     }
-    spec.existingLogDir().ifPresent(logDir -> rejectNewClusterOnOldDisks(logDir.place()));
+    spec.existingLogDir().ifPresent(logDir -> rejectNewClusterOnOldDisks(logDir.location()));
     spec.find(KafkaSpec.CLUSTER_ID).ifPresent(this::checkClusterId);
     if (resolved.isEmpty() || image.isEmpty()) {
       return Optional.empty();
@@ -142,7 +142,7 @@ public final class ClusterResolver {
         && cluster.clientNamespaces().isEmpty()) {
       findings.add(
           MISSING_FIELD,
-          policy.get(NetworkPolicySpec.CLIENTS).place(),
+          policy.get(NetworkPolicySpec.CLIENTS).location(),
           "networkPolicy.clients is empty, so no client could connect",
           "add a namespace, or remove networkPolicy to allow every namespace");
     }
@@ -168,7 +168,7 @@ public final class ClusterResolver {
     if (release.isEmpty()) {
       findings.add(
           UNSUPPORTED_VERSION,
-          spec.get(KafkaSpec.VERSION).place(),
+          spec.get(KafkaSpec.VERSION).location(),
           "unsupported Kafka release %s; supported are %s"
               .formatted(version, KafkaReleases.describeSupportedRanges()),
           "write version: " + KafkaReleases.suggestionFor(version).version());
@@ -176,7 +176,7 @@ public final class ClusterResolver {
       findings.add(new Finding(
           UNSUPPORTED_VERSION,
           Severity.INFO,
-          spec.get(KafkaSpec.VERSION).place(),
+          spec.get(KafkaSpec.VERSION).location(),
           "Kafka %s is newer than this plugin: its options are checked against %s"
               .formatted(version, release.get().catalogueVersion()),
           "make sure that its image exists: it is used as written"));
@@ -187,7 +187,7 @@ public final class ClusterResolver {
   private void checkMetadataVersion(KafkaRelease release) {
     spec.find(KafkaSpec.METADATA_VERSION)
         .ifPresent(written -> MetadataVersions.findProblem(release, written.value())
-            .ifPresent(problem -> findings.add(WRONG_TYPE, written.place(), problem, "")));
+            .ifPresent(problem -> findings.add(WRONG_TYPE, written.location(), problem, "")));
   }
 
   private void checkAdmissionPolicy() {
@@ -199,7 +199,7 @@ public final class ClusterResolver {
                 < ADMISSION_POLICY_MIN_MINOR)
         .ifPresent(version -> findings.add(
             UNSUPPORTED_VERSION,
-            policy.place(),
+            policy.location(),
             "Kubernetes %s has no ValidatingAdmissionPolicy: the API server would reject it"
                 .formatted(version.value()),
             "remove validatingAdmissionPolicy, or upgrade the cluster to 1.%s or later and set target.kubernetes"
@@ -211,7 +211,7 @@ public final class ClusterResolver {
     if (problem.isPresent()) {
       findings.add(
           CompilerRules.CLUSTER_ID_INVALID,
-          clusterId.place(),
+          clusterId.location(),
           "the cluster id \"%s\" %s"
               .formatted(Texts.shortenForDisplay(clusterId.value()), problem.get()),
           "remove it to have one derived, or copy the one that mvn kafka-k3s:init -Dkafka-k3s.file=new.yaml"
@@ -224,7 +224,7 @@ public final class ClusterResolver {
    * rename every partition directory that the new cluster's metadata does not list to
    * {@code *-stray}.
    */
-  private void rejectNewClusterOnOldDisks(Place logDir) {
+  private void rejectNewClusterOnOldDisks(SourceLocation logDir) {
     if (spec.find(KafkaSpec.CLUSTER_ID).isEmpty()) {
       findings.add(
           InputRules.NEW_CLUSTER_ON_OLD_DISKS,
@@ -252,7 +252,7 @@ public final class ClusterResolver {
       if (!pods.contains(pod.value())) {
         findings.add(
             WRONG_TYPE,
-            pod.place(),
+            pod.location(),
             "reformat contains \"%s\", which is not a pod of this cluster".formatted(pod.value()),
             NearestName.didYouMeanHint(pod.value(), pods));
       }
@@ -264,7 +264,7 @@ public final class ClusterResolver {
     if (logging.isJson() && !release.isAtLeast(Threshold.LOG4J2)) {
       findings.add(
           UNSUPPORTED_VERSION,
-          logging.get(LoggingSpec.FORMAT).place(),
+          logging.get(LoggingSpec.FORMAT).location(),
           "Kafka %s cannot log JSON: log4j 1 has no such layout".formatted(release.version()),
           "remove format, or upgrade to Kafka 4.0 or later");
     }

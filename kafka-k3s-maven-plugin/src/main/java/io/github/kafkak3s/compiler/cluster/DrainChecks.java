@@ -35,7 +35,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
     if (staying.isEmpty()) {
       findings.add(
           WRONG_TYPE,
-          cluster.spec().get(KafkaSpec.DRAIN).place(),
+          cluster.spec().get(KafkaSpec.DRAIN).location(),
           "drain contains every broker, so the replicas have nowhere to go",
           "add a pool of brokers for them, or remove a pod from drain");
     } else if (staying.size() < highestReplicationFactor()) {
@@ -51,7 +51,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
         || throttle.value().compareTo(MAX_THROTTLE) > 0) {
       findings.add(
           WRONG_TYPE,
-          throttle.place(),
+          throttle.location(),
           "throttle is %s bytes per second, but must be between 1Ki and 1Ti"
               .formatted(throttle.value().toCanonicalForm()),
           "write a size with its unit, such as 20Mi");
@@ -68,7 +68,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
         : NearestName.didYouMeanHint(pod.value(), brokers);
     findings.add(
         WRONG_TYPE,
-        pod.place(),
+        pod.location(),
         "drain contains \"%s\", which is not a %s of this cluster"
             .formatted(pod.value(), isController ? "broker" : "pod"),
         isController ? "remove it from drain: a controller has no replicas to move" : help);

@@ -10,7 +10,7 @@ import io.github.kafkak3s.compiler.spec.ListenerTls;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.TargetSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,21 +45,21 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
     if (listener.value(ListenerSpec.FOR) != ListenerSpec.Purpose.CLIENTS) {
       findings.add(
           WRONG_TYPE,
-          located.place(),
+          located.location(),
           "only a listener for clients can have expose",
           "write \"for: clients\", or remove expose");
     }
     if (type == ExposureType.TRAEFIK && !isEncrypted) {
       findings.add(
           MISSING_FIELD,
-          expose.get(ExposeSpec.TYPE).place(),
+          expose.get(ExposeSpec.TYPE).location(),
           "type: Traefik needs TLS: Traefik routes by the host name in the TLS handshake (SNI)",
           "add spec.tls, or write type: NodePort");
     }
     if (type == ExposureType.NODE_PORT && expose.find(ExposeSpec.PORT).isEmpty()) {
       findings.add(
           MISSING_FIELD,
-          located.place(),
+          located.location(),
           "the field \"port\" is missing in expose",
           "add the bootstrap port, a node port from 30000 on: port: 30000");
     }
@@ -76,7 +76,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
     if (!exposure.brokersShareHost() && exposure.isHostIpAddress()) {
       findings.add(
           WRONG_TYPE,
-          expose.get(ExposeSpec.HOST).place(),
+          expose.get(ExposeSpec.HOST).location(),
           "host must be a name, not the address %s: each broker gets a host name below it"
               .formatted(exposure.host()),
           "write a name such as kafka.example.com, with DNS entries for it and *.kafka.example.com");
@@ -112,14 +112,15 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
     ExposeSpec expose =
         spec.value(KafkaSpec.LISTENERS).get(name).value().value(ListenerSpec.EXPOSE);
     Optional<Located<Integer>> written = expose.find(ExposeSpec.PORT);
-    Place place = written.map(Located::place).orElse(expose.get(ExposeSpec.TYPE).place());
+    SourceLocation location =
+        written.map(Located::location).orElse(expose.get(ExposeSpec.TYPE).location());
     int lowest = isNodePort ? FIRST_NODE_PORT : 1;
     int highest = isNodePort ? LAST_NODE_PORT : LAST_PORT;
     String shown = "%s to %s".formatted(ports.get(0), Collections.max(ports));
     if (ports.get(0) < lowest || Collections.max(ports) > highest) {
       findings.add(
           WRONG_TYPE,
-          place,
+          location,
           "this opens the ports %s, out of the range %s to %s".formatted(shown, lowest, highest),
           isNodePort ? "write port: 30000" : "write a lower port");
       return;
@@ -134,7 +135,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
     if (!others.isEmpty()) {
       findings.add(
           WRONG_TYPE,
-          place,
+          location,
           "this opens the ports %s, which overlap those of listener %s"
               .formatted(shown, String.join(", ", others)),
           "write another port: each broker has a port of its own after the bootstrap port");

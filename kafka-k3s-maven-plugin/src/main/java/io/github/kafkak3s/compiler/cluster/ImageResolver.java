@@ -37,7 +37,7 @@ final class ImageResolver {
     if (contract.isEmpty()) {
       findings.add(
           WRONG_TYPE,
-          spec.get(ImageSpec.REPOSITORY).place(),
+          spec.get(ImageSpec.REPOSITORY).location(),
           "unsupported image \"%s\"".formatted(spec.value(ImageSpec.REPOSITORY)),
           "use apache/kafka or confluentinc/cp-kafka, from any registry");
       return Optional.empty();
@@ -45,7 +45,7 @@ final class ImageResolver {
     if (spec.find(ImageSpec.TAG).isEmpty() && contract.get() != KafkaImage.APACHE) {
       findings.add(
           MISSING_FIELD,
-          spec.place(),
+          spec.location(),
           "the field \"tag\" is missing: Confluent numbers its images differently from Kafka",
           "set the tag");
       return Optional.empty();
@@ -56,7 +56,7 @@ final class ImageResolver {
       if (misfit.isPresent()) {
         findings.add(
             CompilerRules.VERSION_MISMATCH,
-            spec.find(ImageSpec.TAG).get().place(),
+            spec.find(ImageSpec.TAG).get().location(),
             misfit.get() + ": its options and disk format may differ",
             "change the tag or spec.version");
       }
@@ -65,7 +65,7 @@ final class ImageResolver {
         findings.add(new Finding(
             CompilerRules.VERSION_MISMATCH,
             Severity.INFO,
-            spec.find(ImageSpec.TAG).get().place(),
+            spec.find(ImageSpec.TAG).get().location(),
             "the image has Kafka %s, not %s; options are checked against it"
                 .formatted(runs.version(), release.version()),
             "set version: " + runs.version()));

@@ -13,7 +13,7 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.TlsSpec;
 import io.github.kafkak3s.compiler.spec.TlsSpec.PlaintextStage;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,7 +55,8 @@ final class ListenerResolver {
     this.plaintext = spec.find(KafkaSpec.TLS).map(tls -> tls.value().value(TlsSpec.PLAINTEXT));
   }
 
-  private record DeclaredListener(Listener listener, Place place, Place portPlace) {}
+  private record DeclaredListener(
+      Listener listener, SourceLocation location, SourceLocation portLocation) {}
 
   List<Listener> resolve() {
     for (Map.Entry<String, Located<ListenerSpec>> entry :
@@ -89,7 +90,7 @@ final class ListenerResolver {
     if (certificate.isPresent() && listener.find(ListenerSpec.EXPOSE).isEmpty()) {
       findings.add(
           WRONG_TYPE,
-          certificate.get().place(),
+          certificate.get().location(),
           "listener %s has a certificate of its own, but only pods connect to it".formatted(name),
           "add expose, or remove tls: pods trust the certificate of spec.tls");
     }
@@ -102,14 +103,14 @@ final class ListenerResolver {
     if (isEncrypted && plaintext.isEmpty()) {
       findings.add(
           MISSING_FIELD,
-          listener.get(ListenerSpec.TLS).place(),
+          listener.get(ListenerSpec.TLS).location(),
           "listener %s has tls: true, but the cluster has no certificate".formatted(name),
           "add spec.tls");
     }
     if (!isEncrypted && isBetweenKafkaNodes(purpose) && !hasPlaintext()) {
       findings.add(
           WRONG_TYPE,
-          listener.get(ListenerSpec.TLS).place(),
+          listener.get(ListenerSpec.TLS).location(),
           "listener %s must use TLS: with spec.tls, brokers and controllers connect by TLS"
               .formatted(name),
           "remove tls: false; only a running cluster that moves to TLS has plaintext listeners, with"
@@ -120,7 +121,7 @@ final class ListenerResolver {
         && (isBetweenKafkaNodes(purpose) || !isEncrypted)) {
       findings.add(
           WRONG_TYPE,
-          listener.get(ListenerSpec.AUTHENTICATION).place(),
+          listener.get(ListenerSpec.AUTHENTICATION).location(),
           isEncrypted
               ? "listener %s is for %s, which authenticate with their certificate"
                   .formatted(name, purpose.name().toLowerCase(Locale.ROOT))
@@ -132,8 +133,8 @@ final class ListenerResolver {
     return new DeclaredListener(
         createListener(
             name, listener.value(ListenerSpec.PORT), purpose, isEncrypted, own, exposure),
-        located.place(),
-        listener.get(ListenerSpec.PORT).place());
+        located.location(),
+        listener.get(ListenerSpec.PORT).location());
   }
 
   private static boolean isBetweenKafkaNodes(Purpose purpose) {
@@ -171,7 +172,7 @@ final class ListenerResolver {
             Optional.empty(),
             Optional.empty())
         : createListener(name, port, purpose, false, Optional.empty(), Optional.empty());
-    declared.add(defaults++, new DeclaredListener(listener, spec.place(), spec.place()));
+    declared.add(defaults++, new DeclaredListener(listener, spec.location(), spec.location()));
   }
 
   private List<DeclaredListener> listenersMatching(Purpose purpose, boolean isEncrypted) {
@@ -214,7 +215,7 @@ final class ListenerResolver {
     for (DeclaredListener each : same.subList(1, same.size())) {
       findings.add(
           WRONG_TYPE,
-          each.place(),
+          each.location(),
           "two listeners for %s, %s and %s: Kafka allows exactly one"
               .formatted(word, same.get(0).listener().name(), each.listener().name()),
           "write \"for: clients\", or remove one");
@@ -230,7 +231,7 @@ final class ListenerResolver {
       if (samePort != null) {
         findings.add(
             WRONG_TYPE,
-            each.portPlace(),
+            each.portLocation(),
             "listeners %s and %s have the same port %s"
                 .formatted(samePort, listener.name(), listener.port()),
             "write port: %s; undeclared listeners have default ports: %s"
@@ -244,7 +245,7 @@ final class ListenerResolver {
       if (listener.portName().length() > MAX_PORT_NAME_LENGTH) {
         findings.add(
             INVALID_NAME,
-            each.place(),
+            each.location(),
             "listener %s results in the port name \"%s\" of %s characters; Kubernetes allows %s"
                 .formatted(
                     listener.name(),
@@ -257,7 +258,7 @@ final class ListenerResolver {
       if (sameName != null) {
         findings.add(
             INVALID_NAME,
-            each.place(),
+            each.location(),
             "two listeners have the name %s: this one and the default listener of another purpose"
                 .formatted(sameName),
             "choose another name, or declare a listener for that purpose");

@@ -23,7 +23,7 @@ record MetricsResolver(Findings findings) {
       if (metrics.find(MetricsSpec.JMX_PORT).isEmpty()) {
         findings.add(
             MISSING_FIELD,
-            located.place(),
+            located.location(),
             "with exporter: none and without jmxPort there are no metrics",
             "set jmxPort to the port of the agent, or remove metrics");
       }
@@ -32,7 +32,7 @@ record MetricsResolver(Findings findings) {
         if (needing.value()) {
           findings.add(
               WRONG_TYPE,
-              needing.place(),
+              needing.location(),
               "alerts and dashboard need the exporter, but metrics.exporter is none",
               "remove exporter: none");
         }
@@ -43,7 +43,7 @@ record MetricsResolver(Findings findings) {
         .filter(clients -> clients.value().isEmpty())
         .ifPresent(clients -> findings.add(
             MISSING_FIELD,
-            clients.place(),
+            clients.location(),
             "metrics.clients is empty, so no namespace could read the metrics",
             "add the namespace of Prometheus"));
   }
@@ -53,13 +53,13 @@ record MetricsResolver(Findings findings) {
       if (listener.port() == port.value()) {
         findings.add(
             WRONG_TYPE,
-            port.place(),
+            port.location(),
             "port %s is already used by the listener %s".formatted(port.value(), listener.name()),
             "write the port that the JMX exporter agent opens");
       } else if (listener.portName().equals(Metrics.PORT_NAME)) {
         findings.add(
             WRONG_TYPE,
-            port.place(),
+            port.location(),
             "the pods would have two ports named %s: this one and the one of the listener %s"
                 .formatted(Metrics.PORT_NAME, listener.name()),
             "rename the listener");
@@ -78,7 +78,7 @@ record MetricsResolver(Findings findings) {
     if (spec.value(KafkaSpec.USERS).containsKey(Metrics.EXPORTER_USER)) {
       findings.add(
           INVALID_NAME,
-          spec.value(KafkaSpec.USERS).get(Metrics.EXPORTER_USER).place(),
+          spec.value(KafkaSpec.USERS).get(Metrics.EXPORTER_USER).location(),
           "the user name \"%s\" is reserved for the metrics exporter"
               .formatted(Metrics.EXPORTER_USER),
           "remove this user, or choose another name");

@@ -9,7 +9,7 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Metadata;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -54,23 +54,26 @@ record NameChecks(boolean isScaledUp, Findings findings) {
     if (Character.isDigit(name.value().charAt(0))) {
       findings.add(
           INVALID_NAME,
-          name.place(),
+          name.location(),
           ("the name \"%s\" starts with a digit; the name of a Service starts with a"
                   + " letter (RFC 1035)")
               .formatted(name.value()),
           "start it with a letter");
     }
-    checkLength(name.value() + "-bootstrap", "the Service", MAX_LABEL_LENGTH, name.place());
+    checkLength(name.value() + "-bootstrap", "the Service", MAX_LABEL_LENGTH, name.location());
     if (hasTopicsOrUsers(file.spec())) {
       // The Job name must fit the length limit for labels, because it becomes a label value on the
       // Job's pod.
       checkLength(
-          name.value() + "-provision-0123456789", "the Job", MAX_LABEL_LENGTH, name.place());
+          name.value() + "-provision-0123456789", "the Job", MAX_LABEL_LENGTH, name.location());
     }
     file.spec()
         .value(KafkaSpec.USERS)
         .forEach((user, written) -> checkLength(
-            User.secretName(name.value(), user), "a Secret", MAX_DNS_NAME_LENGTH, written.place()));
+            User.secretName(name.value(), user),
+            "a Secret",
+            MAX_DNS_NAME_LENGTH,
+            written.location()));
     for (Map.Entry<String, Located<PoolSpec>> pool :
         file.spec().value(KafkaSpec.NODE_POOLS).entrySet()) {
       checkPool(file, pool.getKey(), pool.getValue());
@@ -102,24 +105,25 @@ record NameChecks(boolean isScaledUp, Findings findings) {
                 || !file.spec().value(KafkaSpec.DRAIN).isEmpty())) {
       findings.add(
           INVALID_NAME,
-          pool.place(),
+          pool.location(),
           ("the pool name \"%s\" is reserved: other objects already have the name "
                   + "that it would result in")
               .formatted(poolName),
           "choose another name");
     }
     String object = Pool.objectName(file.name(), poolName);
-    checkLength(object, "the StatefulSet", MAX_LABEL_LENGTH - REVISION_HASH_LENGTH, pool.place());
+    checkLength(
+        object, "the StatefulSet", MAX_LABEL_LENGTH - REVISION_HASH_LENGTH, pool.location());
     String lastPod = object + "-" + (pool.value().value(PoolSpec.REPLICAS) - 1);
     checkLength(
-        PoolResolver.hostNameOf(file, lastPod), "the host", MAX_DNS_NAME_LENGTH, pool.place());
+        PoolResolver.hostNameOf(file, lastPod), "the host", MAX_DNS_NAME_LENGTH, pool.location());
     file.spec().value(KafkaSpec.LISTENERS).forEach((listener, written) -> {
       if (written.value().find(ListenerSpec.EXPOSE).isPresent()) {
         checkLength(
             lastPod + "-" + Listener.portName(listener),
             "a Service",
             MAX_LABEL_LENGTH,
-            pool.place());
+            pool.location());
       }
     });
     rejectReservedKeys(
@@ -130,11 +134,12 @@ record NameChecks(boolean isScaledUp, Findings findings) {
         pool.value().value(PoolSpec.POD_ANNOTATIONS), PLUGIN_KEYS, "the compiler's own annotation");
   }
 
-  private void checkLength(String objectName, String description, int maxLength, Place place) {
+  private void checkLength(
+      String objectName, String description, int maxLength, SourceLocation location) {
     if (objectName.length() > maxLength) {
       findings.add(
           INVALID_NAME,
-          place,
+          location,
           "%s would be named \"%s\", %s characters; %s are allowed"
               .formatted(description, objectName, objectName.length(), maxLength),
           "choose a shorter name; names are never truncated");
@@ -148,7 +153,7 @@ record NameChecks(boolean isScaledUp, Findings findings) {
       if (entry.getKey().matches(keys)) {
         findings.add(
             INVALID_NAME,
-            entry.getValue().place(),
+            entry.getValue().location(),
             "\"%s\" is %s".formatted(entry.getKey(), reason),
             "remove it");
       }

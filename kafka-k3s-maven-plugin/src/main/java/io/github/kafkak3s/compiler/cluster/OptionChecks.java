@@ -58,7 +58,7 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
     if (other.find()) {
       findings.add(
           InputRules.COMPILER_MANAGED_PROPERTY,
-          option.keyPlace(),
+          option.keyLocation(),
           "\"%s\" cannot be set: %s is not supported"
               .formatted(name, other.group(1) == null ? "Kerberos" : other.group(1)),
           "set authentication: scram-sha-512 (passwords), mutual-tls (certificates) or oauth"
@@ -67,21 +67,21 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
     }
     findings.add(
         InputRules.COMPILER_MANAGED_PROPERTY,
-        option.keyPlace(),
+        option.keyLocation(),
         "\"%s\" is computed by the compiler and cannot be set here".formatted(name),
         "set it with " + field);
   }
 
   private void checkValue(KafkaOption definition, String name, Option option) {
     if (definition.isPassword() && !PlaintextSecrets.isProviderReferenceOrEmpty(option.text())) {
-      PlaintextSecrets.reportSecret(name, option.keyPlace(), findings);
+      PlaintextSecrets.reportSecret(name, option.keyLocation(), findings);
       return;
     }
     Optional<String> problem = definition.findProblem(option.text());
     if (problem.isPresent()) {
       findings.add(
           CompilerRules.INVALID_OPTION_VALUE,
-          option.place(),
+          option.location(),
           "%s: %s; Kafka would not start".formatted(name, problem.get()),
           option.text().startsWith("$")
               ? "write the value itself: variables are not expanded here"
@@ -90,7 +90,7 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
   }
 
   private void report(Rule rule, Option option, OptionStatus status) {
-    findings.add(new Finding(rule, option.keyPlace(), status.message(), status.help())
+    findings.add(new Finding(rule, option.keyLocation(), status.message(), status.help())
         .withFix(status.fix()));
   }
 }

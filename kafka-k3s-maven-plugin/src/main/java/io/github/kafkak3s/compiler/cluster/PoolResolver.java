@@ -85,7 +85,7 @@ record PoolResolver(
       if (pool.find(PoolSpec.FIRST_NODE_ID).isEmpty() && pools.size() > 1) {
         findings.add(
             MISSING_FIELD,
-            pool.place(),
+            pool.location(),
             ("the field \"firstNodeId\" is missing in pool %s: with several pools each needs it, since node"
                     + " ids must never change")
                 .formatted(name),
@@ -106,7 +106,7 @@ record PoolResolver(
       if (!roles.add(role.value())) {
         findings.add(
             WRONG_TYPE,
-            role.place(),
+            role.location(),
             "duplicate role %s".formatted(role.value().configValue()),
             "remove one");
       }
@@ -114,7 +114,7 @@ record PoolResolver(
     if (roles.isEmpty()) {
       findings.add(
           WRONG_TYPE,
-          pool.roles().place(),
+          pool.roles().location(),
           "a pool without a role",
           "roles: [controller], [broker] or [controller, broker]");
     }
@@ -133,7 +133,7 @@ record PoolResolver(
             && other.firstNodeId() <= pool.lastNodeId()) {
           findings.add(
               CompilerRules.NODE_ID_OVERLAP,
-              pool.spec().get(PoolSpec.FIRST_NODE_ID).place(),
+              pool.spec().get(PoolSpec.FIRST_NODE_ID).location(),
               ("pool %s has the node ids %s to %s, pool %s has %s to %s: node ids must be unique")
                   .formatted(
                       pool.name(),
@@ -154,7 +154,7 @@ record PoolResolver(
     }
     findings.add(
         CompilerRules.MISSING_ROLE,
-        file.spec().get(KafkaSpec.NODE_POOLS).place(),
+        file.spec().get(KafkaSpec.NODE_POOLS).location(),
         "no pool has the role %s: %s".formatted(role.configValue(), consequence),
         "add %s to the roles of a pool".formatted(role.configValue()));
   }

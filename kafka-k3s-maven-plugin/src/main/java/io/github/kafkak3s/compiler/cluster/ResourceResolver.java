@@ -11,8 +11,8 @@ import io.github.kafkak3s.compiler.spec.StorageSpec;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import java.util.List;
 import java.util.Map;
@@ -45,16 +45,17 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
       Pattern.compile("-Xm[sx].*|-XX:(Initial|Max|Min)(HeapSize|RAMPercentage|RAMFraction)=.*");
 
   Resources resolve(boolean broker) {
-    Place place = pool.place();
+    SourceLocation location = pool.location();
     int before = findings.errorCount();
     rejectMissingUnits();
     rejectHeapInJvmOptions();
     if (findings.errorCount() > before) {
       return new Resources(Map.of(), Map.of(), MIN_HEAP_MIB);
     }
-    Located<Quantity> memory = new Located<>(Quantity.of(broker ? "1Gi" : "512Mi"), place, false);
+    Located<Quantity> memory =
+        new Located<>(Quantity.of(broker ? "1Gi" : "512Mi"), location, false);
     Map<String, Located<Quantity>> requests = new TreeMap<>();
-    requests.put(CPU, new Located<>(Quantity.of("500m"), place, false));
+    requests.put(CPU, new Located<>(Quantity.of("500m"), location, false));
     requests.put(MEMORY, memory);
     requests.putAll(pool.value(PoolSpec.RESOURCES).value(ResourcesSpec.REQUESTS));
     Map<String, Located<Quantity>> limits = new TreeMap<>();
@@ -71,7 +72,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
       findings.add(new Finding(
           CompilerRules.HEAP_ABOVE_LIMIT,
           Severity.ERROR,
-          pool.find(PoolSpec.HEAP).map(Located::place).orElse(limit.place()),
+          pool.find(PoolSpec.HEAP).map(Located::location).orElse(limit.location()),
           ("the heap of %sm does not fit into the memory limit of %s: the container would be OOMKilled")
               .formatted(heap, limit.value().toCanonicalForm()),
           "set resources.limits.memory to at least %sMi, twice the heap".formatted(2L * heap)));
@@ -104,7 +105,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
       String cores = cpu.value().amount().toBigInteger().toString();
       findings.add(
           WRONG_TYPE,
-          cpu.place(),
+          cpu.location(),
           "%s means %s cores".formatted(cpu.value().toCanonicalForm(), cores),
           "write the unit: 500m is half a core");
     }
@@ -116,7 +117,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
       boolean isMilli = text.endsWith("m");
       findings.add(
           WRONG_TYPE,
-          size.place(),
+          size.location(),
           "%s is %s".formatted(text, isMilli ? "thousandths of a byte" : "less than 1 MiB"),
           "write the unit: %s"
               .formatted(isMilli ? text.substring(0, text.length() - 1) + "Mi" : "512Mi, 10Gi"));
@@ -132,7 +133,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
       if (HEAP_SIZE.matcher(option.value()).matches()) {
         findings.add(
             COMPILER_MANAGED_PROPERTY,
-            option.place(),
+            option.location(),
             "\"%s\" sets the heap size a second time".formatted(option.value()),
             "use nodePools.<pool>.heap instead");
       }
@@ -144,7 +145,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     if (limit != null && request.value().compareTo(limit.value()) > 0) {
       findings.add(
           WRONG_TYPE,
-          request.isExplicit() ? request.place() : limit.place(),
+          request.isExplicit() ? request.location() : limit.location(),
           "the %s request %s%s is above the limit %s%s; the API server rejects that"
               .formatted(
                   name,

@@ -7,7 +7,7 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.TopicSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.RetentionLimits;
 import io.github.kafkak3s.core.kubernetes.Quantity;
@@ -35,7 +35,7 @@ final class RetentionCapacityCheck {
   private double all;
   private long replicas;
   private double largest = -1;
-  private Place largestTopicPlace;
+  private SourceLocation largestTopicLocation;
 
   /** Creates an empty total for the given broker pools. */
   RetentionCapacityCheck(List<Pool> pools, BrokerConfig defaults, Findings findings) {
@@ -52,19 +52,20 @@ final class RetentionCapacityCheck {
   void addTopic(String name, Located<TopicSpec> topic, Map<String, String> config, long count) {
     String limit = TieredTopicChecks.diskLimitProperty(config);
     boolean isOwn = config.containsKey(limit);
-    Place place = isOwn ? topic.value().value(TopicSpec.CONFIG).get(limit).place() : topic.place();
+    SourceLocation location =
+        isOwn ? topic.value().value(TopicSpec.CONFIG).get(limit).location() : topic.location();
     long bytes = defaults.longValue(config, limit);
     if (bytes >= 0) {
       double needed = ((double) bytes + defaults.longValue(config, "segment.bytes")) / MEBI * count;
       topicLimitsMib += isOwn ? (double) bytes / MEBI * count : 0;
       all += needed;
       replicas += count;
-      largestTopicPlace = needed > largest ? place : largestTopicPlace;
+      largestTopicLocation = needed > largest ? location : largestTopicLocation;
       largest = Math.max(largest, needed);
     } else if (isOwn && !TieredTopicChecks.isTiered(config)) {
       findings.add(
           UNBOUNDED_RETENTION,
-          place,
+          location,
           "\"%s\" has retention.bytes=%s: its partitions have no size limit".formatted(name, bytes),
           "write the bytes that a partition may have: a broker exits when its disk is full");
     }
@@ -94,7 +95,7 @@ final class RetentionCapacityCheck {
           RetentionLimits.forDiskSize(smallest, (replicas + brokers - 1) / brokers);
       findings.add(
           topicLimitsMib >= disks ? RETENTION_EXCEEDS_DISK : UNBOUNDED_RETENTION,
-          largestTopicPlace,
+          largestTopicLocation,
           "retention.bytes and the active segments allow the topics %s MiB on each broker, but a broker has %s MiB"
               .formatted((long) (all / brokers), smallest),
           fit.help("")

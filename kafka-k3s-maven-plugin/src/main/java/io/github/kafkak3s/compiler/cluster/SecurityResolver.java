@@ -82,7 +82,7 @@ final class SecurityResolver {
     if (spec.find(KafkaSpec.TLS).isEmpty() && authentication.value() != Authentication.NONE) {
       findings.add(
           MISSING_FIELD,
-          authentication.place(),
+          authentication.location(),
           "authentication: %s needs tls".formatted(authentication.value().yamlValue()),
           "add tls: {secret: %s%s}, and create that Secret with mvn kafka-k3s:secrets"
               .formatted(cluster, TLS_SECRET_SUFFIX));
@@ -90,7 +90,7 @@ final class SecurityResolver {
     if (!spec.value(KafkaSpec.USERS).isEmpty() && authentication.value() == Authentication.NONE) {
       findings.add(
           USERS_WITHOUT_AUTHENTICATION,
-          spec.value(KafkaSpec.USERS).values().iterator().next().place(),
+          spec.value(KafkaSpec.USERS).values().iterator().next().location(),
           "users have no effect without authentication: every client is allowed everything",
           "set authentication: scram-sha-512, or remove users");
     }
@@ -116,7 +116,7 @@ final class SecurityResolver {
     if (spec.find(KafkaSpec.OAUTH).isEmpty()) {
       wanted.ifPresent(each -> findings.add(
           MISSING_FIELD,
-          each.place(),
+          each.location(),
           "authentication: oauth needs a provider of tokens",
           "add spec.oauth: {issuer: <URL>, audience: <name of this cluster at the provider>}"));
       return Optional.empty();
@@ -126,20 +126,20 @@ final class SecurityResolver {
     if (authentication == Authentication.NONE) {
       findings.add(
           MISSING_FIELD,
-          provider.place(),
+          provider.location(),
           "oauth has no effect without authentication: every client is allowed everything",
           "set authentication: oauth; listeners that stay open get authentication: none");
     } else if (authentication == Authentication.MUTUAL_TLS) {
       findings.add(
           WRONG_TYPE,
-          provider.place(),
+          provider.location(),
           "oauth cannot be combined with authentication: mutual-tls: the ACLs are for the names in"
               + " certificates (CN=shop), not for those in tokens (shop)",
           "set authentication: scram-sha-512, which accepts tokens as well, or oauth");
     } else if (authentication == Authentication.OAUTH && MetricsResolver.needsExporterUser(spec)) {
       findings.add(
           WRONG_TYPE,
-          spec.find(KafkaSpec.METRICS).get().place(),
+          spec.find(KafkaSpec.METRICS).get().location(),
           "the metrics exporter cannot authenticate with a token",
           "set authentication: scram-sha-512, which accepts tokens as well, or metrics.exporter: none");
     }
@@ -148,7 +148,7 @@ final class SecurityResolver {
     if (oauth.isEmpty()) {
       findings.add(
           MISSING_FIELD,
-          issuer.place(),
+          issuer.location(),
           "the URL of the keys of %s is unknown".formatted(issuer.value()),
           "add jwksEndpointUrl: it is jwks_uri in %s/.well-known/openid-configuration"
               .formatted(issuer.value().replaceFirst("/$", "")));
@@ -158,7 +158,7 @@ final class SecurityResolver {
           new Finding(
               MISSING_FIELD,
               Severity.WARNING,
-              issuer.place(),
+              issuer.location(),
               "clients request a token from Okta without a scope, and it rejects them (invalid_scope)",
               "add scope: the name of a scope of the authorization server, which each client is granted"));
     }
@@ -172,7 +172,7 @@ final class SecurityResolver {
     if (secret.isPresent() == certManager.isPresent()) {
       findings.add(
           secret.isPresent() ? WRONG_TYPE : MISSING_FIELD,
-          tls.place(),
+          tls.location(),
           secret.isPresent()
               ? "tls has both secret and certManager"
               : "tls has neither secret nor certManager",
@@ -193,7 +193,7 @@ final class SecurityResolver {
         && !kind.matches("(Cluster)?Issuer")) {
       findings.add(
           MISSING_FIELD,
-          issuer.get(TlsSpec.CertManager.KIND).place(),
+          issuer.get(TlsSpec.CertManager.KIND).location(),
           "cert-manager has no issuers of the kind " + kind,
           "write Issuer or ClusterIssuer, or add the group of the external issuer");
     }
@@ -213,7 +213,7 @@ final class SecurityResolver {
             .noneMatch(namespace.value()::equals))
         .ifPresent(clients -> findings.add(
             BLOCKED_NAMESPACE,
-            namespace.place(),
+            namespace.location(),
             "pods in namespace %s cannot connect: it is not in networkPolicy.clients"
                 .formatted(namespace.value()),
             "add {namespace: %s} to networkPolicy.clients".formatted(namespace.value())));
@@ -236,7 +236,7 @@ final class SecurityResolver {
         .filter(pattern -> pattern.value().equals(MISTAKEN_REGEX_WILDCARD))
         .forEach(pattern -> findings.add(
             MISSING_TOPIC,
-            pattern.place(),
+            pattern.location(),
             "\".*\" is not a regular expression: it matches names that start with a dot",
             "write \"*\" for every name"));
     Set<Permission> permissions = new LinkedHashSet<>();
@@ -272,7 +272,7 @@ final class SecurityResolver {
         if (!resource.supports(operation.value()) || !existsInRelease(operation.value())) {
           findings.add(
               INVALID_ACL,
-              operation.place(),
+              operation.location(),
               "the operation %s does not exist for the resource type %s in Kafka %s"
                   .formatted(
                       toKebabCase(operation.value()),
@@ -318,7 +318,7 @@ final class SecurityResolver {
           .filter(pattern -> !matchesDeclaredTopic(pattern.value().replaceFirst("\\*$", ""), true))
           .forEach(pattern -> findings.add(
               STREAMS_WITHOUT_CREATE,
-              pattern.place(),
+              pattern.location(),
               "\"%s\" may write the topics %s, which do not exist, but not create them, as Kafka Connect does for source connectors"
                   .formatted(name, pattern.value()),
               "add acls: [{operations: [create], resource: topic, name: \"%s\"}]"
@@ -337,7 +337,7 @@ final class SecurityResolver {
           && !matchesDeclaredTopic(start, true)) {
         findings.add(
             STREAMS_WITHOUT_CREATE,
-            pattern.place(),
+            pattern.location(),
             "\"%s\" may read and write the topics %s, but not create them, as Kafka Streams does"
                 .formatted(name, pattern.value()),
             "write streams: %s, which also allows its group and transactions".formatted(id));
@@ -392,7 +392,7 @@ final class SecurityResolver {
       if (!isPrefix || !hint.isEmpty()) {
         findings.add(
             MISSING_TOPIC,
-            pattern.place(),
+            pattern.location(),
             isPrefix
                 ? "no topic under topics starts with \"%s\"".formatted(start)
                 : "the topic \"%s\" is not declared under topics".formatted(name),

@@ -8,7 +8,7 @@ import io.github.kafkak3s.compiler.spec.Option;
 import io.github.kafkak3s.compiler.spec.TopicSpec;
 import io.github.kafkak3s.compiler.spec.UserSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +71,7 @@ record StateTopicCheck(
     if (!policy.equals("compact")) {
       findings.add(
           STATE_TOPIC_NOT_COMPACTED,
-          option.map(Option::place).orElse(topic.place()),
+          option.map(Option::location).orElse(topic.location()),
           "\"%s\" has cleanup.policy=%s: Kafka deletes the state that %s stores there"
               .formatted(name, policy, program),
           "write cleanup.policy: compact into its config");
@@ -84,10 +84,10 @@ record StateTopicCheck(
         .map(count -> count.value().toString())
         .orElse(defaults.stringValue("num.partitions"));
     if (!partitions.equals("1")) {
-      Place place = written.map(Located::place).orElse(topic.place());
+      SourceLocation location = written.map(Located::location).orElse(topic.location());
       findings.add(
           STATE_TOPIC_NOT_COMPACTED,
-          place,
+          location,
           "\"%s\" has %s partitions: %s needs a single one, to read its records in order"
               .formatted(name, partitions, program),
           "write partitions: 1. Kafka cannot remove partitions: an existing topic needs a successor"

@@ -44,7 +44,7 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
         if (config.containsKey(option)) {
           findings.add(
               RETENTION_WITHOUT_EFFECT,
-              declaredOptions.get(option).keyPlace(),
+              declaredOptions.get(option).keyLocation(),
               "\"%s\" has no tiered storage, so its %s has no effect".formatted(name, option),
               "add %s: true, or write %s"
                   .formatted(REMOTE_STORAGE_ENABLE, option.replace("local.", "")));
@@ -58,7 +58,7 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
       if (!node.stringValue(REMOTE_STORAGE_SYSTEM_ENABLE).equalsIgnoreCase("true")) {
         findings.add(
             UNKNOWN_OPTION,
-            enable.keyPlace(),
+            enable.keyLocation(),
             "\"%s\" has %s=true, but %s is not true in the node pool %s"
                     .formatted(
                         name, REMOTE_STORAGE_ENABLE, REMOTE_STORAGE_SYSTEM_ENABLE, pool.name())
@@ -73,7 +73,7 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
     if (policy.contains("compact")) {
       findings.add(
           UNKNOWN_OPTION,
-          declaredOptions.getOrDefault("cleanup.policy", enable).keyPlace(),
+          declaredOptions.getOrDefault("cleanup.policy", enable).keyLocation(),
           "\"%s\" has %s=true and cleanup.policy=%s".formatted(name, REMOTE_STORAGE_ENABLE, policy)
               + REJECTION_SUFFIX,
           "write cleanup.policy: delete, or remove %s: compacted topics stay on the disks"
@@ -92,7 +92,7 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
     if (isAllLocal && !isReadOnly) {
       findings.add(
           RETENTION_WITHOUT_EFFECT,
-          enable.keyPlace(),
+          enable.keyLocation(),
           "\"%s\" has %s=true, but the disks keep all its records too"
               .formatted(name, REMOTE_STORAGE_ENABLE),
           "add %s or %s to limit how much stays on local disk after the upload"
@@ -110,11 +110,11 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
     String all = option.replace("local.", "");
     boolean differs = isReadOnly && local != LocalRetention.SAME_AS_TOTAL && local != total;
     if (differs || LocalRetention.exceedsTotalRetention(local, total)) {
-      Option place = declaredOptions.getOrDefault(
+      Option location = declaredOptions.getOrDefault(
           option, declaredOptions.getOrDefault(all, declaredOptions.get(REMOTE_STORAGE_ENABLE)));
       findings.add(
           UNKNOWN_OPTION,
-          place.keyPlace(),
+          location.keyLocation(),
           "\"%s\" has %s=%s and %s=%s".formatted(name, option, local, all, total)
               + (differs ? ", but remote.log.copy.disable=true" : "")
               + REJECTION_SUFFIX,

@@ -13,7 +13,7 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Option;
 import io.github.kafkak3s.compiler.spec.TopicSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.OptionScope;
@@ -85,7 +85,7 @@ final class TopicResolver {
         if (other != null) {
           findings.add(
               COLLIDING_NAMES,
-              spec.place(),
+              spec.location(),
               "\"%s\" and \"%s\" differ only in '.' and '_': Kafka rejects the second"
                   .formatted(other, name),
               "rename one of them");
@@ -103,7 +103,7 @@ final class TopicResolver {
       if (saysMore) {
         findings.add(
             WRONG_TYPE,
-            spec.find(TopicSpec.STATE).get().place(),
+            spec.find(TopicSpec.STATE).get().location(),
             "\"%s\" has state: absent, and other fields".formatted(name),
             "remove the other fields, or remove state to keep the topic");
       }
@@ -113,7 +113,7 @@ final class TopicResolver {
     spec.value(TopicSpec.CONFIG)
         .forEach((option, value) ->
             validateConfigValue(option, value).ifPresent(text -> config.put(option, text)));
-    checkReplicas(name, spec, config, located.place());
+    checkReplicas(name, spec, config, located.location());
     checkRetention(name, located, config);
     tiered.check(name, spec.value(TopicSpec.CONFIG), config);
     return new Topic(
@@ -136,14 +136,14 @@ final class TopicResolver {
                   .help()
               + ", in milliseconds"
           : status.help();
-      findings.add(UNKNOWN_OPTION, option.keyPlace(), status.message(), help);
+      findings.add(UNKNOWN_OPTION, option.keyLocation(), status.message(), help);
       return Optional.empty();
     }
     String text = option.text().strip();
     if (text.contains("${")) {
       findings.add(
           UNKNOWN_OPTION,
-          option.place(),
+          option.location(),
           "%s: variables (${…}) are not expanded in topic options".formatted(name),
           "write the value itself");
       return Optional.empty();
@@ -155,7 +155,7 @@ final class TopicResolver {
     if (problem.isPresent()) {
       findings.add(
           UNKNOWN_OPTION,
-          option.place(),
+          option.location(),
           "%s: %s; Kafka would reject the topic".formatted(name, problem.get()),
           status.option().map(definition -> definition.unitHelp(text)).orElse(""));
       return Optional.empty();
@@ -164,13 +164,15 @@ final class TopicResolver {
         status.option().map(definition -> definition.normalize(text)).orElse(text));
   }
 
-  private void checkReplicas(String name, TopicSpec spec, Map<String, String> config, Place topic) {
-    Place place = spec.find(TopicSpec.REPLICATION_FACTOR).map(Located::place).orElse(topic);
+  private void checkReplicas(
+      String name, TopicSpec spec, Map<String, String> config, SourceLocation topic) {
+    SourceLocation location =
+        spec.find(TopicSpec.REPLICATION_FACTOR).map(Located::location).orElse(topic);
     int factor = replicationFactorOf(spec);
     if (factor > brokers) {
       findings.add(
           WRONG_TYPE,
-          place,
+          location,
           "\"%s\" has the replication factor %s, but there %s: Kafka would reject the topic"
               .formatted(
                   name, factor, brokers == 1 ? "is 1 broker" : "are " + brokers + " brokers"),
@@ -184,8 +186,8 @@ final class TopicResolver {
       findings.add(
           NO_SPARE_REPLICA_FOR_WRITES,
           spec.value(TopicSpec.CONFIG).containsKey(option)
-              ? spec.value(TopicSpec.CONFIG).get(option).place()
-              : place,
+              ? spec.value(TopicSpec.CONFIG).get(option).location()
+              : location,
           "\"%s\" has %s replicas and %s=%s: any restart of a broker blocks writes with acks=all"
               .formatted(name, factor, option, least),
           "write %s: %s into its config".formatted(option, factor - 1));
@@ -195,7 +197,7 @@ final class TopicResolver {
     if (factor >= 3 && least == 1 && config.containsKey(option)) {
       findings.add(
           MIN_ISR_ONE,
-          spec.value(TopicSpec.CONFIG).get(option).place(),
+          spec.value(TopicSpec.CONFIG).get(option).location(),
           "\"%s\" has %s replicas and %s=1: an acknowledged record may be on one disk only"
               .formatted(name, factor, option),
           "write %s: 2".formatted(option));
@@ -211,7 +213,7 @@ final class TopicResolver {
         if (config.containsKey(option)) {
           findings.add(
               RETENTION_WITHOUT_EFFECT,
-              spec.value(TopicSpec.CONFIG).get(option).keyPlace(),
+              spec.value(TopicSpec.CONFIG).get(option).keyLocation(),
               "\"%s\" has cleanup.policy=compact, so its %s has no effect: the last record of each key is kept"
                   .formatted(name, option),
               "write %s: [compact, delete], or remove %s".formatted(CLEANUP_POLICY, option));
@@ -230,7 +232,7 @@ final class TopicResolver {
         && defaults.exceedsDefaultRetention(millis)) {
       findings.add(
           RETENTION_WITHOUT_EFFECT,
-          spec.value(TopicSpec.CONFIG).get(RETENTION_MS).place(),
+          spec.value(TopicSpec.CONFIG).get(RETENTION_MS).location(),
           "\"%s\" has retention.ms=%s, but the cluster keeps at most %s MiB of a partition"
               .formatted(name, millis, bound / MEBI),
           "add %s: the bytes that a partition may have".formatted(RETENTION_BYTES));

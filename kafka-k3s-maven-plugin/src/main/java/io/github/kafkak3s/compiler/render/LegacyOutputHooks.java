@@ -46,8 +46,8 @@ public interface LegacyOutputHooks {
   }
 
   /**
-   * Returns whether a patched value of a variable such as {@code KAFKA_OPTS} is appended to the
-   * value that the container's command sets.
+   * Returns whether a user's patch of a variable such as {@code KAFKA_OPTS} extends the generated
+   * value.
    */
   default boolean appendsPatchedVariables() {
     return true;

@@ -8,8 +8,8 @@ import io.github.kafkak3s.compiler.spec.PatchOperation.Kind;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.JsonPatch;
 import io.github.kafkak3s.core.yaml.JsonWriter;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -69,7 +69,7 @@ final class PatchApplier {
     if (countConfigCopyReferences(patched) < countConfigCopyReferences(object)) {
       findings.add(
           PATCH_FAILED,
-          done.get(0).place(),
+          done.get(0).location(),
           "the patches of %s remove part of the setup that copies the ConfigMap, so Kafka finds no config"
               .formatted(target),
           "add to the lists and keys of the object instead of replacing them");
@@ -84,13 +84,13 @@ final class PatchApplier {
   /** Appends patched environment variables to the container commands that would override them. */
   private Map<String, Object> mergePatchedVariables(
       Map<String, Object> object, List<ObjectPatch> appliedPatches) {
-    Place first = appliedPatches.get(0).place();
+    SourceLocation first = appliedPatches.get(0).location();
     List<PatchOperation> operations = variables.buildMergeOperations(
         toYamlNode(object),
         name -> appliedPatches.stream()
             .flatMap(patch -> patch.operations().stream())
             .filter(operation -> operation.toTree().toString().contains(name))
-            .map(PatchOperation::place)
+            .map(PatchOperation::location)
             .findFirst()
             .orElse(first));
     return operations.isEmpty()
@@ -123,7 +123,7 @@ final class PatchApplier {
         findings.add(new Finding(
             PATCH_FAILED,
             Severity.WARNING,
-            operation.place(),
+            operation.location(),
             "a Deployment has replaced the Job %s, and has no %s"
                 .formatted(patch.name(), operation.path()),
             "remove this operation"));
@@ -140,7 +140,7 @@ final class PatchApplier {
         String hint = NearestName.didYouMeanHint(target, rendered);
         findings.add(
             UNKNOWN_ENVIRONMENT,
-            patch.place(),
+            patch.location(),
             "there is no object %s to patch".formatted(target),
             hint.isEmpty() ? "the objects are " + String.join(", ", rendered) : hint);
       }
@@ -161,7 +161,7 @@ final class PatchApplier {
       } catch (JsonPatch.Failure failure) {
         findings.add(
             PATCH_FAILED,
-            operation.place(),
+            operation.location(),
             "%s on %s does not apply: %s"
                 .formatted(
                     operation.kind().opName(),

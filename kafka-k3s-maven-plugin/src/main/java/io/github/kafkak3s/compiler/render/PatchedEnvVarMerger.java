@@ -5,8 +5,8 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.PATCH_FAILED;
 import io.github.kafkak3s.compiler.spec.PatchOperation;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import java.util.ArrayList;
@@ -35,15 +35,16 @@ record PatchedEnvVarMerger(boolean appendsListValues, Findings findings) {
   /**
    * Returns the patch operations that append patched variables to container commands.
    *
-   * @param placeOf returns the source location of the patch that sets a variable
+   * @param locationOf returns the source location of the patch that sets a variable
    */
-  List<PatchOperation> buildMergeOperations(YamlNode object, Function<String, Place> placeOf) {
+  List<PatchOperation> buildMergeOperations(
+      YamlNode object, Function<String, SourceLocation> locationOf) {
     List<PatchOperation> operations = new ArrayList<>();
     for (String field : List.of("initContainers", "containers")) {
       List<YamlNode> containers = object.itemsAt("spec", "template", "spec", field);
       for (int i = 0; i < containers.size(); i++) {
         String command = "/spec/template/spec/%s/%s/command/".formatted(field, i);
-        mergeContainerVariables(containers.get(i), command, placeOf, operations);
+        mergeContainerVariables(containers.get(i), command, locationOf, operations);
       }
     }
     return operations;
@@ -52,7 +53,7 @@ record PatchedEnvVarMerger(boolean appendsListValues, Findings findings) {
   private void mergeContainerVariables(
       YamlNode container,
       String pointer,
-      Function<String, Place> placeOf,
+      Function<String, SourceLocation> locationOf,
       List<PatchOperation> operations) {
     List<YamlScalar> command = container.scalarsAt("command");
     boolean isEnv = !command.isEmpty() && command.get(0).text().equals(Containers.ENV_BINARY);
@@ -68,24 +69,24 @@ record PatchedEnvVarMerger(boolean appendsListValues, Findings findings) {
         if (appendsListValues && LIST_SEPARATORS.containsKey(name)) {
           String both = word + LIST_SEPARATORS.get(name) + reference;
           operations.add(new PatchOperation(
-              placeOf.apply(name), PatchOperation.Kind.REPLACE, pointer + i, "", both));
+              locationOf.apply(name), PatchOperation.Kind.REPLACE, pointer + i, "", both));
         } else {
           reportOverriddenVariable(
-              container.textAt("name"), name, pointer + i, placeOf.apply(name));
+              container.textAt("name"), name, pointer + i, locationOf.apply(name));
         }
       }
     }
   }
 
   private void reportOverriddenVariable(
-      String container, String name, String pointer, Place place) {
+      String container, String name, String pointer, SourceLocation location) {
     String help = container.equals("kafka") && SPEC_FIELDS_BY_VARIABLE.containsKey(name)
         ? "set " + SPEC_FIELDS_BY_VARIABLE.get(name) + " in kafka.yaml instead"
         : "patch " + pointer + " instead";
     findings.add(new Finding(
         PATCH_FAILED,
         Severity.WARNING,
-        place,
+        location,
         "the variable %s has no effect: the command of the container %s replaces it"
             .formatted(name, container),
         LIST_SEPARATORS.containsKey(name)

@@ -53,7 +53,7 @@ final class ProvisionerPatchTranslator {
       // annotations.
       List<PatchOperation> each = new ArrayList<>();
       map.forEach((key, value) -> each.add(new PatchOperation(
-          operation.place(),
+          operation.location(),
           PatchOperation.Kind.ADD,
           path + "/" + JsonPointer.escape(key.toString()),
           "",
@@ -61,7 +61,7 @@ final class ProvisionerPatchTranslator {
       return each;
     }
     return List.of(new PatchOperation(
-        operation.place(),
+        operation.location(),
         operation.kind(),
         replacePathPrefix(path, here, there),
         replacePathPrefix(operation.from(), here, there),

@@ -171,7 +171,7 @@ final class FieldTypes {
         if (!OPTION_NAME.matcher(name).matches()) {
           findings.add(
               WRONG_TYPE,
-              entry.keyPlace(),
+              entry.keyLocation(),
               "\"%s\" is not the name of a Kafka option".formatted(Texts.shortenForDisplay(name)),
               "");
           continue;
@@ -179,7 +179,7 @@ final class FieldTypes {
         Optional<String> text = readPropertyValue(entry.value(), findings);
         if (text.isPresent()) {
           options.put(
-              name, new Option(text.get(), entry.keyPlace(), entry.value().place()));
+              name, new Option(text.get(), entry.keyLocation(), entry.value().location()));
         }
       }
       return Optional.of(options);

@@ -8,7 +8,7 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.MergePatch;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -96,7 +96,7 @@ public final class KafkaFileReader {
     YamlMap base = map.withEntries(baseEntries);
     if (environments == null
         || environments.value() instanceof YamlScalar scalar && scalar.isNull()) {
-      parseCluster("", Place.ofFile(file), base, findings).ifPresent(files::add);
+      parseCluster("", SourceLocation.ofFile(file), base, findings).ifPresent(files::add);
     } else if (environments.value() instanceof YamlMap named) {
       for (YamlMap.Entry entry : named.entries()) {
         parseEnvironment(base, entry, findings).ifPresent(files::add);
@@ -104,7 +104,7 @@ public final class KafkaFileReader {
       rejectDuplicateClusterIds(files, findings);
       if (named.entries().isEmpty()) {
         findings.add(
-            WRONG_TYPE, named.place(), "no environment is declared", "remove \"environments\"");
+            WRONG_TYPE, named.location(), "no environment is declared", "remove \"environments\"");
       }
     } else {
       ValueTypes.reportWrongType(
@@ -131,7 +131,7 @@ public final class KafkaFileReader {
       boolean isFirst = document == documents.get(0);
       findings.add(
           isFirst ? UNSUPPORTED_VERSION : SYNTAX,
-          document.at("apiVersion").place(),
+          document.at("apiVersion").location(),
           "this is a Kubernetes manifest (%s), not a %s of %s"
               .formatted(
                   Texts.shortenForDisplay((version + " " + document.textAt("kind")).strip()),
@@ -156,7 +156,7 @@ public final class KafkaFileReader {
     if (node instanceof YamlScalar scalar && !scalar.isNull() && !scalar.text().equals(expected)) {
       findings.add(
           UNSUPPORTED_VERSION,
-          node.place(),
+          node.location(),
           "unsupported %s \"%s\"; this plugin reads %s"
               .formatted(name, Texts.shortenForDisplay(scalar.text()), expected),
           "write " + expected);
@@ -172,14 +172,15 @@ public final class KafkaFileReader {
       id.ifPresent(same -> byId.computeIfAbsent(same, any -> new ArrayList<>()).add(file));
     }
     byId.values().stream().filter(same -> same.size() > 1).forEach(same -> {
-      Place place = same.get(same.size() - 1).spec().get(KafkaSpec.CLUSTER_ID).place();
+      SourceLocation location =
+          same.get(same.size() - 1).spec().get(KafkaSpec.CLUSTER_ID).location();
       List<String> names = same.stream().map(KafkaFile::environment).toList();
       findings.add(
           WRONG_TYPE,
-          place,
+          location,
           "%s have the same clusterId: a broker of one cluster would start on a disk of another"
               .formatted(EnvironmentAdvice.joinNames(names, names.size())),
-          place.pointer().startsWith("/" + ENVIRONMENTS + "/")
+          location.pointer().startsWith("/" + ENVIRONMENTS + "/")
               ? "write another clusterId, or none"
               : "if one of them is already running, move the clusterId there: environments.<name>.spec."
                   + " If none is, remove it");
@@ -211,7 +212,7 @@ public final class KafkaFileReader {
     boolean named = FieldTypes.DNS_LABEL.read(entry.key(), findings).isPresent();
     if (entry.value() instanceof YamlScalar scalar && scalar.isNull()) {
       return named
-          ? parseCluster(entry.name(), entry.keyPlace(), base, findings)
+          ? parseCluster(entry.name(), entry.keyLocation(), base, findings)
           : Optional.empty();
     }
     if (!(entry.value() instanceof YamlMap patch)) {
@@ -225,16 +226,16 @@ public final class KafkaFileReader {
         || !named) {
       return Optional.empty();
     }
-    return parseCluster(entry.name(), entry.keyPlace(), merged, findings);
+    return parseCluster(entry.name(), entry.keyLocation(), merged, findings);
   }
 
   /**
    * Parses one cluster.
    *
-   * @param place the source location of the cluster's environment name
+   * @param location the source location of the cluster's environment name
    */
   private static Optional<KafkaFile> parseCluster(
-      String environment, Place place, YamlMap tree, Findings findings) {
+      String environment, SourceLocation location, YamlMap tree, Findings findings) {
     Optional<Document> document = Document.SECTION_TYPE.read(tree, findings);
     if (document.isEmpty()) {
       return Optional.empty();
@@ -245,7 +246,7 @@ public final class KafkaFileReader {
     if (file.directory().equals(RESERVED_DIRECTORY)) {
       findings.add(
           INVALID_NAME,
-          environment.isEmpty() ? metadata.get(Metadata.NAME).place() : place,
+          environment.isEmpty() ? metadata.get(Metadata.NAME).location() : location,
           "the name \"%s\" is reserved: its directory contains the objects of Argo CD and Flux"
               .formatted(RESERVED_DIRECTORY),
           "choose another name");

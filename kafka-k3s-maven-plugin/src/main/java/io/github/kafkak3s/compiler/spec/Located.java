@@ -1,6 +1,6 @@
 package io.github.kafkak3s.compiler.spec;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +11,13 @@ import java.util.TreeMap;
  *
  * @param <T> the value's type
  * @param value the value
- * @param place the value's location or, for a default, the location of the enclosing map
+ * @param location the value's location or, for a default, the location of the enclosing map
  * @param isExplicit true if the value is in the file, false for a default
  */
-public record Located<T>(T value, Place place, boolean isExplicit) {
+public record Located<T>(T value, SourceLocation location, boolean isExplicit) {
   /** Returns a value that is written in the file at the given location. */
-  public static <T> Located<T> at(Place place, T value) {
-    return new Located<>(value, place, true);
+  public static <T> Located<T> at(SourceLocation location, T value) {
+    return new Located<>(value, location, true);
   }
 
   /** Strips the source locations from a list. */

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.compiler.spec;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.Json;
 import java.util.Locale;
 import java.util.Map;
@@ -9,13 +9,14 @@ import java.util.Map;
  * A JSON Patch operation (RFC 6902). Values are trees of maps, lists, strings, numbers, booleans
  * and null.
  *
- * @param place the operation's source location
+ * @param location the operation's source location
  * @param kind the operation type
  * @param path the JSON pointer (RFC 6901) of the target
  * @param from the JSON pointer of the source for move and copy; otherwise empty
  * @param value the operand of add, replace and test; otherwise null
  */
-public record PatchOperation(Place place, Kind kind, String path, String from, Object value) {
+public record PatchOperation(
+    SourceLocation location, Kind kind, String path, String from, Object value) {
   /** The operation type, the {@code op} member in RFC 6902. */
   public enum Kind {
     /** Inserts a list item or sets a map entry. */

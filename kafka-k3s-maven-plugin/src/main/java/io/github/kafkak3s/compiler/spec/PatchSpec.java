@@ -67,7 +67,7 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
         if (!FIELDS.contains(entry.name())) {
           findings.add(
               UNKNOWN_FIELD,
-              entry.keyPlace(),
+              entry.keyLocation(),
               "a patch operation has no field \"%s\""
                   .formatted(Texts.shortenForDisplay(entry.name())),
               NearestName.didYouMeanHint(entry.name(), FIELDS));
@@ -77,7 +77,7 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
       if (op != null && !OPS.contains(op)) {
         findings.add(
             WRONG_TYPE,
-            map.get("op").orElse(map).place(),
+            map.get("op").orElse(map).location(),
             "\"%s\" is not one of %s"
                 .formatted(Texts.shortenForDisplay(op), String.join(", ", OPS)),
             NearestName.didYouMeanHint(op, OPS));
@@ -92,7 +92,7 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
       return findings.errorCount() > before
           ? Optional.empty()
           : Optional.of(new PatchOperation(
-              map.place(),
+              map.location(),
               PatchOperation.Kind.valueOf(op.toUpperCase(Locale.ROOT)),
               path,
               from == null ? "" : from,
@@ -104,7 +104,7 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
       if (text != null && !text.matches(JSON_POINTER_REGEX)) {
         findings.add(
             WRONG_TYPE,
-            map.get(name).orElse(map).place(),
+            map.get(name).orElse(map).location(),
             "\"%s\" is not a JSON pointer".formatted(Texts.shortenForDisplay(text)),
             "it starts with '/'; inside a name '/' is written ~1 and '~' is written ~0");
         return null;
@@ -128,7 +128,7 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
     private static void reportMissingField(YamlMap map, String name, Findings findings) {
       findings.add(
           MISSING_FIELD,
-          map.place(),
+          map.location(),
           "the field \"%s\" is missing in this patch operation".formatted(name),
           "");
     }

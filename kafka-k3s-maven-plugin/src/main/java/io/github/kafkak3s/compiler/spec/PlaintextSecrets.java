@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.spec;
 import static io.github.kafkak3s.core.diagnostics.InputRules.PLAIN_SECRET;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlList;
 import io.github.kafkak3s.core.yaml.YamlMap;
@@ -44,27 +44,32 @@ public final class PlaintextSecrets {
 
   /** Reports each plaintext secret in a YAML tree. */
   static void reportAll(YamlNode root, Findings findings) {
-    scanNode(root, "", root.place(), findings, Collections.newSetFromMap(new IdentityHashMap<>()));
+    scanNode(
+        root, "", root.location(), findings, Collections.newSetFromMap(new IdentityHashMap<>()));
   }
 
   private static void scanNode(
-      YamlNode node, String name, Place keyPlace, Findings findings, Set<YamlNode> seen) {
+      YamlNode node,
+      String name,
+      SourceLocation keyLocation,
+      Findings findings,
+      Set<YamlNode> seen) {
     if (node instanceof YamlMap map && seen.add(node)) {
       for (YamlMap.Entry entry : map.entries()) {
-        scanNode(entry.value(), entry.name(), entry.keyPlace(), findings, seen);
+        scanNode(entry.value(), entry.name(), entry.keyLocation(), findings, seen);
       }
     } else if (node instanceof YamlList list && seen.add(node)) {
       for (YamlNode item : list.items()) {
-        scanNode(item, "", item.place(), findings, seen);
+        scanNode(item, "", item.location(), findings, seen);
       }
     } else if (node instanceof YamlScalar scalar && !scalar.isNull()) {
       boolean isKey = scalar.text().contains("PRIVATE KEY-----");
       if (isKey || isSecretName(name) && !isProviderReferenceOrEmpty(scalar.text())) {
-        reportSecret(name, keyPlace, findings);
+        reportSecret(name, keyLocation, findings);
       } else if (name.isEmpty()
           && scalar.text().indexOf('=') >= 0
           && scalar.text().matches(SECRET_ARGUMENT)) {
-        reportSecret(scalar.text().substring(0, scalar.text().indexOf('=')), keyPlace, findings);
+        reportSecret(scalar.text().substring(0, scalar.text().indexOf('=')), keyLocation, findings);
       }
     }
   }
@@ -87,10 +92,10 @@ public final class PlaintextSecrets {
     return text.isBlank() || text.matches(PROVIDER_REFERENCE_REGEX);
   }
 
-  public static void reportSecret(String name, Place place, Findings findings) {
+  public static void reportSecret(String name, SourceLocation location, Findings findings) {
     findings.add(
         PLAIN_SECRET,
-        place,
+        location,
         "\"%s\" is a secret in plain text: everyone with read access to this repository, its history or"
                 .formatted(Texts.shortenForDisplay(name))
             + " the ConfigMap can read it",

@@ -72,7 +72,7 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
       if (field == null) {
         findings.add(
             UNKNOWN_FIELD,
-            entry.keyPlace(),
+            entry.keyLocation(),
             "Kubernetes has no field \"%s\" here".formatted(Texts.shortenForDisplay(entry.name())),
             NearestName.didYouMeanHint(entry.name(), type.fields().keySet()));
       } else if (!(entry.value() instanceof YamlScalar scalar && scalar.isNull())) {

@@ -115,9 +115,9 @@ public final class PoolSpec extends SpecSection<PoolSpec> {
     return find(ROLES)
         .orElseGet(() -> new Located<>(
             Stream.of(Role.values())
-                .map(role -> new Located<>(role, place(), false))
+                .map(role -> new Located<>(role, location(), false))
                 .toList(),
-            place(),
+            location(),
             false));
   }
 }

@@ -73,14 +73,14 @@ public final class RestoreSpec extends SpecSection<RestoreSpec> {
     } catch (DateTimeParseException e) {
       findings.add(
           WRONG_TYPE,
-          get(BEFORE).place(),
+          get(BEFORE).location(),
           value(BEFORE) + " is not a valid time",
           "write year-month-day and a 24-hour time, as in 2026-12-24T09:00:00Z");
     }
     if (find(TOPICS).isPresent() && value(TOPICS).isEmpty()) {
       findings.add(
           MISSING_FIELD,
-          get(TOPICS).place(),
+          get(TOPICS).location(),
           "restore.topics is empty",
           "add a topic, or remove topics to restore all of them");
     }
@@ -89,7 +89,7 @@ public final class RestoreSpec extends SpecSection<RestoreSpec> {
       if (!taken.add(newName)) {
         findings.add(
             INVALID_NAME,
-            value(TOPICS).get(name).place(),
+            value(TOPICS).get(name).location(),
             "two topics would be restored as \"%s\"".formatted(newName),
             "give each topic its own name with as");
       }

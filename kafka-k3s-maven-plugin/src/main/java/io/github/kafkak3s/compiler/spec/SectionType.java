@@ -4,7 +4,7 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.MISSING_FIELD;
 
 import io.github.kafkak3s.compiler.spec.SpecSection.ParsedEntries;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.JsonPointer;
 import io.github.kafkak3s.core.yaml.MalformedEntry;
@@ -85,12 +85,12 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
       if (!absent) {
         Optional<?> read = field.type().read(value, findings);
         if (read.isPresent()) {
-          values.put(field, Located.at(value.place(), read.get()));
+          values.put(field, Located.at(value.location(), read.get()));
         }
       } else if (field.required() && !meant.contains(field.name())) {
         findings.add(
             MISSING_FIELD,
-            value == null ? map.place() : value.place(),
+            value == null ? map.location() : value.location(),
             "the field \"%s\" is missing in %s".formatted(field.name(), dottedPathOf(map)),
             "add \"%s\": %s".formatted(field.name(), field.type().description()));
       }
@@ -98,7 +98,7 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
     if (findings.errorCount() > before) {
       return Optional.empty();
     }
-    M read = build.apply(new ParsedEntries(map.place(), map.byName(), values));
+    M read = build.apply(new ParsedEntries(map.location(), map.byName(), values));
     read.checkFieldConflicts(findings);
     return Optional.of(read);
   }
@@ -155,8 +155,8 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
 
   /** Returns an empty section, so that an omitted section yields the defaults of its fields. */
   @Override
-  public Optional<M> valueWhenOmitted(Place place) {
-    return Optional.of(build.apply(new ParsedEntries(place, Map.of(), Map.of())));
+  public Optional<M> valueWhenOmitted(SourceLocation location) {
+    return Optional.of(build.apply(new ParsedEntries(location, Map.of(), Map.of())));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.compiler.spec;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,19 +23,21 @@ public abstract class SpecSection<M> {
   /**
    * The parsed entries of a YAML map.
    *
-   * @param place the map's source location
+   * @param location the map's source location
    * @param entries the raw entries by key
    * @param parsedValues the parsed value of each field that is present
    */
   record ParsedEntries(
-      Place place, Map<String, YamlMap.Entry> entries, Map<Field<?, ?>, Located<?>> parsedValues) {}
+      SourceLocation location,
+      Map<String, YamlMap.Entry> entries,
+      Map<Field<?, ?>, Located<?>> parsedValues) {}
 
   /** Reports conflicts between fields. Called once after parsing. */
   void checkFieldConflicts(Findings findings) {}
 
   /** Returns the section's source location. */
-  public final Place place() {
-    return values.place();
+  public final SourceLocation location() {
+    return values.location();
   }
 
   /** Returns the value of a field that is required or has a default. */
@@ -44,8 +46,8 @@ public abstract class SpecSection<M> {
     return written.isPresent()
         ? written.get()
         : new Located<>(
-            field.fallback().or(() -> field.type().valueWhenOmitted(place())).orElseThrow(),
-            place(),
+            field.fallback().or(() -> field.type().valueWhenOmitted(location())).orElseThrow(),
+            location(),
             false);
   }
 
@@ -76,7 +78,7 @@ public abstract class SpecSection<M> {
     Map<String, Located<Object>> fields = new TreeMap<>();
     for (Field<?, ?> field : values.parsedValues().keySet()) {
       if (field.type() instanceof PodFieldType) {
-        Place key = values.entries().get(field.name()).keyPlace();
+        SourceLocation key = values.entries().get(field.name()).keyLocation();
         fields.put(
             field.name(), Located.at(key, values.parsedValues().get(field).value()));
       }

@@ -50,6 +50,6 @@ public final class TolerationSpec extends SpecSection<TolerationSpec> {
   }
 
   private void reportInvalidToleration(String message, Findings findings) {
-    findings.add(WRONG_TYPE, place(), message + "; the API server rejects it", "");
+    findings.add(WRONG_TYPE, location(), message + "; the API server rejects it", "");
   }
 }

@@ -67,7 +67,7 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
       if (INTERNAL_TOPICS.contains(name)) {
         findings.add(
             TopicRules.INVALID_NAME,
-            scalar.place(),
+            scalar.location(),
             "%s is an internal topic of Kafka".formatted(name),
             "remove it; its replication and partitions are options under spec.config");
         return Optional.empty();

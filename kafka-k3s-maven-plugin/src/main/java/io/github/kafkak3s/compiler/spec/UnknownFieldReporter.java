@@ -89,7 +89,7 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
   private void reportUnknownField(YamlMap.Entry entry, String help, Findings findings) {
     findings.add(
         UNKNOWN_FIELD,
-        entry.keyPlace(),
+        entry.keyLocation(),
         "%s has no field \"%s\""
             .formatted(SectionType.dottedPathOf(map), Texts.shortenForDisplay(entry.name())),
         help);

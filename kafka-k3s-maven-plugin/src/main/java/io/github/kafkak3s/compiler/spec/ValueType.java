@@ -1,7 +1,7 @@
 package io.github.kafkak3s.compiler.spec;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import java.util.Map;
@@ -28,9 +28,9 @@ interface ValueType<T> {
   /**
    * Returns the value of an omitted field of this type, if it has one.
    *
-   * @param place the location of the enclosing map
+   * @param location the location of the enclosing map
    */
-  default Optional<T> valueWhenOmitted(Place place) {
+  default Optional<T> valueWhenOmitted(SourceLocation location) {
     return Optional.empty();
   }
 

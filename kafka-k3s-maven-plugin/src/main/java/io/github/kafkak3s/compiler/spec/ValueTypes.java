@@ -5,8 +5,8 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.MalformedEntry;
@@ -57,7 +57,7 @@ final class ValueTypes {
         scalar.text().matches("(?s).*\\$(?:\\{[^}]*\\}|[A-Za-z_]\\w*).*|@[A-Za-z][A-Za-z0-9._-]*@");
     findings.add(
         rule,
-        scalar.place(),
+        scalar.location(),
         "\"%s\" is not %s".formatted(Texts.shortenForDisplay(scalar.text()), typeDescription),
         isPlaceholder
             ? "write the value itself: variables are not expanded here. Use environments "
@@ -125,7 +125,7 @@ final class ValueTypes {
       long value = Long.parseLong(scalar.text());
       if (value < min || value > max) {
         findings.add(
-            WRONG_TYPE, scalar.place(), "%s is not %s".formatted(value, description()), "");
+            WRONG_TYPE, scalar.location(), "%s is not %s".formatted(value, description()), "");
         return Optional.empty();
       }
       return Optional.of((int) value);
@@ -237,7 +237,7 @@ final class ValueTypes {
       for (YamlNode value : list.items()) {
         Optional<T> read = item.read(value, findings);
         if (read.isPresent()) {
-          values.add(Located.at(value.place(), read.get()));
+          values.add(Located.at(value.location(), read.get()));
         }
       }
       return Optional.of(List.copyOf(values));
@@ -290,7 +290,7 @@ final class ValueTypes {
         key.read(entry.key(), findings);
         Optional<T> read = value.read(entry.value(), findings);
         if (read.isPresent()) {
-          values.put(entry.name(), Located.at(entry.keyPlace(), read.get()));
+          values.put(entry.name(), Located.at(entry.keyLocation(), read.get()));
         }
       }
       return Optional.of(values);
@@ -322,14 +322,14 @@ final class ValueTypes {
         } else if (named == null) {
           findings.add(
               WRONG_TYPE,
-              entry.keyPlace(),
+              entry.keyLocation(),
               "the field \"%s\" is in the place of a name".formatted(entry.name()),
               "write a name of your choice above it, and indent the fields below that name");
           return true;
         } else {
           findings.add(
               WRONG_TYPE,
-              entry.keyPlace(),
+              entry.keyLocation(),
               "\"%s\" is next to \"%s\", not below it"
                   .formatted(entry.name(), Texts.shortenForDisplay(named.name())),
               "indent it, and the other fields that belong to \"%s\", further"
@@ -385,8 +385,8 @@ final class ValueTypes {
     }
 
     @Override
-    public Optional<T> valueWhenOmitted(Place place) {
-      return type.get().valueWhenOmitted(place);
+    public Optional<T> valueWhenOmitted(SourceLocation location) {
+      return type.get().valueWhenOmitted(location);
     }
 
     @Override
@@ -425,7 +425,7 @@ final class ValueTypes {
       YamlNode node, String typeDescription, String help, Findings findings) {
     findings.add(
         WRONG_TYPE,
-        node.place(),
+        node.location(),
         "this must be %s, not %s".formatted(typeDescription, node.describeKind()),
         help);
     return Optional.empty();

@@ -1,9 +1,9 @@
 package io.github.kafkak3s.compiler.transition;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -53,7 +53,7 @@ final class BreakingChanges {
    * Marks a safe change as accepted in the manifests, because the admission policy would otherwise
    * reject the change.
    */
-  void acceptForAdmissionPolicy(Rule rule) {
+  void recordAcceptedChangeForAdmissionPolicy(Rule rule) {
     if (!inManifests.contains(rule.id())) {
       newlyAccepted.add(rule.id());
     }
@@ -63,17 +63,18 @@ final class BreakingChanges {
    * Reports a breaking change at its location in the committed manifest, and returns whether the
    * change is rejected.
    */
-  boolean reportChange(Rule rule, Place place, String message, String help) {
-    return reportUnlessAccepted(rule, place, message, help, "to continue anyway");
+  boolean reportChange(Rule rule, SourceLocation location, String message, String help) {
+    return reportUnlessAccepted(rule, location, message, help, "to continue anyway");
   }
 
   /** Reports a change that is safe only after the user runs a command in the cluster. */
-  void reportChangeNeedingCommand(Rule rule, Place place, String message, String help) {
-    reportUnlessAccepted(rule, place, message, help, "once that is done, or if nothing runs yet");
+  void reportChangeNeedingCommand(Rule rule, SourceLocation location, String message, String help) {
+    reportUnlessAccepted(
+        rule, location, message, help, "once that is done, or if nothing runs yet");
   }
 
   private boolean reportUnlessAccepted(
-      Rule rule, Place place, String message, String help, String when) {
+      Rule rule, SourceLocation location, String message, String help, String when) {
     boolean isError = rule.severity() == Severity.ERROR;
     boolean isAccepted = accepted.contains(rule.id()) || inManifests.contains(rule.id());
     boolean isRejected = isError && !isAccepted;
@@ -85,7 +86,7 @@ final class BreakingChanges {
       String where = environment.isEmpty() || help.isEmpty()
           ? help
           : help + " (in environments." + environment + ")";
-      findings.add(rule, place, message, isRejected ? where + accept : where);
+      findings.add(rule, location, message, isRejected ? where + accept : where);
     }
     return isRejected;
   }

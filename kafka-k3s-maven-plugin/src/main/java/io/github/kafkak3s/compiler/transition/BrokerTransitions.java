@@ -81,7 +81,7 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
         String tag = now.tag().orElse("");
         breaking.reportChange(
             STALE_IMAGE_DIGEST,
-            container.node().placeOf("image"),
+            container.node().locationOf("image"),
             "%s changes from %s to %s, but its digest stays, which decides what runs: still %s"
                 .formatted(now.repository(), old, tag, old),
             "write the digest of %s, or remove the digest".formatted(tag));
@@ -110,7 +110,7 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
           && !now.release().minorVersion().equals(was.release().minorVersion())) {
         breaking.reportChange(
             DOWNGRADE,
-            was.container().node().placeOf("image"),
+            was.container().node().locationOf("image"),
             ("Kafka is downgraded from %s to %s: an older release does not start on "
                     + "the metadata of a newer one")
                 .formatted(was.release().minorVersion(), now.release().minorVersion()),
@@ -162,7 +162,7 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
   private void reportSimultaneousRestart(List<String> sets, String consequence) {
     breaking.reportChange(
         SIMULTANEOUS_RESTART,
-        before.statefulSets().get(sets.get(0)).place(),
+        before.statefulSets().get(sets.get(0)).location(),
         "this change restarts a pod of %s StatefulSets at the same time (%s): %s"
             .formatted(sets.size(), joinAbbreviated(sets), consequence),
         "change one pool at a time, each in a separate commit (its config, "

@@ -4,8 +4,8 @@ import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
@@ -201,7 +201,7 @@ public final class CommittedBundles {
         Finding fault = new Finding(
             InputRules.UNREADABLE_INPUT,
             Severity.ERROR,
-            Place.ofFile(displayNameOf(directory)),
+            SourceLocation.ofFile(displayNameOf(directory)),
             "this cannot be read: " + YamlSource.describeError(e),
             "");
         sources.put(directory, new FileReadResult(Optional.empty(), List.of(fault)));

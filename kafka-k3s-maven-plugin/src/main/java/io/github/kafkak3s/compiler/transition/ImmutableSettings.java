@@ -52,7 +52,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
         && !settingValue(after, TIERED_STORAGE_ENABLE).equals("true")) {
       breaking.reportChange(
           NOT_RETROACTIVE,
-          before.explicitSetting(TIERED_STORAGE_ENABLE).orElseThrow().place(),
+          before.explicitSetting(TIERED_STORAGE_ENABLE).orElseThrow().location(),
           TIERED_STORAGE_ENABLE
               + " is no longer true, but topics stay tiered: brokers do not start while a topic"
               + " with remote.storage.enable=true exists",
@@ -80,7 +80,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
     }
     breaking.reportChangeNeedingCommand(
         MIN_ISR_CHANGE_IGNORED,
-        before.explicitSetting(MIN_ISR).orElseThrow().place(),
+        before.explicitSetting(MIN_ISR).orElseThrow().location(),
         "%s changes from %s to %s only in the files: a cluster formed by Kafka 4.1 or"
                 .formatted(MIN_ISR, retainedMinIsr, now)
             + " later has it in its metadata, and keeps " + retainedMinIsr,
@@ -95,7 +95,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
           .or(() -> before.explicitSetting(PARTITIONS))
           .ifPresent(was -> breaking.reportChange(
               NOT_RETROACTIVE,
-              was.place(),
+              was.location(),
               "%s changes from %s to %s, but %s keeps the partitions it was created with"
                   .formatted(
                       partitions,
@@ -224,7 +224,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
           .findFirst()
           .ifPresent(script -> breaking.reportChange(
               NOT_RETROACTIVE,
-              script.place(),
+              script.location(),
               ("disks would be formatted with metadata version %s, not %s: a running"
                       + " cluster keeps the newer one")
                   .formatted(now.get(), was.get()),

@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.transition;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
@@ -52,7 +52,7 @@ final class IndexedBundle {
   private static final String REFORMAT_PREFIX = "reformat=";
 
   /** A value with its source location. */
-  record LocatedString(String text, Place place) {}
+  record LocatedString(String text, SourceLocation location) {}
 
   private final ManifestModel model;
   private final Map<String, K8sObject> statefulSets = new TreeMap<>();
@@ -68,7 +68,7 @@ final class IndexedBundle {
       readConfigMapLines(map, "format.policy").stream()
           .filter(line -> line.text().startsWith(REFORMAT_PREFIX))
           .map(line ->
-              new LocatedString(line.text().substring(REFORMAT_PREFIX.length()), line.place()))
+              new LocatedString(line.text().substring(REFORMAT_PREFIX.length()), line.location()))
           .forEach(pod -> reformats.putIfAbsent(pod.text(), pod));
       readConfigMapLines(map, "cluster.state").forEach(this::addDesiredStateLine);
     }
@@ -91,7 +91,7 @@ final class IndexedBundle {
     for (Finding fault : faults.sorted()) {
       findings.add(
           fault.rule(),
-          fault.place(),
+          fault.location(),
           fault.message(),
           "generate compares with what is committed: restore this file from Git, or remove it if"
               + " nothing runs yet");
@@ -106,7 +106,7 @@ final class IndexedBundle {
     }
     List<String> lines = scalar.text().lines().toList();
     return IntStream.range(0, lines.size())
-        .mapToObj(line -> new LocatedString(lines.get(line), scalar.placeOfLine(line + 1)))
+        .mapToObj(line -> new LocatedString(lines.get(line), scalar.locationOfLine(line + 1)))
         .toList();
   }
 
@@ -115,7 +115,7 @@ final class IndexedBundle {
     if (words.length > 1 && !line.text().startsWith("#")) {
       provisioned.put(
           words[0] + " " + words[1],
-          new LocatedString(words.length > 2 ? words[2] : "", line.place()));
+          new LocatedString(words.length > 2 ? words[2] : "", line.location()));
     }
   }
 
@@ -178,18 +178,18 @@ final class IndexedBundle {
   }
 
   /** Returns the source location of a Kafka node's config. */
-  static Place configPlaceOf(KafkaNode node) {
+  static SourceLocation configLocationOf(KafkaNode node) {
     return node.propertiesFileInUse()
-        .map(ConfigFile::keyPlace)
-        .orElseGet(() -> node.workload().object().place());
+        .map(ConfigFile::keyLocation)
+        .orElseGet(() -> node.workload().object().location());
   }
 
   /** Returns the cluster ids that disks are formatted with. */
   List<LocatedString> clusterIds() {
     return nodes.values().stream()
         .map(KafkaNode::formatCommand)
-        .flatMap(format ->
-            format.clusterId().stream().map(id -> new LocatedString(id, format.clusterIdPlace())))
+        .flatMap(format -> format.clusterId().stream()
+            .map(id -> new LocatedString(id, format.clusterIdLocation())))
         .toList();
   }
 
@@ -270,7 +270,7 @@ final class IndexedBundle {
 
   /** Returns a property's value and source location. An unknown value becomes an empty string. */
   static LocatedString toLocatedString(NodeProperty option) {
-    return new LocatedString(option.value().orElse("").strip(), option.keyPlace());
+    return new LocatedString(option.value().orElse("").strip(), option.keyLocation());
   }
 
   /** Returns the {@code --release-version} that disks are formatted with, if it is set. */

@@ -58,7 +58,7 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
     String step = isToTls == was.hasSameListener(next, now) ? "open" : "used";
     breaking.reportChange(
         TWO_PHASE_LISTENER_CHANGE,
-        was.place(),
+        was.location(),
         "the %s listener changes from %s to %s in one step: during the rolling restart, old and new nodes cannot connect to each other"
             .formatted(
                 role == Role.BROKER ? "inter-broker" : "controller",
@@ -88,7 +88,7 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
           .filter(to -> !to.equals(known));
       breaking.reportChange(
           CLIENT_LISTENER_CHANGED,
-          was.place(),
+          was.location(),
           was.describeListener(first)
               + next.map(to -> (to.isEmpty()
                           ? " loses its external address"

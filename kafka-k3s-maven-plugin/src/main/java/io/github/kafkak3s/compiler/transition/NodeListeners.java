@@ -1,6 +1,6 @@
 package io.github.kafkak3s.compiler.transition;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
@@ -22,14 +22,14 @@ import java.util.stream.Collectors;
  * @param namesWithCustomCertificate the names of the listeners that have their own certificate
  * @param interBroker the name of the inter-broker listener; may be empty
  * @param controller the name of the controller listener; may be empty
- * @param place the source location of the node's config
+ * @param location the source location of the node's config
  */
 record NodeListeners(
     Map<String, Endpoint> listenersByName,
     Set<String> namesWithCustomCertificate,
     String interBroker,
     String controller,
-    Place place) {
+    SourceLocation location) {
   /**
    * The connection details of a listener.
    *
@@ -83,7 +83,7 @@ record NodeListeners(
         node.declaredConfig().listValue("controller.listener.names").orElse(List.of()).stream()
             .findFirst()
             .orElse(""),
-        IndexedBundle.configPlaceOf(node));
+        IndexedBundle.configLocationOf(node));
   }
 
   /**

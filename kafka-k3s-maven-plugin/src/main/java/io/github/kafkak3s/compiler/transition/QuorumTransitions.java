@@ -27,7 +27,7 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     if (!canNewControllersJoin()) {
       return breaking.reportChange(
           QUORUM_CHANGE,
-          IndexedBundle.configPlaceOf(before.nodes().values().iterator().next()),
+          IndexedBundle.configLocationOf(before.nodes().values().iterator().next()),
           "controllers are added together with TLS: the provisioner that adds them connects with TLS,"
               + " which the running nodes do not have yet",
           "add tls in a separate commit, and the controllers once every pod has restarted");
@@ -68,7 +68,7 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     gone.removeAll(now);
     boolean isRejected = breaking.reportChange(
         QUORUM_CHANGE,
-        changed.get().property().keyPlace(),
+        changed.get().property().keyLocation(),
         ("the voters of a static quorum change (%s): during the rolling restart, voters with "
                 + "different lists elect different leaders, and new ones with empty disks "
                 + "can erase the cluster")
@@ -154,7 +154,7 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     String what = hasMajority ? removeControllersCommand(gone.values()) : "";
     breaking.reportChange(
         QUORUM_CHANGE,
-        IndexedBundle.configPlaceOf(gone.get(pods.get(0))),
+        IndexedBundle.configLocationOf(gone.get(pods.get(0))),
         "%s %s removed, but %s in the quorum as %s%s"
             .formatted(
                 BrokerTransitions.joinAbbreviated(pods),

@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.transition;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.RETENTION_LOWERED;
 
 import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.List;
 import java.util.Map;
@@ -73,14 +73,14 @@ record RetentionChange(IndexedBundle before, IndexedBundle after, BreakingChange
   }
 
   private void reportLoweredLimit(String option, String what, long was) {
-    Place place = before
+    SourceLocation location = before
         .explicitSetting(option)
-        .map(LocatedString::place)
-        .orElseGet(() -> IndexedBundle.configPlaceOf(
+        .map(LocatedString::location)
+        .orElseGet(() -> IndexedBundle.configLocationOf(
             before.nodes(Role.BROKER).values().iterator().next()));
     breaking.reportChange(
         RETENTION_LOWERED,
-        place,
+        location,
         what + ": soon after the restart the brokers delete everything beyond that",
         "set %s: %s in spec.config to keep it".formatted(option, was));
   }

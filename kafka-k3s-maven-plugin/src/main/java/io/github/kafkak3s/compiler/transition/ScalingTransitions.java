@@ -4,7 +4,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.BROKER_REMOVED
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.List;
@@ -30,7 +30,7 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     if (gone.isEmpty() || left.isEmpty()) {
       return;
     }
-    Place place = IndexedBundle.configPlaceOf(brokers.get(gone.get(0)));
+    SourceLocation location = IndexedBundle.configLocationOf(brokers.get(gone.get(0)));
     List<String> undrained =
         gone.stream().filter(pod -> !hasDesiredStateLine(before, "drain", pod)).toList();
     int factor =
@@ -38,7 +38,7 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     if (gone.size() == brokers.size()) {
       breaking.reportChange(
           BROKER_REMOVED,
-          place,
+          location,
           "every broker is removed (%s), and with them every record: the new ones start with empty disks"
               .formatted(BrokerTransitions.joinAbbreviated(gone)),
           "keep the pool's name; or add the new pool next to it, drain the old brokers, and remove"
@@ -46,21 +46,21 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     } else if (left.size() < factor) {
       breaking.reportChange(
           BROKER_REMOVED,
-          place,
+          location,
           "%s, but existing topics such as __consumer_offsets have %s replicas: they stay under-replicated, and partitions without another replica lose their records"
               .formatted(describeLeavingBrokers(gone, brokers.size()), factor),
           "keep at least %s brokers".formatted(factor));
     } else if (!undrained.isEmpty()) {
       breaking.reportChange(
           BROKER_REMOVED,
-          place,
+          location,
           "%s without being drained: partitions without another replica lose their records"
               .formatted(describeLeavingBrokers(undrained, brokers.size())),
           "use two commits: first keep nodePools as it was and add drain: [%s] to spec; once status shows \"empty, safe to remove\", remove the pods from nodePools and drain"
               .formatted(String.join(", ", undrained)));
     } else {
       if (after.hasAdmissionPolicy()) {
-        breaking.acceptForAdmissionPolicy(BROKER_REMOVED);
+        breaking.recordAcceptedChangeForAdmissionPolicy(BROKER_REMOVED);
       }
       breaking.addStep(
           BROKER_REMOVED,

@@ -5,7 +5,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTAR
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.STORAGE_SHRINK;
 
 import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlMap;
@@ -44,7 +44,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       if (!Transitions.haveEqualValuesAt(was.node(), now.node(), "spec", field)) {
         reportImmutableChange(
             was,
-            was.placeOf("spec", field),
+            was.locationOf("spec", field),
             "spec.%s of StatefulSet %s changes".formatted(field, name));
       }
     }
@@ -56,7 +56,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     if (!List.copyOf(claims.keySet()).equals(List.copyOf(newClaims.keySet()))) {
       reportImmutableChange(
           was,
-          was.placeOf("spec", "volumeClaimTemplates"),
+          was.locationOf("spec", "volumeClaimTemplates"),
           "the volumes of StatefulSet %s change (%s, now %s)"
               .formatted(
                   name, String.join(", ", claims.keySet()), String.join(", ", newClaims.keySet())));
@@ -65,7 +65,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       if (!newClaims.containsKey(claim)) {
         breaking.reportChange(
             STORAGE_SHRINK,
-            old.place(),
+            old.location(),
             "volume %s of StatefulSet %s is removed: the cluster loses the data on it"
                 .formatted(claim, name),
             "restore it");
@@ -93,7 +93,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       if (!directory.equals(newDirectory)) {
         breaking.reportChange(
             STORAGE_SHRINK,
-            directories.get(i).place(),
+            directories.get(i).location(),
             "the records of StatefulSet %s are in %s, and its pods look for them in %s: each exits when it restarts"
                 .formatted(name, directory, newDirectory),
             "restore storage.logDir");
@@ -105,7 +105,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     if (hasNodeLocalVolume(was) && !user.equals(newUser)) {
       breaking.reportChange(
           STORAGE_SHRINK,
-          was.placeOf(RUN_AS_USER_PATH),
+          was.locationOf(RUN_AS_USER_PATH),
           "the records of StatefulSet %s belong to user %s, and its pods run as %s: each exits when it restarts"
               .formatted(name, user, newUser),
           "restore runAsUser");
@@ -126,7 +126,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     return first == null
         ? List.of()
         : first.logDirectories().stream()
-            .map(each -> new LocatedString(each.path(), each.property().keyPlace()))
+            .map(each -> new LocatedString(each.path(), each.property().keyLocation()))
             .toList();
   }
 
@@ -139,13 +139,13 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     if (!oldClass.equals(newClass)) {
       reportStorageClassChange(
           set,
-          was.placeOf("spec"),
+          was.locationOf("spec"),
           "the storage class of claim %s of StatefulSet %s changes from \"%s\" to \"%s\": a claim cannot change its class"
               .formatted(claim, set.name(), oldClass, newClass));
     } else if (isSmallerQuantity(newSize, size)) {
       breaking.reportChange(
           STORAGE_SHRINK,
-          was.placeOf("spec", "resources", "requests", "storage"),
+          was.locationOf("spec", "resources", "requests", "storage"),
           "claim %s of StatefulSet %s shrinks from %s to %s: a claim cannot shrink"
               .formatted(claim, set.name(), size, newSize),
           "restore the size");
@@ -153,7 +153,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     } else if (size.equals(newSize)) {
       reportImmutableChange(
           set,
-          was.place(),
+          was.location(),
           "the claim template %s of StatefulSet %s changes".formatted(claim, set.name()));
     } else {
       String change = "the size of claim template %s of StatefulSet %s changes from %s to %s"
@@ -161,7 +161,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       if (before.storageClass(was).isNodeLocal()) {
         reportLocalVolumeResize(set, was, change);
       } else {
-        reportImmutableChange(set, was.place(), change);
+        reportImmutableChange(set, was.location(), change);
         breaking.addStep(
             IMMUTABLE_CHANGE,
             "enlarge the existing claims, if storage class %s can expand volumes; if it cannot, restore the size: log.retention.bytes follows it, and the old volumes would fill up"
@@ -173,7 +173,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
   }
 
   /** Reports a changed storage class, which takes effect only when a pod's PVCs are replaced. */
-  private void reportStorageClassChange(K8sObject set, Place place, String message) {
+  private void reportStorageClassChange(K8sObject set, SourceLocation location, String message) {
     String replacePvcs = describeUnreplicatedData(set)
         .map(copy ->
             "keep the PVCs of %s, which hold the only copy of %s. Add Kafka nodes before you replace them (docs/scaling.md)"
@@ -182,7 +182,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
             "replace the PVCs of %s one pod at a time, each after checking for partitions that have no other replica (docs/replace-a-disk.md)"
                 .formatted(set.name()));
     breaking.reportChange(
-        STORAGE_SHRINK, place, message, "restore the class, or accept it and " + replacePvcs);
+        STORAGE_SHRINK, location, message, "restore the class, or accept it and " + replacePvcs);
     addRecreateStep(set);
     breaking.addStep(STORAGE_SHRINK, "then " + replacePvcs);
   }
@@ -216,7 +216,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     }
     breaking.reportChange(
         IMMUTABLE_CHANGE,
-        claim.place(),
+        claim.location(),
         change + ", which the API server rejects; " + effect,
         "restore the size. To keep more records, check the free space on the Kubernetes nodes and set %s in spec.config"
             .formatted(RETENTION_BYTES));
@@ -240,10 +240,10 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         .orElse(false);
   }
 
-  private void reportImmutableChange(K8sObject set, Place place, String what) {
+  private void reportImmutableChange(K8sObject set, SourceLocation location, String what) {
     breaking.reportChange(
         IMMUTABLE_CHANGE,
-        place,
+        location,
         what + ", which the API server rejects: the sync will fail",
         "restore it, or push it, then delete the StatefulSet without its pods and sync again: "
             + orphanDeleteCommand(set));

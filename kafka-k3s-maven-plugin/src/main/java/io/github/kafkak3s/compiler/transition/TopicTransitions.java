@@ -68,7 +68,7 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
     if (!dropped.isEmpty()) {
       breaking.reportChange(
           rule,
-          dropped.values().iterator().next().place(),
+          dropped.values().iterator().next().location(),
           "%sremoved from kafka.yaml (%s): each %s"
               .formatted(
                   kind,
@@ -89,7 +89,7 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
     if (partitions.isPresent() && fewer.isPresent() && fewer.getAsInt() < partitions.getAsInt()) {
       breaking.reportChange(
           PARTITIONS_DECREASED,
-          was.place(),
+          was.location(),
           "partitions of %s decrease from %s to %s: Kafka cannot remove partitions"
               .formatted(name, partitions.getAsInt(), fewer.getAsInt()),
           "set partitions: %s, or declare a topic with another name and copy the records"
@@ -106,7 +106,7 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
     if (lower < replicas) {
       breaking.reportChange(
           REPLICATION_CHANGED,
-          was.place(),
+          was.location(),
           "replication factor of %s decreases from %s to %s: the provisioner deletes the other replicas, and %s"
               .formatted(
                   name,
@@ -131,7 +131,7 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
     }
     breaking.reportChange(
         PARTITIONS_INCREASED,
-        was.place(),
+        was.location(),
         "partitions of %s increase from %s to %s: the topic is compacted, and the last value of a key stays in its old partition forever, while newer values go elsewhere"
             .formatted(name, partitions, newPartitions),
         "restore partitions: %s, or declare a topic with another name and copy the records"

@@ -230,7 +230,7 @@ public final class Transitions {
         && !before.namespacedClusterName().equals(after.namespacedClusterName())) {
       breaking.reportChange(
           BROKER_REMOVED,
-          before.statefulSets().values().iterator().next().place(),
+          before.statefulSets().values().iterator().next().location(),
           "cluster %s becomes %s: this is a new cluster with empty disks, and every record stays behind"
               .formatted(before.namespacedClusterName(), after.namespacedClusterName()),
           "restore name and namespace under metadata; a second cluster needs its own kafka.yaml"
@@ -249,7 +249,7 @@ public final class Transitions {
           && !now.get().text().equals(was.get().text())) {
         breaking.reportChange(
             NODE_ID_CHANGE,
-            was.get().place(),
+            was.get().location(),
             "node.id of pod %s changes from %s to %s: Kafka rejects its disk"
                 .formatted(pod, was.get().text(), now.get().text()),
             "restore its firstNodeId");
@@ -316,7 +316,7 @@ public final class Transitions {
         .findFirst()
         .ifPresent(was -> breaking.reportChange(
             CLUSTER_ID_CHANGE,
-            was.place(),
+            was.location(),
             "the cluster id changes from %s to %s: Kafka rejects the disk of every pod"
                 .formatted(was.text(), String.join(", ", now)),
             "set clusterId: " + was.text()));
@@ -331,7 +331,7 @@ public final class Transitions {
       if (after.podsAllowedToReformat().containsKey(pod)) {
         breaking.reportChange(
             REFORMAT_LEFT_ON,
-            was.place(),
+            was.location(),
             "%s may still format an empty disk: the next lost disk goes unnoticed".formatted(pod),
             "remove it from reformat once the pod is ready and its replicas are in sync");
       }

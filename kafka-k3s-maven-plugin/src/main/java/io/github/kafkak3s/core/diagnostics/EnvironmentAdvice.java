@@ -25,14 +25,14 @@ public record EnvironmentAdvice(String file, List<String> environments) {
   /** Returns whether a finding is in a line shared by several environments. */
   public boolean pointsToSharedLine(Finding finding) {
     return isInMultiEnvironmentFile(finding)
-        && !finding.place().pointer().startsWith(ENVIRONMENT_POINTER_PREFIX);
+        && !finding.location().pointer().startsWith(ENVIRONMENT_POINTER_PREFIX);
   }
 
   /** Returns whether a finding points into a kafka.yaml that has several environments. */
   public boolean isInMultiEnvironmentFile(Finding finding) {
     return environments.size() > 1
-        && finding.place().file().equals(file)
-        && !finding.place().pointer().isEmpty();
+        && finding.location().file().equals(file)
+        && !finding.location().pointer().isEmpty();
   }
 
   /**
@@ -68,7 +68,7 @@ public record EnvironmentAdvice(String file, List<String> environments) {
 
   /** Returns the dotted path of the finding's field, such as {@code spec.topics.orders}. */
   private static String fieldPathOf(Finding finding) {
-    String pointer = finding.place().pointer();
+    String pointer = finding.location().pointer();
     return pointer.substring(1).replace('/', '.').replace("~1", "/").replace("~0", "~");
   }
 

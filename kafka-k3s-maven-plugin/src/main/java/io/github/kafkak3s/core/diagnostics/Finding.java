@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * @param rule the rule that reported it
  * @param severity the severity, usually the rule's default
  * @param impact the impact in this case, usually the rule's default
- * @param place the source location
+ * @param location the source location
  * @param message a one-line description without a final period. Control characters from the input
  *     are shown as escapes
  * @param consequence the expected effect; empty if the message covers it
@@ -27,7 +27,7 @@ public record Finding(
     Rule rule,
     Severity severity,
     Impact impact,
-    Place place,
+    SourceLocation location,
     String message,
     String consequence,
     String help,
@@ -38,11 +38,11 @@ public record Finding(
     boolean isInSharedLine)
     implements Comparable<Finding> {
   private static final Comparator<Finding> ORDER = Comparator.comparing(
-          (Finding each) -> each.place.file())
-      .thenComparingInt(each -> each.place.line())
-      .thenComparingInt(each -> each.place.column())
+          (Finding each) -> each.location.file())
+      .thenComparingInt(each -> each.location.line())
+      .thenComparingInt(each -> each.location.column())
       .thenComparing(each -> each.rule.id())
-      .thenComparing(each -> each.place)
+      .thenComparing(each -> each.location)
       .thenComparing(each -> each.severity)
       .thenComparing(each -> each.message);
 
@@ -64,17 +64,18 @@ public record Finding(
   }
 
   /** Creates a finding without related locations, using the rule's default severity. */
-  public Finding(Rule rule, Place place, String message, String help) {
-    this(rule, rule.severity(), place, message, help);
+  public Finding(Rule rule, SourceLocation location, String message, String help) {
+    this(rule, rule.severity(), location, message, help);
   }
 
   /** Creates a finding without related locations. */
-  public Finding(Rule rule, Severity severity, Place place, String message, String help) {
+  public Finding(
+      Rule rule, Severity severity, SourceLocation location, String message, String help) {
     this(
         rule,
         severity,
         rule.impact(),
-        place,
+        location,
         message,
         "",
         help,
@@ -119,9 +120,9 @@ public record Finding(
   }
 
   /** Returns a copy with the given location and related locations. */
-  public Finding withLocations(Place newPlace, List<RelatedLocation> newRelated) {
+  public Finding withLocations(SourceLocation newLocation, List<RelatedLocation> newRelated) {
     return copy(draft -> {
-      draft.place = newPlace;
+      draft.location = newLocation;
       draft.related = newRelated;
     });
   }
@@ -162,7 +163,7 @@ public record Finding(
   private final class Draft {
     Severity severity = Finding.this.severity;
     Impact impact = Finding.this.impact;
-    Place place = Finding.this.place;
+    SourceLocation location = Finding.this.location;
     String message = Finding.this.message;
     String consequence = Finding.this.consequence;
     String help = Finding.this.help;
@@ -177,7 +178,7 @@ public record Finding(
           rule,
           severity,
           impact,
-          place,
+          location,
           message,
           consequence,
           help,
@@ -195,9 +196,10 @@ public record Finding(
     return ORDER.compare(this, other);
   }
 
-  /** Formats the finding for consoles and editors: {@code place: severity id slug: message}. */
+  /** Formats the finding for consoles and editors: {@code location: severity id slug: message}. */
   @Override
   public String toString() {
-    return place + ": " + severity.label() + " " + rule.id() + " " + rule.slug() + ": " + message();
+    return location + ": " + severity.label() + " " + rule.id() + " " + rule.slug() + ": "
+        + message();
   }
 }

@@ -14,8 +14,8 @@ public final class Findings {
   private int errors;
 
   /** Adds a finding with the rule's default severity. */
-  public void add(Rule rule, Place place, String message, String help) {
-    add(new Finding(rule, place, message, help));
+  public void add(Rule rule, SourceLocation location, String message, String help) {
+    add(new Finding(rule, location, message, help));
   }
 
   public void add(Finding finding) {

@@ -161,8 +161,9 @@ public final class KafkaReleases {
   }
 
   /**
-   * Returns the best known match for any version. A version newer than all known releases keeps its
-   * own number and may have unknown properties.
+   * Returns the known release that best matches a version. If the version is newer than all known
+   * releases, the result has that version number, and is marked as possibly having unknown
+   * properties.
    */
   public static KafkaRelease bestMatchFor(String version) {
     KafkaRelease newest = newest();

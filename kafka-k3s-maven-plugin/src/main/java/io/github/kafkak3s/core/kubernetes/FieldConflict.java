@@ -1,6 +1,6 @@
 package io.github.kafkak3s.core.kubernetes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.HashSet;
@@ -45,11 +45,13 @@ public record FieldConflict(
   static FieldConflict parse(String row) {
     String[] parts = row.split(" : ", 2);
     List<String> words = List.of(parts[0].split(" "));
-    int place = words.size() - 1;
+    int location = words.size() - 1;
     return new FieldConflict(
-        words.subList(1, place - 1).stream().map(FieldConflict::parseCondition).toList(),
-        words.get(place),
-        words.get(place - 1).equals("key"),
+        words.subList(1, location - 1).stream()
+            .map(FieldConflict::parseCondition)
+            .toList(),
+        words.get(location),
+        words.get(location - 1).equals("key"),
         parts[1]);
   }
 
@@ -64,9 +66,10 @@ public record FieldConflict(
   /**
    * Reports this conflict if it occurs in the map.
    *
-   * @param mapPlace the location to report for the map itself
+   * @param mapLocation the location to report for the map itself
    */
-  public void reportIfPresent(YamlMap map, Place mapPlace, BiConsumer<Place, String> reporter) {
+  public void reportIfPresent(
+      YamlMap map, SourceLocation mapLocation, BiConsumer<SourceLocation, String> reporter) {
     int each = reportedPath.indexOf("/*");
     int items =
         each < 0 ? 1 : map.itemsAt(reportedPath.substring(0, each).split("/")).size();
@@ -80,7 +83,8 @@ public record FieldConflict(
           return Matcher.quoteReplacement(value.isEmpty() ? field.group(2) : value);
         });
         String[] path = expandPath(reportedPath, index);
-        reporter.accept(reportsKey ? keyPlace(map, mapPlace, path) : map.placeOf(path), text);
+        reporter.accept(
+            reportsKey ? keyLocation(map, mapLocation, path) : map.locationOf(path), text);
       }
     }
   }
@@ -90,7 +94,8 @@ public record FieldConflict(
   }
 
   /** Returns the location of the last key along the path that exists in the map. */
-  private static Place keyPlace(YamlMap map, Place mapPlace, String[] path) {
-    return path.length > 0 && map.at(path[0]) != null ? map.keyPlaceOf(path) : mapPlace;
+  private static SourceLocation keyLocation(
+      YamlMap map, SourceLocation mapLocation, String[] path) {
+    return path.length > 0 && map.at(path[0]) != null ? map.keyLocationOf(path) : mapLocation;
   }
 }

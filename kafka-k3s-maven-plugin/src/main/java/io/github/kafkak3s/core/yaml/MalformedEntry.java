@@ -3,7 +3,7 @@ package io.github.kafkak3s.core.yaml;
 import static io.github.kafkak3s.core.diagnostics.InputRules.SYNTAX;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +32,10 @@ public final class MalformedEntry {
   /**
    * Explains a syntax error that is caused by a malformed entry on the previous line.
    *
-   * @param errorPlace the location of the parser error
+   * @param errorLocation the location of the parser error
    */
-  static Optional<Finding> explainSyntaxError(String text, Place errorPlace) {
-    List<String> lines = text.lines().limit(errorPlace.line() - 1L).toList();
+  static Optional<Finding> explainSyntaxError(String text, SourceLocation errorLocation) {
+    List<String> lines = text.lines().limit(errorLocation.line() - 1L).toList();
     int line = lines.size();
     while (line > 0 && lines.get(line - 1).matches("\\s*(?:#.*)?")) {
       line--;
@@ -46,12 +46,12 @@ public final class MalformedEntry {
     String content = lines.get(line - 1);
     String entry = content.replaceFirst("\\s#.*", "").strip();
     int column = 1 + content.indexOf(entry);
-    Place place = new Place(errorPlace.file(), line, column, "");
+    SourceLocation location = new SourceLocation(errorLocation.file(), line, column, "");
     return suggestCorrection(entry)
         .or(() -> BARE_KEY.matcher(entry).matches() ? Optional.of(entry + ":") : Optional.empty())
         .map(meant -> new Finding(
             SYNTAX,
-            place,
+            location,
             "\"%s\" is text, not a field with a value".formatted(Texts.shortenForDisplay(entry)),
             "write " + meant));
   }

@@ -3,7 +3,7 @@ package io.github.kafkak3s.core.yaml;
 import static io.github.kafkak3s.core.diagnostics.InputRules.SYNTAX;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -27,32 +27,32 @@ final class PasteArtifacts {
   /**
    * Returns a finding if a paste artifact explains the syntax error.
    *
-   * @param errorPlace the location of the parser error, at or after the cause
+   * @param errorLocation the location of the parser error, at or after the cause
    */
-  static Optional<Finding> explainSyntaxError(String text, Place errorPlace) {
-    List<String> lines = text.lines().limit(errorPlace.line()).toList();
+  static Optional<Finding> explainSyntaxError(String text, SourceLocation errorLocation) {
+    List<String> lines = text.lines().limit(errorLocation.line()).toList();
     for (int line = lines.size(); line > 0; line--) {
       String content = lines.get(line - 1);
       if (content.startsWith(FENCE)) {
         return syntaxFinding(
-            new Place(errorPlace.file(), line, 1, ""),
+            new SourceLocation(errorLocation.file(), line, 1, ""),
             FENCE + " is Markdown, not YAML",
             "remove the lines that start with " + FENCE);
       }
       Matcher template = HELM_TEMPLATE.matcher(content);
-      if (line == errorPlace.line() && template.find()) {
+      if (line == errorLocation.line() && template.find()) {
         return syntaxFinding(
-            new Place(
-                errorPlace.file(), line, 1 + content.codePointCount(0, template.start(1)), ""),
+            new SourceLocation(
+                errorLocation.file(), line, 1 + content.codePointCount(0, template.start(1)), ""),
             "{{ … }} is a Helm template, and nothing here renders it",
             "write the value itself, or render the chart first: helm template");
       }
       Matcher variable = VARIABLE.matcher(content);
-      while (line == errorPlace.line() && variable.find()) {
+      while (line == errorLocation.line() && variable.find()) {
         int column = 1 + content.codePointCount(0, variable.start());
-        if (column == errorPlace.column() || column + 1 == errorPlace.column()) {
+        if (column == errorLocation.column() || column + 1 == errorLocation.column()) {
           return syntaxFinding(
-              new Place(errorPlace.file(), line, column, ""),
+              new SourceLocation(errorLocation.file(), line, column, ""),
               variable.group() + " is a variable, and nothing here expands it",
               "write the value itself; if the string must contain it, put it in quotes");
         }
@@ -62,7 +62,7 @@ final class PasteArtifacts {
       if (odd.find() && content.lastIndexOf('#', odd.start(1)) < 0) {
         int column = 1 + content.codePointCount(0, odd.start(1));
         return syntaxFinding(
-            new Place(errorPlace.file(), line, column, ""),
+            new SourceLocation(errorLocation.file(), line, column, ""),
             "the space here is U+%04X, which YAML reads as a letter"
                 .formatted(odd.group(1).codePointAt(0)),
             "write a plain space instead");
@@ -71,7 +71,8 @@ final class PasteArtifacts {
     return Optional.empty();
   }
 
-  private static Optional<Finding> syntaxFinding(Place place, String message, String help) {
-    return Optional.of(new Finding(SYNTAX, place, message, help));
+  private static Optional<Finding> syntaxFinding(
+      SourceLocation location, String message, String help) {
+    return Optional.of(new Finding(SYNTAX, location, message, help));
   }
 }

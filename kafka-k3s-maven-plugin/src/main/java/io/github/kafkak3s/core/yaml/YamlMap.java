@@ -1,6 +1,6 @@
 package io.github.kafkak3s.core.yaml;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -37,8 +37,8 @@ public final class YamlMap extends YamlNode {
     }
 
     /** Returns the key's source location, with the JSON pointer of its value. */
-    public Place keyPlace() {
-      return key.place();
+    public SourceLocation keyLocation() {
+      return key.location();
     }
   }
 

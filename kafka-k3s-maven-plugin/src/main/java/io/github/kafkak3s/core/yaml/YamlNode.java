@@ -1,7 +1,7 @@
 package io.github.kafkak3s.core.yaml;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +19,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
   private final int line;
   private final int column;
   private YamlNode parent;
-  private Place place;
+  private SourceLocation location;
   private String step = "";
 
   YamlNode(String file, int line, int column) {
@@ -65,12 +65,12 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
   }
 
   /** Returns this value's source location. */
-  public final Place place() {
+  public final SourceLocation location() {
     // Cache the location, because many rules request the same locations.
-    if (place == null) {
-      place = new Place(file, line, column, pointer());
+    if (location == null) {
+      location = new SourceLocation(file, line, column, pointer());
     }
-    return place;
+    return location;
   }
 
   /** Returns the JSON pointer (RFC 6901) of this value in its document. */
@@ -120,7 +120,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
   }
 
   /** Returns the location of the value at a path, or of its nearest existing ancestor. */
-  public final Place placeOf(String... path) {
+  public final SourceLocation locationOf(String... path) {
     YamlNode nearest = this;
     for (String next : path) {
       YamlNode value = nearest.at(next);
@@ -129,14 +129,14 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
       }
       nearest = value;
     }
-    return nearest.place();
+    return nearest.location();
   }
 
   /**
    * Returns the location of the key at a path. Falls back to the nearest existing ancestor key,
    * then to this node.
    */
-  public final Place keyPlaceOf(String... path) {
+  public final SourceLocation keyLocationOf(String... path) {
     YamlNode nearest = this;
     YamlNode here = this;
     for (String next : path) {
@@ -145,7 +145,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
       }
       here = here == null ? null : here.at(next);
     }
-    return nearest.place();
+    return nearest.location();
   }
 
   /** Returns the scalar text at a path, or an empty string if it is missing or null. */

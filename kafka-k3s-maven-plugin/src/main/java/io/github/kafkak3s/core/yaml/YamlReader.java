@@ -4,8 +4,8 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.SYNTAX;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -96,13 +96,13 @@ public final class YamlReader {
   public static Optional<YamlNode> requireSingleDocument(
       String file, List<YamlNode> documents, Findings findings) {
     if (documents.isEmpty()) {
-      findings.add(SYNTAX, Place.ofFile(file), "the file is empty", "");
+      findings.add(SYNTAX, SourceLocation.ofFile(file), "the file is empty", "");
       return Optional.empty();
     }
     if (documents.size() > 1) {
       findings.add(
           SYNTAX,
-          documents.get(1).place(),
+          documents.get(1).location(),
           "a second document starts here, but this file must hold exactly one",
           "keep one of them here, and move the others to files of their own");
       return Optional.empty();
@@ -142,9 +142,9 @@ public final class YamlReader {
     } catch (SyntaxError | YAMLException | NumberFormatException e) {
       Finding stumble = reader.syntaxFinding(e);
       findings.add(findMergeConflict(file, text)
-          .or(() -> PasteArtifacts.explainSyntaxError(text, stumble.place()))
+          .or(() -> PasteArtifacts.explainSyntaxError(text, stumble.location()))
           .or(() -> suggestsMissingColon(e)
-              ? MalformedEntry.explainSyntaxError(text, stumble.place())
+              ? MalformedEntry.explainSyntaxError(text, stumble.location())
               : Optional.empty())
           .orElse(stumble));
     }
@@ -157,32 +157,33 @@ public final class YamlReader {
     return line.isEmpty()
         ? Optional.empty()
         : Optional.of(syntaxFinding(
-            new Place(file, line.getAsInt(), 1, ""),
+            new SourceLocation(file, line.getAsInt(), 1, ""),
             "there is an unresolved merge conflict here",
             "resolve it, and remove the lines <<<<<<<, ======= and >>>>>>>"));
   }
 
   private Finding syntaxFinding(RuntimeException exception) {
     if (exception instanceof SyntaxError own) {
-      return syntaxFinding(own.place, own.getMessage(), own.help);
+      return syntaxFinding(own.location, own.getMessage(), own.help);
     }
     if (exception instanceof MarkedYAMLException e) {
       Mark mark = e.getProblemMark() != null ? e.getProblemMark() : e.getContextMark();
-      return syntaxFinding(place(file, mark), describeParseError(e), helpFor(e));
+      return syntaxFinding(location(file, mark), describeParseError(e), helpFor(e));
     }
     if (exception instanceof NumberFormatException) {
       // SnakeYAML parses the eight digits of a long Unicode escape as a signed int, so a large
       // escape causes a NumberFormatException.
       return syntaxFinding(
-          place(file, reached),
+          location(file, reached),
           "a number after this place is out of range: an escape \\U, perhaps",
           "");
     }
-    return syntaxFinding(Place.ofFile(file), "this is not YAML: " + exception.getMessage(), "");
+    return syntaxFinding(
+        SourceLocation.ofFile(file), "this is not YAML: " + exception.getMessage(), "");
   }
 
-  private static Finding syntaxFinding(Place place, String message, String help) {
-    return new Finding(SYNTAX, place, message, help);
+  private static Finding syntaxFinding(SourceLocation location, String message, String help) {
+    return new Finding(SYNTAX, location, message, help);
   }
 
   private void readDocuments(List<YamlNode> documents) {
@@ -242,7 +243,7 @@ public final class YamlReader {
     Anchored anchored = anchors.get(event.getAnchor());
     if (open || anchored == null) {
       throw new SyntaxError(
-          place(file, event.getStartMark()),
+          location(file, event.getStartMark()),
           open
               ? "the alias *" + event.getAnchor() + " is inside the value that it refers to"
               : "the alias *" + event.getAnchor() + " refers to no anchor above it",
@@ -257,7 +258,7 @@ public final class YamlReader {
     deepest = Math.max(deepest, depth + levels);
     if (depth + levels > limits.depth()) {
       throw new SyntaxError(
-          place(file, mark), "nested deeper than " + limits.depth() + " levels", "");
+          location(file, mark), "nested deeper than " + limits.depth() + " levels", "");
     }
   }
 
@@ -265,7 +266,7 @@ public final class YamlReader {
     nodes += increment;
     if (nodes > limits.nodes()) {
       throw new SyntaxError(
-          place(file, mark),
+          location(file, mark),
           "more than " + limits.nodes() + " values, aliases counted as often as they are used",
           "split the file, or use fewer aliases");
     }
@@ -285,13 +286,13 @@ public final class YamlReader {
     // surrogate.
     if (event.isDQuoted() && hasUnpairedSurrogate(event.getValue())) {
       throw new SyntaxError(
-          place(file, mark),
+          location(file, mark),
           "an escape in this text is half a surrogate pair, not a character",
           "write the character itself");
     }
     if (startsWithTab(event)) {
       throw new SyntaxError(
-          place(file, mark),
+          location(file, mark),
           "the first line of this text starts with a tab, which kubectl takes for its indentation",
           "put the text in double quotes, with \\t for the tab");
     }
@@ -350,7 +351,8 @@ public final class YamlReader {
     while (!parser.checkEvent(Event.ID.MappingEnd)) {
       Mark keyMark = parser.peekEvent().getStartMark();
       if (!(readNode() instanceof YamlScalar key)) {
-        throw new SyntaxError(place(file, keyMark), "a key must be text, not a map or a list", "");
+        throw new SyntaxError(
+            location(file, keyMark), "a key must be text, not a map or a list", "");
       }
       YamlNode value = readNode();
       if (key.isPlain() && key.text().equals(MERGE_KEY)) {
@@ -360,13 +362,13 @@ public final class YamlReader {
       YamlMap.Entry first = own.putIfAbsent(key.text(), new YamlMap.Entry(key, value));
       if (first != null) {
         SyntaxError fault = new SyntaxError(
-            place(file, keyMark),
+            location(file, keyMark),
             "the key \"" + Texts.shortenForDisplay(key.text())
                 + "\" is duplicated in one map: it is already on line "
                 + first.key().line(),
             "remove one of them: other readers silently keep only the last");
         findings.add(
-            duplicateKey.orElseThrow(() -> fault), fault.place, fault.getMessage(), fault.help);
+            duplicateKey.orElseThrow(() -> fault), fault.location, fault.getMessage(), fault.help);
         own.put(key.text(), new YamlMap.Entry(key, value));
       }
     }
@@ -388,7 +390,9 @@ public final class YamlReader {
     for (YamlNode source : sources) {
       if (!(source instanceof YamlMap map)) {
         throw new SyntaxError(
-            source.place(), "<< merges a map or a list of maps, not " + source.describeKind(), "");
+            source.location(),
+            "<< merges a map or a list of maps, not " + source.describeKind(),
+            "");
       }
       merged.add(map);
     }
@@ -396,15 +400,15 @@ public final class YamlReader {
 
   private SyntaxError unknownTagError(Mark mark, String tag) {
     return new SyntaxError(
-        place(file, mark),
+        location(file, mark),
         "the tag " + Texts.shortenForDisplay(tag.replace(TAG_PREFIX, "!!")) + " is not supported",
         "remove it: the type of every value is known without tags");
   }
 
-  private static Place place(String file, Mark mark) {
+  private static SourceLocation location(String file, Mark mark) {
     return mark == null
-        ? Place.ofFile(file)
-        : new Place(file, mark.getLine() + 1, mark.getColumn() + 1, "");
+        ? SourceLocation.ofFile(file)
+        : new SourceLocation(file, mark.getLine() + 1, mark.getColumn() + 1, "");
   }
 
   private static String describeParseError(MarkedYAMLException e) {
@@ -466,7 +470,7 @@ public final class YamlReader {
       // Fast path for printable ASCII.
       if ((c < ' ' || c > '~') && c != '\n' && !StreamReader.isPrintable(c)) {
         return Optional.of(syntaxFinding(
-            Place.afterPrefix(file, new String(text, 0, at)),
+            SourceLocation.afterPrefix(file, new String(text, 0, at)),
             "the character U+%04X is not allowed in YAML".formatted(c),
             "remove it, or write it as an escape in double quotes"));
       }
@@ -477,12 +481,12 @@ public final class YamlReader {
   /** Aborts parsing. Always caught within this class. */
   private static final class SyntaxError extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    private final transient Place place;
+    private final transient SourceLocation location;
     private final String help;
 
-    SyntaxError(Place place, String message, String help) {
+    SyntaxError(SourceLocation location, String message, String help) {
       super(message, null, false, false);
-      this.place = place;
+      this.location = location;
       this.help = help;
     }
   }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.core.yaml;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.List;
 
 /** An untyped YAML scalar. The schema determines how its text is interpreted. */
@@ -22,10 +22,10 @@ public final class YamlScalar extends YamlNode {
    *
    * @param lineOfText the 1-based line within the scalar
    */
-  public Place placeOfLine(int lineOfText) {
+  public SourceLocation locationOfLine(int lineOfText) {
     return blockColumn == 0
-        ? place()
-        : new Place(file(), line() + lineOfText, blockColumn, pointer());
+        ? location()
+        : new SourceLocation(file(), line() + lineOfText, blockColumn, pointer());
   }
 
   /** Returns a string scalar with the given text at this scalar's location. */

@@ -3,7 +3,7 @@ package io.github.kafkak3s.core.yaml;
 import static io.github.kafkak3s.core.diagnostics.InputRules.UNREADABLE_INPUT;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -53,22 +53,25 @@ public final class YamlSource {
       if (bytes.length > limits.bytes()) {
         return reportUnreadable(
             findings,
-            Place.ofFile(name),
+            SourceLocation.ofFile(name),
             "the file is larger than the limit of " + (limits.bytes() >> 10) + " KiB",
             "");
       }
       return Optional.of(bytes);
     } catch (NoSuchFileException e) {
-      return reportUnreadable(findings, Place.ofFile(name), describeError(e), "");
+      return reportUnreadable(findings, SourceLocation.ofFile(name), describeError(e), "");
     } catch (IOException e) {
       return Files.isDirectory(path)
           ? reportUnreadable(
               findings,
-              Place.ofFile(name),
+              SourceLocation.ofFile(name),
               "this is a directory, not a file",
               "name the file itself")
           : reportUnreadable(
-              findings, Place.ofFile(name), "the file cannot be read: " + describeError(e), "");
+              findings,
+              SourceLocation.ofFile(name),
+              "the file cannot be read: " + describeError(e),
+              "");
     }
   }
 
@@ -93,7 +96,7 @@ public final class YamlSource {
     if (result.isError()) {
       return reportUnreadable(
           findings,
-          Place.afterPrefix(name, out.toString()),
+          SourceLocation.afterPrefix(name, out.toString()),
           "the byte 0x%02X here is not %s"
               .formatted(bytes[in.position()] & 0xFF, isUtf8 ? charset : "UTF-16"),
           "save the file as UTF-8");
@@ -127,8 +130,8 @@ public final class YamlSource {
   }
 
   private static <T> Optional<T> reportUnreadable(
-      Findings findings, Place place, String message, String help) {
-    findings.add(UNREADABLE_INPUT, place, message, help);
+      Findings findings, SourceLocation location, String message, String help) {
+    findings.add(UNREADABLE_INPUT, location, message, help);
     return Optional.empty();
   }
 

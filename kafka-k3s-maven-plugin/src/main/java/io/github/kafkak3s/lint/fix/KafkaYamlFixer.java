@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.fix;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Fix;
 import io.github.kafkak3s.core.diagnostics.InputRules;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -81,20 +81,20 @@ public final class KafkaYamlFixer {
   }
 
   private Optional<Edit> findEdit(Finding finding, LintOutcome outcome, SourceText source) {
-    if (!finding.place().file().equals(file)) {
+    if (!finding.location().file().equals(file)) {
       return Optional.empty();
     }
     if (finding.rule().equals(InputRules.UNUSED_SUPPRESSION)) {
-      return outcome.unusedSuppressions().contains(finding.place())
-          ? removalEdit(finding.place(), source)
+      return outcome.unusedSuppressions().contains(finding.location())
+          ? removalEdit(finding.location(), source)
           : Optional.empty();
     }
-    return finding.fix().flatMap(fix -> findEdit(fix, finding.place(), source));
+    return finding.fix().flatMap(fix -> findEdit(fix, finding.location(), source));
   }
 
-  private static Optional<Edit> findEdit(Fix fix, Place place, SourceText source) {
-    String name = SourceText.lastToken(place.pointer());
-    Optional<YamlScalar> scalar = source.scalarAt(place.pointer());
+  private static Optional<Edit> findEdit(Fix fix, SourceLocation location, SourceText source) {
+    String name = SourceText.lastToken(location.pointer());
+    Optional<YamlScalar> scalar = source.scalarAt(location.pointer());
     if (fix instanceof Fix.Replace replace) {
       return scalar
           .filter(each -> name.equals(replace.name()))
@@ -107,12 +107,12 @@ public final class KafkaYamlFixer {
           .flatMap(each ->
               source.replaceScalarEdit(each, Integer.toString(Integer.parseInt(each.text()) - 1)));
     }
-    return removalEdit(place, source);
+    return removalEdit(location, source);
   }
 
-  private static Optional<Edit> removalEdit(Place place, SourceText source) {
-    return place.pointer().isEmpty()
-        ? source.removeCommentEdit(place.line(), place.column())
-        : source.removeEntryEdit(place.pointer());
+  private static Optional<Edit> removalEdit(SourceLocation location, SourceText source) {
+    return location.pointer().isEmpty()
+        ? source.removeCommentEdit(location.line(), location.column())
+        : source.removeEntryEdit(location.pointer());
   }
 }

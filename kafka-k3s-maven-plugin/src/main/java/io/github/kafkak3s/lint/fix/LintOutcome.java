@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint.fix;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.Set;
  * @param unusedSuppressions the locations of suppressions and rule overrides that have no effect
  */
 public record LintOutcome(
-    boolean isCompiled, List<Finding> findings, Set<Place> unusedSuppressions) {
+    boolean isCompiled, List<Finding> findings, Set<SourceLocation> unusedSuppressions) {
   public LintOutcome {
     findings = List.copyOf(findings);
     unusedSuppressions = Set.copyOf(unusedSuppressions);

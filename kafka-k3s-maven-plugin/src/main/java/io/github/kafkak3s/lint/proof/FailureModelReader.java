@@ -92,14 +92,14 @@ final class FailureModelReader {
       if (unknowns.isEmpty() && servers.isPresent() && !isVoter(node)) {
         unknowns.add(
             new UnresolvedConstruct(
-                servers.get().keyPlace(),
+                servers.get().keyLocation(),
                 "which nodes vote: without controller.quorum.voters the voters are recorded only on the disks of the controllers"));
       }
     }
     for (KafkaNode node : cluster.controllers()) {
       if (node.formatCommand().formatter() == FormatCommand.Formatter.UNKNOWN) {
         unknowns.add(new UnresolvedConstruct(
-            node.formatCommand().place(),
+            node.formatCommand().location(),
             "what formats the disks of " + node.workload().displayName()));
       }
     }

@@ -2,9 +2,9 @@ package io.github.kafkak3s.lint.report;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.InputRules;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,13 +39,13 @@ public final class FindingFormatter {
 
   /** Formats the location of a finding, with control characters escaped. */
   String formatLocation(Finding finding) {
-    return Texts.escapeInvisible(withPathPrefix(finding.place()).toString());
+    return Texts.escapeInvisible(withPathPrefix(finding.location()).toString());
   }
 
   /** Formats the first line of a finding, with control characters escaped. */
   String formatFirstLine(Finding finding) {
     return Texts.escapeInvisible(
-        finding.withLocations(withPathPrefix(finding.place()), List.of()).toString());
+        finding.withLocations(withPathPrefix(finding.location()), List.of()).toString());
   }
 
   /**
@@ -57,7 +57,7 @@ public final class FindingFormatter {
     List<String> texts = new ArrayList<>();
     texts.add(formatFirstLine(finding));
     boolean isSecret = isInSecret || finding.rule().equals(InputRules.PLAIN_SECRET);
-    texts.addAll(excerpt.lines(finding.place(), isSecret));
+    texts.addAll(excerpt.lines(finding.location(), isSecret));
     texts.addAll(formatConsequenceAndHelp(finding));
     if (!finding.cause().isEmpty()) {
       texts.add("  caused by " + finding.cause());
@@ -66,7 +66,7 @@ public final class FindingFormatter {
     List<RelatedLocation> others =
         finding.related().stream().filter(related -> !related.isGenerated()).toList();
     for (RelatedLocation related : others.stream().limit(MAX_RELATED_LOCATIONS).toList()) {
-      texts.add("  " + withPathPrefix(related.place()) + ": " + related.text());
+      texts.add("  " + withPathPrefix(related.location()) + ": " + related.text());
     }
     if (others.size() > MAX_RELATED_LOCATIONS) {
       texts.add("  … and "
@@ -98,7 +98,8 @@ public final class FindingFormatter {
     return counts.isEmpty() ? "no errors" : counts;
   }
 
-  private Place withPathPrefix(Place place) {
-    return new Place(prefix + place.file(), place.line(), place.column(), place.pointer());
+  private SourceLocation withPathPrefix(SourceLocation location) {
+    return new SourceLocation(
+        prefix + location.file(), location.line(), location.column(), location.pointer());
   }
 }

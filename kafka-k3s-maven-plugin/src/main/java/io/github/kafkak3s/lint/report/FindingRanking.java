@@ -126,7 +126,7 @@ final class FindingRanking {
    * the same bundle first.
    */
   private static String ruleAndDirectoryKey(String ruleId, Finding finding) {
-    String file = finding.place().file();
+    String file = finding.location().file();
     return ruleId + " " + file.substring(0, file.lastIndexOf('/') + 1);
   }
 }

@@ -1,15 +1,15 @@
 package io.github.kafkak3s.lint.report;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RelatedLocation;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.JsonWriter;
 import io.github.kafkak3s.lint.LintReport;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +76,7 @@ final class JsonFormat {
         "rule", finding.rule().id(),
         "slug", finding.rule().slug(),
         "severity", finding.severity().label());
-    map.putAll(locationToJson(finding.place(), tool));
+    map.putAll(locationToJson(finding.location(), tool));
     map.putAll(Json.object(
         "object", finding.identity().object(),
         "message", finding.message(),
@@ -91,16 +91,16 @@ final class JsonFormat {
   }
 
   private static Map<String, Object> relatedToJson(RelatedLocation related, ReportContext tool) {
-    Map<String, Object> map = locationToJson(related.place(), tool);
+    Map<String, Object> map = locationToJson(related.location(), tool);
     map.put("text", related.text());
     return map;
   }
 
-  private static Map<String, Object> locationToJson(Place place, ReportContext tool) {
+  private static Map<String, Object> locationToJson(SourceLocation location, ReportContext tool) {
     return Json.object(
-        "file", tool.prefix() + place.file(),
-        "line", place.line(),
-        "column", place.column(),
-        "pointer", place.pointer());
+        "file", tool.prefix() + location.file(),
+        "line", location.line(),
+        "column", location.column(),
+        "pointer", location.pointer());
   }
 }

@@ -202,14 +202,14 @@ public final class LintConsole {
 
   private void addDuplicateLocations(List<Finding> duplicates) {
     if (!duplicates.isEmpty()) {
-      String places = duplicates.stream()
+      String locations = duplicates.stream()
           .limit(MAX_EXTRA_LOCATIONS)
           .map(text::formatLocation)
           .collect(Collectors.joining(", "));
       int more = duplicates.size() - MAX_EXTRA_LOCATIONS;
       addLine(
           duplicates.get(0),
-          "  also at " + places
+          "  also at " + locations
               + (more > 0 ? " and " + NumberFormat.countWithNoun(more, "more place") : ""));
     }
   }

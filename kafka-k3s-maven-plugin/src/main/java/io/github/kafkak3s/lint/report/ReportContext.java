@@ -1,8 +1,8 @@
 package io.github.kafkak3s.lint.report;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintReport;
 import io.github.kafkak3s.lint.RulePages;
 import java.util.ArrayDeque;
@@ -42,16 +42,16 @@ public record ReportContext(
 
   /** Returns the path of a finding's file, relative to the repository root. */
   String repositoryPathOf(Finding finding) {
-    return repositoryPathOf(finding.place());
+    return repositoryPathOf(finding.location());
   }
 
   /**
    * Returns a file's path relative to the repository root. Any {@code ..} segments, which occur for
    * manifests outside the project, are resolved because CI systems do not accept them.
    */
-  String repositoryPathOf(Place place) {
+  String repositoryPathOf(SourceLocation location) {
     Deque<String> names = new ArrayDeque<>();
-    for (String name : (repositoryPrefix + place.file()).split("/")) {
+    for (String name : (repositoryPrefix + location.file()).split("/")) {
       if (name.equals("..") && !names.isEmpty() && !names.getLast().equals("..")) {
         names.removeLast();
       } else {
@@ -94,11 +94,11 @@ public record ReportContext(
 
   /** Returns a finding's line, or 1 for a finding about a whole file. */
   static int line(Finding finding) {
-    return Math.max(1, finding.place().line());
+    return Math.max(1, finding.location().line());
   }
 
   /** Returns a finding's column, or 1 if it has none. */
   static int column(Finding finding) {
-    return Math.max(1, finding.place().column());
+    return Math.max(1, finding.location().column());
   }
 }

@@ -1,10 +1,10 @@
 package io.github.kafkak3s.lint.report;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.JsonWriter;
 import io.github.kafkak3s.lint.LintReport;
@@ -106,11 +106,11 @@ final class SarifFormat {
         "ruleIndex", ruleIds.indexOf(finding.rule().id()),
         "level", toSarifLevel(finding.severity()),
         "message", messageToJson(ReportContext.fullMessage(finding)),
-        "locations", List.of(locationToJson(finding.place(), tool)));
+        "locations", List.of(locationToJson(finding.location(), tool)));
     List<Object> related = new ArrayList<>();
     for (RelatedLocation other : finding.related()) {
       Map<String, Object> location = Json.object("id", related.size() + 1);
-      location.putAll(locationToJson(other.place(), tool));
+      location.putAll(locationToJson(other.location(), tool));
       location.put("message", messageToJson(other.text()));
       related.add(location);
     }
@@ -122,15 +122,15 @@ final class SarifFormat {
     return map;
   }
 
-  private static Map<String, Object> locationToJson(Place place, ReportContext tool) {
+  private static Map<String, Object> locationToJson(SourceLocation location, ReportContext tool) {
     Map<String, Object> physical = Json.object(
         "artifactLocation",
             Json.object(
-                "uri", encodeUri(tool.repositoryPathOf(place)), "uriBaseId", SOURCE_ROOT_ID),
+                "uri", encodeUri(tool.repositoryPathOf(location)), "uriBaseId", SOURCE_ROOT_ID),
         "region",
             Json.object(
-                "startLine", Math.max(1, place.line()),
-                "startColumn", Math.max(1, place.column())));
+                "startLine", Math.max(1, location.line()),
+                "startColumn", Math.max(1, location.column())));
     return Json.object("physicalLocation", physical);
   }
 

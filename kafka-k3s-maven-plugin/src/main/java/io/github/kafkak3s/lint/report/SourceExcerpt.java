@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint.report;
 
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.SecretMask;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import java.util.List;
 import java.util.Optional;
@@ -31,19 +31,19 @@ final class SourceExcerpt {
    *
    * @param isSecret whether the line is in a Secret, so that its value must be masked
    */
-  List<String> lines(Place place, boolean isSecret) {
-    loadFileIfChanged(place.file());
-    if (place.line() < 1 || place.line() > lines.length) {
+  List<String> lines(SourceLocation location, boolean isSecret) {
+    loadFileIfChanged(location.file());
+    if (location.line() < 1 || location.line() > lines.length) {
       return List.of();
     }
-    String raw = lines[place.line() - 1];
-    String before = place.line() > 1 ? lines[place.line() - 2] : "";
+    String raw = lines[location.line() - 1];
+    String before = location.line() > 1 ? lines[location.line() - 2] : "";
     String shown = toSingleColumnCharacters(SecretMask.mask(raw, before, isSecret));
-    int column = Math.min(Math.max(place.column(), 1), Math.max(countColumns(shown), 1));
+    int column = Math.min(Math.max(location.column(), 1), Math.max(countColumns(shown), 1));
     int start = Math.max(0, column - 1 - COLUMNS_BEFORE_MARKER);
     start = countColumns(shown) <= MAX_WIDTH ? 0 : start;
     String cut = clipToWidth(shown, start);
-    String number = Integer.toString(place.line());
+    String number = Integer.toString(location.line());
     String margin = " ".repeat(number.length());
     int mark = column - 1 - start + (start > 0 ? 1 : 0);
     return List.of(

@@ -2,8 +2,8 @@ package io.github.kafkak3s.lint.report;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.InputRules;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintReport;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +30,7 @@ public final class SuppressionHint {
     List<String> lines = new ArrayList<>();
     findings.stream()
         .filter(finding -> finding.severity() == worst)
-        .filter(finding -> finding.place().line() > 0)
+        .filter(finding -> finding.location().line() > 0)
         // An unused suppression should be removed, not suppressed.
         .filter(finding -> !finding.rule().equals(InputRules.UNUSED_SUPPRESSION))
         // Skip lines that all environments share, because a comment there would also suppress the
@@ -47,12 +47,12 @@ public final class SuppressionHint {
   }
 
   private static String formatSuggestion(Finding finding, String prefix) {
-    Place place = finding.place();
+    SourceLocation location = finding.location();
     String rule = finding.rule().id();
     // JSON has no comments, so suggest an annotation for JSON files.
-    String text = place.file().endsWith(".json")
+    String text = location.file().endsWith(".json")
         ? "\"annotations\": {\"kafka-k3s/ignore\": \"" + rule + " <reason>\"}"
         : "# kafka-k3s:ignore " + rule + " <reason>";
-    return "  " + prefix + place.file() + ":" + place.line() + "  " + text;
+    return "  " + prefix + location.file() + ":" + location.line() + "  " + text;
   }
 }

@@ -4,7 +4,7 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.UNMANAGED_OUTPUT_FI
 import static io.github.kafkak3s.core.diagnostics.InputRules.UNWRITABLE_OUTPUT;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ public record BundleStore(Path output, String displayName) {
     } catch (IOException e) {
       findings.add(
           UNWRITABLE_OUTPUT,
-          Place.ofFile(comparison.currentFileName()),
+          SourceLocation.ofFile(comparison.currentFileName()),
           "this cannot be read: " + YamlSource.describeError(e),
           "");
       return Optional.empty();
@@ -68,7 +68,7 @@ public record BundleStore(Path output, String displayName) {
       write.deleteStagedFiles();
       findings.add(
           UNWRITABLE_OUTPUT,
-          Place.ofFile(write.currentFileName()),
+          SourceLocation.ofFile(write.currentFileName()),
           "this cannot be %s: %s; %s"
               .formatted(
                   write.currentOperation(), YamlSource.describeError(e), write.describeProgress()),
@@ -108,23 +108,23 @@ public record BundleStore(Path output, String displayName) {
   private static boolean reportConflicts(OutputComparison comparison, Findings findings) {
     int before = findings.errorCount();
     for (OutputComparison.ComparedFile item : comparison.files()) {
-      Place place = Place.ofFile(item.name());
+      SourceLocation location = SourceLocation.ofFile(item.name());
       String message = "this " + item.state().description();
       switch (item.state()) {
         case FOREIGN ->
           findings.add(
               UNMANAGED_OUTPUT_FILE,
-              place,
+              location,
               message,
               "move it away, or name another kafka-k3s.outputDirectory; nothing was written");
         case LINK ->
           findings.add(
               UNMANAGED_OUTPUT_FILE,
-              place,
+              location,
               message,
               "remove the link, or name the directory itself in kafka-k3s.outputDirectory; nothing was written");
         case BLOCKED ->
-          findings.add(UNWRITABLE_OUTPUT, place, message, "move it away; nothing was written");
+          findings.add(UNWRITABLE_OUTPUT, location, message, "move it away; nothing was written");
         default -> {}
       }
     }

@@ -3,9 +3,9 @@ package io.github.kafkak3s.manifests.files;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
@@ -97,11 +97,11 @@ public final class ManifestReader {
               fault,
               set.usesKustomize(),
               lines.computeIfAbsent(
-                  fault.place().file(), file -> LINE_BREAK.split(texts.get(file), -1)))
+                  fault.location().file(), file -> LINE_BREAK.split(texts.get(file), -1)))
           : toRuleFinding(ManifestRules.NOT_A_MANIFEST, fault)
               .withConsequence(REJECTED_FILE_CONSEQUENCE);
       boolean stopsBuild = finding.severity() == Severity.ERROR
-          && isRead.computeIfAbsent(fault.place().file(), set::isReadByKustomize);
+          && isRead.computeIfAbsent(fault.location().file(), set::isReadByKustomize);
       findings.add(stopsBuild ? finding.withImpact(Impact.NOT_APPLIED) : finding);
     }
     return set;
@@ -113,13 +113,13 @@ public final class ManifestReader {
    */
   private static Finding duplicateKeyFinding(
       Finding parseError, boolean usesKustomize, String[] lines) {
-    Place place = parseError.place();
-    if (FileNames.isKustomization(place.file())) {
+    SourceLocation location = parseError.location();
+    if (FileNames.isKustomization(location.file())) {
       return parseError
           .withSeverity(Severity.WARNING)
           .withConsequence("Kustomize keeps the last one");
     }
-    boolean isJoined = lines[place.line() - 1].startsWith("annotations", place.column() - 1);
+    boolean isJoined = lines[location.line() - 1].startsWith("annotations", location.column() - 1);
     return parseError
         .withSeverity(usesKustomize && !isJoined ? Severity.ERROR : Severity.WARNING)
         .withConsequence(
@@ -131,7 +131,7 @@ public final class ManifestReader {
 
   private static Finding toRuleFinding(Rule rule, Finding parseError) {
     return new Finding(
-        rule, rule.severity(), parseError.place(), parseError.message(), parseError.help());
+        rule, rule.severity(), parseError.location(), parseError.message(), parseError.help());
   }
 
   /** Reports read errors as KK1008 findings. */

@@ -293,7 +293,7 @@ public record ManifestSet(
   public List<K8sObject> distinctObjects() {
     Map<String, K8sObject> distinct = new LinkedHashMap<>();
     for (K8sObject object : objects) {
-      String id = object.name().isEmpty() ? object.place().toString() : object.id();
+      String id = object.name().isEmpty() ? object.location().toString() : object.id();
       distinct.merge(id, object, ManifestSet::effectiveDefinition);
     }
     return List.copyOf(distinct.values());

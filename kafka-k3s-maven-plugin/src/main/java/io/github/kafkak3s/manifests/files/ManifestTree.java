@@ -1,7 +1,7 @@
 package io.github.kafkak3s.manifests.files;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlReader;
@@ -273,7 +273,7 @@ public final class ManifestTree {
     } catch (IOException e) {
       findings.add(
           ManifestRules.NOT_A_MANIFEST,
-          Place.ofFile(name),
+          SourceLocation.ofFile(name),
           "the directory cannot be read: " + YamlSource.describeError(e),
           "");
       return;
@@ -291,7 +291,7 @@ public final class ManifestTree {
     } else if (depth == MAX_DEPTH && !below.isEmpty()) {
       findings.add(
           ManifestRules.NOT_A_MANIFEST,
-          Place.ofFile(name),
+          SourceLocation.ofFile(name),
           "directories deeper than " + MAX_DEPTH + " levels are not read",
           "");
     }
@@ -306,7 +306,7 @@ public final class ManifestTree {
   private void reportHelmChart(String name) {
     findings.add(
         ManifestRules.NOT_ANALYZED,
-        Place.ofFile(name),
+        SourceLocation.ofFile(name),
         "the templates of a Helm chart are not manifests yet, so nothing here is checked",
         "render it with helm template and lint the result");
   }

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.manifests.files;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,13 +32,13 @@ final class UnrenderedTemplateDetector {
       number++;
       Matcher start = TEMPLATE_MARKER.matcher(line);
       boolean isHelm = HELM_TEMPLATE_SYNTAX.matcher(line).find();
-      boolean isOther = number == parseError.place().line()
+      boolean isOther = number == parseError.location().line()
           && UNQUOTED_TEMPLATE_MARKER.matcher(line).find();
       if (start.find() && (isHelm || isOther)) {
         return new Finding(
             parseError.rule(),
             parseError.severity(),
-            new Place(parseError.place().file(), number, start.start() + 1, ""),
+            new SourceLocation(parseError.location().file(), number, start.start() + 1, ""),
             "a %s (%s in line %s); kubectl does not render it"
                 .formatted(isHelm ? "Helm template" : "template", start.group(), number),
             isHelm

@@ -38,7 +38,7 @@ final class BuildDiagnostics {
 
   void recordProblem(
       KustomizeOutcome.BuildEffect effect, YamlNode node, String message, String help) {
-    problems.add(new KustomizeOutcome.Problem(effect, node.place(), message, help));
+    problems.add(new KustomizeOutcome.Problem(effect, node.location(), message, help));
   }
 
   /** Records an error that makes {@code kubectl kustomize} fail. */
@@ -48,7 +48,7 @@ final class BuildDiagnostics {
 
   /** Records an unsupported construct and marks the resources that it may change as unresolved. */
   void markUnresolved(List<BuiltResource> resources, YamlNode node, String description) {
-    UnresolvedConstruct gap = new UnresolvedConstruct(node.place(), description);
+    UnresolvedConstruct gap = new UnresolvedConstruct(node.location(), description);
     resources.forEach(resource -> resource.gap = gap);
     unresolved.add(gap);
   }

@@ -98,7 +98,7 @@ record FieldSpecs(List<YamlNode> specs) {
         YamlNode from = isThere ? old.value() : map.withEntries(Map.of());
         YamlNode value =
             editMatchingFields(from, path.subList(1, path.size()), createMissing, key, edit);
-        boolean isInPlace = isThere && (key == null || value.place().equals(from.place()));
+        boolean isInPlace = isThere && (key == null || value.location().equals(from.location()));
         changed = changed.withEntry(isInPlace ? old.key() : key.withText(name), value);
       }
     }

@@ -57,7 +57,8 @@ public final class KustomizeBuild {
       Collection<K8sObject> allKustomizations) {
     this.objects = objects;
     this.files = files;
-    // Size the work budget so that the output can be a few times larger than the input.
+    // Limit the size of the output to a few times the input, so that a hostile file cannot exhaust
+    // memory.
     long size = files.texts().values().stream().mapToLong(String::length).sum()
         + files.generatorInputs().values().stream()
             .mapToLong(bytes -> bytes.length)
@@ -116,7 +117,7 @@ public final class KustomizeBuild {
 
   private Result buildResult(List<BuiltResource> resources, List<K8sObject> unlisted) {
     resources.sort(
-        Comparator.comparing(resource -> resource.object().beforeKustomize().place()));
+        Comparator.comparing(resource -> resource.object().beforeKustomize().location()));
     List<K8sObject> all = new ArrayList<>();
     List<K8sObject> unknown = new ArrayList<>();
     Set<K8sObject> changed = new HashSet<>();

@@ -39,12 +39,12 @@ public record KustomizeInputFiles(
    * indentation, so that its source locations match the kustomization file.
    */
   private static List<YamlNode> parseInline(Layer layer, YamlScalar scalar) {
-    int line = scalar.placeOfLine(1).line();
+    int line = scalar.locationOfLine(1).line();
     if (line > MAX_INLINE_YAML_START_LINE || !layer.notes.spendBudget(line / 10)) {
       layer.notes.markUnresolved(layer.resources, scalar, "so many inline patches");
       return List.of();
     }
-    int column = scalar.placeOfLine(1).column();
+    int column = scalar.locationOfLine(1).column();
     boolean isMoved = line > scalar.line() && !scalar.text().contains("---");
     String indent = isMoved ? " ".repeat(Math.min(column - 1, 100)) : "";
     // Kustomize trims the text of an inline "patch:" field. This also removes trailing whitespace

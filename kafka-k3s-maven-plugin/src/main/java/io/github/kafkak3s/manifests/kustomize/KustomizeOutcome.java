@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.kustomize;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import java.util.List;
@@ -57,5 +57,5 @@ public record KustomizeOutcome(
   public record ExternalSource(String name, String kind) {}
 
   /** A problem in a kustomization. */
-  public record Problem(BuildEffect effect, Place place, String message, String help) {}
+  public record Problem(BuildEffect effect, SourceLocation location, String message, String help) {}
 }

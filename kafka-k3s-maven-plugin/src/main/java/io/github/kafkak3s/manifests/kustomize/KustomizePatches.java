@@ -185,7 +185,8 @@ record KustomizePatches(
                       operation.textAt("op").equals("test") ? "its test is false" : e.getMessage()),
               "correct the operation; kubectl kustomize of the base shows the object");
         }
-        resource.gap = new UnresolvedConstruct(operation.place(), "a patch of the kustomization");
+        resource.gap =
+            new UnresolvedConstruct(operation.location(), "a patch of the kustomization");
         return;
       }
       if (!(result instanceof YamlMap)) {

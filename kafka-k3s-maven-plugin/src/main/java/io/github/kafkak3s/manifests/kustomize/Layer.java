@@ -51,7 +51,7 @@ final class Layer {
   void addExternalSource(
       YamlNode node, String description, KustomizeOutcome.ExternalSource source) {
     notes.markUnresolved(List.of(), node, description);
-    notes.external.put(new UnresolvedConstruct(node.place(), description), source);
+    notes.external.put(new UnresolvedConstruct(node.location(), description), source);
     isIncomplete = true;
   }
 

@@ -153,7 +153,7 @@ record StrategicMerge(BuiltResource resource, BuildDiagnostics notes) {
       } else {
         // A merged value keeps its source location in the base object. A replaced value gets the
         // source location of the patch.
-        boolean isJoined = old != null && value.place().equals(old.value().place());
+        boolean isJoined = old != null && value.location().equals(old.value().location());
         entries.put(
             name,
             new YamlMap.Entry(isJoined ? old.key() : entry.key(), value).asReplacementFor(old));

@@ -82,7 +82,7 @@ final class ConfigSources {
   }
 
   private void recordUnresolved(String description) {
-    unresolved.add(new UnresolvedConstruct(node.mainLaunch().program().place(), description));
+    unresolved.add(new UnresolvedConstruct(node.mainLaunch().program().location(), description));
   }
 
   /**
@@ -128,7 +128,7 @@ final class ConfigSources {
           .map(path ->
               SampleConfig.propertiesAt(path, node.container(), node.mainLaunch(), catalogue))
           .ifPresent(sample ->
-              options.addImageDefaults(sample, node.mainLaunch().program().place()));
+              options.addImageDefaults(sample, node.mainLaunch().program().location()));
       recordUnresolved(node.propertiesFilePath()
           .map(path -> "the file " + path + ", which is not in the bundle")
           .orElse("the properties file that Kafka is started with"));
@@ -149,7 +149,7 @@ final class ConfigSources {
     }
     // Add the image defaults. Apache images use them only if nothing else is configured.
     if (image.isApache() ? options.isEmpty() && !mayHaveFile : !fileWins) {
-      options.addImageDefaults(image.defaultOptions(catalogue), node.container().envPlace());
+      options.addImageDefaults(image.defaultOptions(catalogue), node.container().envLocation());
     }
     if (image.mapsAllKafkaVariables()) {
       addDerivedListeners(options);
@@ -166,7 +166,7 @@ final class ConfigSources {
         Optional<Container.Mount> mount = node.container().mountOf(path);
         options.markIncomplete();
         unresolved.add(new UnresolvedConstruct(
-            mount.isPresent() ? mount.get().place() : node.container().envPlace(),
+            mount.isPresent() ? mount.get().location() : node.container().envLocation(),
             "the file " + path + ", which is not in the bundle"));
         return true;
       }
@@ -192,7 +192,7 @@ final class ConfigSources {
     }
     if (!bound.isEmpty()) {
       options.addImageDefaults(
-          Map.of("listeners", String.join(",", bound)), node.container().envPlace());
+          Map.of("listeners", String.join(",", bound)), node.container().envLocation());
     }
   }
 

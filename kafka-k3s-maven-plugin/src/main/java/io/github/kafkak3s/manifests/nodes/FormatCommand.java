@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.List;
@@ -10,10 +10,10 @@ import java.util.Optional;
  * Describes how a Kafka node's empty disk is formatted ({@code kafka-storage format}).
  *
  * @param clusterId the cluster ID, if known
- * @param clusterIdPlace the location where the ID is set, or where it should be set
+ * @param clusterIdLocation the location where the ID is set, or where it should be set
  * @param hasRandomClusterId whether a new cluster ID is generated on each start or in each pod
  * @param guard the safeguard that stops a controller from formatting an empty disk
- * @param place the location of the format step
+ * @param location the location of the format step
  * @param argumentTexts the arguments after {@code format}, if known
  * @param filesWrittenLater the files that are passed as arguments but do not exist yet, because the
  *     script writes them only later
@@ -27,10 +27,10 @@ import java.util.Optional;
 public record FormatCommand(
     Formatter formatter,
     Optional<String> clusterId,
-    Place clusterIdPlace,
+    SourceLocation clusterIdLocation,
     boolean hasRandomClusterId,
     EmptyDiskGuard guard,
-    Place place,
+    SourceLocation location,
     List<ShellText> argumentTexts,
     List<String> filesWrittenLater,
     Optional<String> missingConfigFile,

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.manifests.files.ManifestSet;
@@ -48,10 +48,10 @@ record FormatReader(
       }
     }
     if (node.modifiesEntrypointScripts()) {
-      return withoutFormatStep(Formatter.UNKNOWN, main.program().place());
+      return withoutFormatStep(Formatter.UNKNOWN, main.program().location());
     }
     if (isZooKeeper && !node.image().isApache()) {
-      return withoutFormatStep(Formatter.NOTHING, main.program().place());
+      return withoutFormatStep(Formatter.NOTHING, main.program().location());
     }
     if (main.kind() == ProcessLaunch.Kind.ENTRYPOINT) {
       return readEntrypointFormat(main.environment());
@@ -65,7 +65,7 @@ record FormatReader(
           && launch.runs().stream().noneMatch(FormatReader::mayFormatIndirectly);
     }
     return withoutFormatStep(
-        isFollowed ? Formatter.NOTHING : Formatter.UNKNOWN, main.program().place());
+        isFollowed ? Formatter.NOTHING : Formatter.UNKNOWN, main.program().location());
   }
 
   /** Returns whether a script may format the disk without calling kafka-storage directly. */
@@ -77,23 +77,27 @@ record FormatReader(
                 && !file.getValue().text().raw().isEmpty());
   }
 
-  private Place envPlace() {
-    return node.container().envPlace();
+  private SourceLocation envLocation() {
+    return node.container().envLocation();
   }
 
-  private FormatCommand withoutFormatStep(Formatter formatter, Place place) {
-    return createNonScriptCommand(formatter, Optional.empty(), envPlace(), false, place);
+  private FormatCommand withoutFormatStep(Formatter formatter, SourceLocation location) {
+    return createNonScriptCommand(formatter, Optional.empty(), envLocation(), false, location);
   }
 
   private static FormatCommand createNonScriptCommand(
-      Formatter formatter, Optional<String> id, Place idPlace, boolean isRandom, Place place) {
+      Formatter formatter,
+      Optional<String> id,
+      SourceLocation idLocation,
+      boolean isRandom,
+      SourceLocation location) {
     return new FormatCommand(
         formatter,
         id,
-        idPlace,
+        idLocation,
         isRandom,
         EmptyDiskGuard.NONE,
-        place,
+        location,
         List.of(),
         List.of(),
         Optional.empty(),
@@ -108,22 +112,23 @@ record FormatReader(
     if (known.isPresent() && known.get().isEmpty()) {
       known = Optional.empty();
     }
-    Place place = id.isPresent() ? id.get().place() : call.program().place();
+    SourceLocation location =
+        id.isPresent() ? id.get().location() : call.program().location();
     for (EnvVariable variable : launch.environment().all()) {
       if (known.isPresent()
           && variable.name().endsWith("CLUSTER_ID")
           && variable.value().equals(known)) {
-        place = variable.valuePlace();
+        location = variable.valueLocation();
         break;
       }
     }
     return new FormatCommand(
         Formatter.SCRIPT,
         known,
-        place,
+        location,
         known.isEmpty() && launch.generatesRandomId(),
         detectGuard(launch),
-        call.program().place(),
+        call.program().location(),
         call.arguments().stream().map(LocatedWord::text).toList(),
         call.filesWrittenLater(),
         call.missingConfigFile(),
@@ -156,13 +161,13 @@ record FormatReader(
       builder.markIncomplete();
       builder.addImageDefaults(
           SampleConfig.propertiesAt(path, call.container(), launch, catalogue),
-          call.program().place());
+          call.program().location());
     } else if (Properties.of(text).mayHaveUnknownProperties()) {
       return Optional.empty();
     } else {
       builder.addPropertiesFile(Properties.of(text), PropertyOrigin.FILE);
     }
-    KafkaNodeConfig options = builder.build(catalogue, call.program().place());
+    KafkaNodeConfig options = builder.build(catalogue, call.program().location());
     return Optional.of(new FormatTarget(
         path,
         call.container(),
@@ -214,13 +219,14 @@ record FormatReader(
     }
     options.addPropertiesFile(properties, PropertyOrigin.FILE);
     List<ConfigFile.Entry> entries = properties.entries();
-    Place first = entries.isEmpty() ? call.program().place() : entries.get(0).place();
+    SourceLocation first =
+        entries.isEmpty() ? call.program().location() : entries.get(0).location();
     return Optional.of(options.build(catalogue, first));
   }
 
   private FormatCommand readEntrypointFormat(Environment environment) {
     if (!node.image().hasKnownEntrypoint()) {
-      return withoutFormatStep(Formatter.UNKNOWN, envPlace());
+      return withoutFormatStep(Formatter.UNKNOWN, envLocation());
     }
     return node.image() == KafkaImage.BITNAMI
         ? readBitnamiFormat(environment)
@@ -229,22 +235,22 @@ record FormatReader(
 
   private FormatCommand readFormatFromClusterIdVariable(Environment environment) {
     Optional<String> otherwise = node.image().defaultClusterId();
-    Place place = envPlace();
+    SourceLocation location = envLocation();
     for (String name : node.image().clusterIdVariables()) {
       Optional<EnvVariable> variable = environment.get(name);
-      place = variable.map(EnvVariable::valuePlace).orElse(place);
+      location = variable.map(EnvVariable::valueLocation).orElse(location);
       boolean isEmpty =
           variable.flatMap(EnvVariable::value).filter(String::isEmpty).isPresent();
       if (variable.isPresent() && !(isEmpty && otherwise.isPresent())) {
         return readEntrypointFormat(
-            variable.get().value(), variable.get().valuePlace(), differsPerPod(variable.get()));
+            variable.get().value(), variable.get().valueLocation(), differsPerPod(variable.get()));
       }
     }
     if (otherwise.isPresent() && environment.isComplete()) {
-      return readEntrypointFormat(otherwise, place, false);
+      return readEntrypointFormat(otherwise, location, false);
     }
     return withoutFormatStep(
-        environment.isComplete() ? Formatter.NOTHING : Formatter.UNKNOWN, envPlace());
+        environment.isComplete() ? Formatter.NOTHING : Formatter.UNKNOWN, envLocation());
   }
 
   /**
@@ -263,11 +269,12 @@ record FormatReader(
         && given.clusterId().filter(String::isEmpty).isEmpty();
     return isGiven || given.formatter() == Formatter.UNKNOWN
         ? given
-        : readEntrypointFormat(Optional.empty(), envPlace(), true);
+        : readEntrypointFormat(Optional.empty(), envLocation(), true);
   }
 
-  private FormatCommand readEntrypointFormat(Optional<String> id, Place place, boolean isRandom) {
+  private FormatCommand readEntrypointFormat(
+      Optional<String> id, SourceLocation location, boolean isRandom) {
     return createNonScriptCommand(
-        Formatter.IMAGE, id, place, isRandom, node.container().place());
+        Formatter.IMAGE, id, location, isRandom, node.container().location());
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
 import io.github.kafkak3s.core.kafka.ParsedJaasConfig.LoginModuleEntry;
 import io.github.kafkak3s.core.kafka.ParsedJaasConfig.Section;
@@ -19,7 +19,10 @@ import java.util.function.IntFunction;
  * @param lineLocations maps a 1-based line number to its source location
  */
 public record JaasSource(
-    String sourceName, boolean isFile, ParsedJaasConfig jaas, IntFunction<Place> lineLocations) {
+    String sourceName,
+    boolean isFile,
+    ParsedJaasConfig jaas,
+    IntFunction<SourceLocation> lineLocations) {
   /** The JAAS config property. Brokers read it only with a listener and mechanism prefix. */
   public static final String JAAS_CONFIG_PROPERTY = "sasl.jaas.config";
 
@@ -41,8 +44,8 @@ public record JaasSource(
     return written.isEmpty()
         ? ofFile(node)
         : ParsedJaasConfig.parsePropertyValue(written.get().text().raw())
-            .map(
-                jaas -> new JaasSource(name, false, jaas, line -> written.get().definitionPlace()));
+            .map(jaas ->
+                new JaasSource(name, false, jaas, line -> written.get().definitionLocation()));
   }
 
   /** Returns the JAAS file, if the bundle contains it. */
@@ -51,7 +54,7 @@ public record JaasSource(
     for (ConfigFile file : node.files()) {
       if (needed.isPresent() && file.path().equals(needed.get().path())) {
         return ParsedJaasConfig.parseFile(file.text().text().raw())
-            .map(jaas -> new JaasSource(file.path(), true, jaas, file.text()::placeOfLine));
+            .map(jaas -> new JaasSource(file.path(), true, jaas, file.text()::locationOfLine));
       }
     }
     return Optional.empty();

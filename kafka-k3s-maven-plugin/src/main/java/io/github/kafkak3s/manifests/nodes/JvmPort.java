@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.ArrayList;
@@ -70,8 +70,8 @@ public record JvmPort(JvmComponent owner, int number, EnvVariable variable) {
     return List.copyOf(ports);
   }
 
-  public Place place() {
-    return variable.place();
+  public SourceLocation location() {
+    return variable.location();
   }
 
   public boolean isAgentPort() {

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.CertificateReload;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
@@ -359,10 +359,10 @@ public record KafkaNode(
    * Returns the source location of {@code advertised.listeners}. If that property is unset, returns
    * the location of {@code listeners}.
    */
-  public Place advertisedListenersPlace() {
+  public SourceLocation advertisedListenersLocation() {
     return advertisedListenersProperty().isPresent()
-        ? advertisedListenersProperty().get().keyPlace()
-        : declaredConfig.placeForMissingProperty();
+        ? advertisedListenersProperty().get().keyLocation()
+        : declaredConfig.locationForMissingProperty();
   }
 
   private Optional<NodeProperty> advertisedListenersProperty() {

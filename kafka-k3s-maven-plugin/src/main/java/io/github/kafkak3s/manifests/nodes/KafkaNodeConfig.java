@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.KafkaOption;
@@ -32,7 +32,7 @@ import java.util.Optional;
  *   <li>Explicit settings and image defaults: {@link #findExplicitOrImageDefault},
  *       {@link #allProperties}
  *   <li>Whether a property is definitely unset: {@link #isDefinitelyUnset}
- *   <li>Location for reporting a missing property: {@link #placeOfAbsent}
+ *   <li>Location for reporting a missing property: {@link #locationOfAbsent}
  *   <li>Whether all sources could be read: {@link #complete}
  *   <li>Properties and types of the release: {@link #catalogue}
  * </ul>
@@ -45,7 +45,7 @@ public final class KafkaNodeConfig {
   private final Map<String, NodeProperty> facts;
   private final OptionCatalogue catalogue;
   private final boolean complete;
-  private final Place placeOfAbsent;
+  private final SourceLocation locationOfAbsent;
 
   /**
    * Creates a configuration.
@@ -53,17 +53,17 @@ public final class KafkaNodeConfig {
    * @param properties the explicit settings and image defaults, in order
    * @param catalogue the config properties of the Kafka release
    * @param complete whether every config source could be read
-   * @param placeOfAbsent the location for reporting a missing property
+   * @param locationOfAbsent the location for reporting a missing property
    */
   KafkaNodeConfig(
       Map<String, NodeProperty> properties,
       OptionCatalogue catalogue,
       boolean complete,
-      Place placeOfAbsent) {
+      SourceLocation locationOfAbsent) {
     this.facts = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
     this.catalogue = catalogue;
     this.complete = complete;
-    this.placeOfAbsent = placeOfAbsent;
+    this.locationOfAbsent = locationOfAbsent;
   }
 
   /**
@@ -78,13 +78,13 @@ public final class KafkaNodeConfig {
    * Returns the location for reporting a missing property: the first entry of the properties file,
    * or else the container's {@code env}.
    */
-  public Place placeForMissingProperty() {
-    return placeOfAbsent;
+  public SourceLocation locationForMissingProperty() {
+    return locationOfAbsent;
   }
 
   /** Returns the location where a property is set, or where it would be added. */
-  public Place placeOf(String name) {
-    return findExplicit(name).isPresent() ? facts.get(name).keyPlace() : placeOfAbsent;
+  public SourceLocation locationOf(String name) {
+    return findExplicit(name).isPresent() ? facts.get(name).keyLocation() : locationOfAbsent;
   }
 
   public OptionCatalogue catalogue() {
@@ -138,7 +138,7 @@ public final class KafkaNodeConfig {
     return catalogue
         .findBrokerProperty(name)
         .flatMap(KafkaOption::defaultValue)
-        .map(value -> NodeProperty.ofDefault(name, value, placeOfAbsent, PropertyOrigin.KAFKA));
+        .map(value -> NodeProperty.ofDefault(name, value, locationOfAbsent, PropertyOrigin.KAFKA));
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
@@ -65,8 +65,8 @@ final class KafkaNodeConfigBuilder {
           entry.name(),
           resolvePlaceholders(ShellText.ofRaw(entry.value()), hasEnvProvider),
           entry.value().replace(ConfigFile.UNKNOWN_PART, ShellText.PLACEHOLDER),
-          entry.place(),
-          variable.isPresent() ? variable.get().valuePlace() : entry.place(),
+          entry.location(),
+          variable.isPresent() ? variable.get().valueLocation() : entry.location(),
           origin,
           variable));
     }
@@ -113,8 +113,8 @@ final class KafkaNodeConfigBuilder {
                   ? Placeholders.resolveAsIntended(variable.text(), environment)
                   : variable.text(),
               variable.rawValue(),
-              variable.place(),
-              variable.valuePlace(),
+              variable.location(),
+              variable.valueLocation(),
               variable.source() == EnvVariable.Source.SCRIPT
                   ? PropertyOrigin.SCRIPT
                   : PropertyOrigin.ENVIRONMENT,
@@ -148,17 +148,17 @@ final class KafkaNodeConfigBuilder {
             text.substring(0, equals).trim(),
             resolvePlaceholders(ShellText.ofRaw(value), false),
             value.replace(ConfigFile.UNKNOWN_PART, ShellText.PLACEHOLDER),
-            pair.place(),
-            pair.place(),
+            pair.location(),
+            pair.location(),
             PropertyOrigin.ARGUMENT,
             Placeholders.findReferencedVariable(value, environment)));
       }
     }
   }
 
-  void addImageDefaults(Map<String, String> defaults, Place place) {
-    defaults.forEach((name, value) ->
-        facts.putIfAbsent(name, NodeProperty.ofDefault(name, value, place, PropertyOrigin.IMAGE)));
+  void addImageDefaults(Map<String, String> defaults, SourceLocation location) {
+    defaults.forEach((name, value) -> facts.putIfAbsent(
+        name, NodeProperty.ofDefault(name, value, location, PropertyOrigin.IMAGE)));
   }
 
   /** Returns the current value of a property. */
@@ -181,7 +181,7 @@ final class KafkaNodeConfigBuilder {
     facts.put(property.name(), text == property.text() ? property : property.withText(text));
   }
 
-  KafkaNodeConfig build(OptionCatalogue catalogue, Place placeOfAbsent) {
-    return new KafkaNodeConfig(facts, catalogue, complete, placeOfAbsent);
+  KafkaNodeConfig build(OptionCatalogue catalogue, SourceLocation locationOfAbsent) {
+    return new KafkaNodeConfig(facts, catalogue, complete, locationOfAbsent);
   }
 }

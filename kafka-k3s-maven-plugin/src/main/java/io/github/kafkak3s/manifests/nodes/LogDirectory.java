@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.manifests.objects.Container;
@@ -100,9 +100,9 @@ public record LogDirectory(
   /**
    * Returns the location of the volume, falling back to the mount and then to the config property.
    */
-  public Place volumePlace() {
+  public SourceLocation volumeLocation() {
     return volume
-        .map(YamlMap::place)
-        .orElse(mount.map(Container.Mount::place).orElse(property.keyPlace()));
+        .map(YamlMap::location)
+        .orElse(mount.map(Container.Mount::location).orElse(property.keyLocation()));
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.shell.Command;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * @param directory the wiped log directory
  */
 public record LogDirectoryDeletion(
-    Container container, String command, Place place, LogDirectory directory) {
+    Container container, String command, SourceLocation location, LogDirectory directory) {
   /** The {@code find} tests that restrict deletion to some files. */
   private static final Set<String> FIND_FILTERS = Set.of(
       "-name", "-iname", "-path", "-regex", "-mtime", "-mmin", "-newer", "-size", "-empty",
@@ -42,7 +42,7 @@ public record LogDirectoryDeletion(
         for (LogDirectory directory : node.logDirectories()) {
           if (command.alwaysRuns() && wipesDirectory(run.container(), command, directory)) {
             return Optional.of(new LogDirectoryDeletion(
-                run.container(), command.text(), command.place(), directory));
+                run.container(), command.text(), command.location(), directory));
           }
         }
       }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.LogDirectory.Kind;
@@ -40,12 +40,12 @@ record LogDirectoryReader(
       addDirectoriesOf(metadata.get(), directories);
     }
     if (directories.isEmpty() && isCustomImage && dirs.isEmpty()) {
-      return List.of(guessLogDirectory(options.placeForMissingProperty()));
+      return List.of(guessLogDirectory(options.locationForMissingProperty()));
     }
     return List.copyOf(directories.values());
   }
 
-  private LogDirectory guessLogDirectory(Place place) {
+  private LogDirectory guessLogDirectory(SourceLocation location) {
     String path = "wherever the image keeps it";
     for (Mount mount : BrokerDetector.persistentMounts(workload, container)) {
       if (path.charAt(0) != '/' || mount.path().contains("kafka") && !path.contains("kafka")) {
@@ -53,7 +53,7 @@ record LogDirectoryReader(
       }
     }
     return resolveLogDirectory(
-        path, NodeProperty.ofDefault("log.dirs", path, place, PropertyOrigin.IMAGE));
+        path, NodeProperty.ofDefault("log.dirs", path, location, PropertyOrigin.IMAGE));
   }
 
   private void addDirectoriesOf(NodeProperty property, Map<String, LogDirectory> directories) {

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.EnvVariable;
@@ -15,27 +15,28 @@ import java.util.Optional;
  * @param text the value, as far as it is known; in the declared configuration, placeholders for the
  *     pod's variables are replaced by their values even if nothing expands them at run time
  * @param rawValue the value as written, with placeholders
- * @param keyPlace the location of the name, which is a line in a file or an {@code env} entry; for
- *     a default, the location where the property would be set
- * @param valuePlace the location of the value, which may be in the definition of a variable
+ * @param keyLocation the location of the name, which is a line in a file or an {@code env} entry;
+ *     for a default, the location where the property would be set
+ * @param valueLocation the location of the value, which may be in the definition of a variable
  * @param variable the environment variable that supplies the value, if any
  */
 public record NodeProperty(
     String name,
     ShellText text,
     String rawValue,
-    Place keyPlace,
-    Place valuePlace,
+    SourceLocation keyLocation,
+    SourceLocation valueLocation,
     PropertyOrigin origin,
     Optional<EnvVariable> variable) {
 
-  static NodeProperty ofDefault(String name, String value, Place place, PropertyOrigin origin) {
+  static NodeProperty ofDefault(
+      String name, String value, SourceLocation location, PropertyOrigin origin) {
     return new NodeProperty(
-        name, ShellText.of(value), value, place, place, origin, Optional.empty());
+        name, ShellText.of(value), value, location, location, origin, Optional.empty());
   }
 
   NodeProperty withText(ShellText newText) {
-    return new NodeProperty(name, newText, rawValue, keyPlace, valuePlace, origin, variable);
+    return new NodeProperty(name, newText, rawValue, keyLocation, valueLocation, origin, variable);
   }
 
   /** Returns the value, or empty if part of it is only known at run time. */
@@ -67,7 +68,7 @@ public record NodeProperty(
    * in the pod or set by a start script.
    */
   public boolean isFromVariable() {
-    return variable.isPresent() && variable.get().place().equals(keyPlace);
+    return variable.isPresent() && variable.get().location().equals(keyLocation);
   }
 
   /** Returns whether the property is set explicitly, as opposed to an image or Kafka default. */
@@ -78,7 +79,7 @@ public record NodeProperty(
   /**
    * Returns the location of the variable that supplies the value, or else the location of the key.
    */
-  public Place definitionPlace() {
-    return variable.isPresent() ? variable.get().place() : keyPlace;
+  public SourceLocation definitionLocation() {
+    return variable.isPresent() ? variable.get().location() : keyLocation;
   }
 }

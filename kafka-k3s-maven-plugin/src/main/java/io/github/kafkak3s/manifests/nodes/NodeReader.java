@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
@@ -92,7 +92,7 @@ public final class NodeReader {
     }
     if (pods == Workload.MAX_PODS && started.size() < workload.replicas()) {
       unknowns.add(new UnresolvedConstruct(
-          workload.object().placeOf("spec", "replicas"),
+          workload.object().locationOf("spec", "replicas"),
           "the pods of the bundle beyond the first " + Workload.MAX_PODS));
     }
     Set<String> read = new HashSet<>();
@@ -114,18 +114,18 @@ public final class NodeReader {
    * entry for the workload.
    */
   private void recordUnknownValues(List<KafkaNode> nodes) {
-    Map<String, Place> places = new LinkedHashMap<>();
+    Map<String, SourceLocation> locations = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
       for (NodeProperty fact : node.effectiveConfig().allProperties()) {
         if (fact.value().isEmpty() && !canIgnoreUnknownValue(fact, node.effectiveConfig())) {
-          places.putIfAbsent(fact.name(), fact.valuePlace());
+          locations.putIfAbsent(fact.name(), fact.valueLocation());
         }
       }
     }
-    if (!places.isEmpty()) {
+    if (!locations.isEmpty()) {
       unknowns.add(new UnresolvedConstruct(
-          Collections.min(places.values()),
-          "the value of " + String.join(", ", places.keySet()) + ", which is only known in the"
+          Collections.min(locations.values()),
+          "the value of " + String.join(", ", locations.keySet()) + ", which is only known in the"
               + " running pods of " + nodes.get(0).workload().object().displayName()));
     }
   }
@@ -169,7 +169,7 @@ public final class NodeReader {
     Workload workload = resolvedPod.pod().workload();
     if (!release.release().hasExactCatalogue() && declaredRelease.isEmpty()) {
       unknowns.add(new UnresolvedConstruct(
-          container.node().at("image").place(),
+          container.node().at("image").location(),
           "what is new in Kafka %s: it is checked as %s"
               .formatted(release.release().version(), release.release().catalogueVersion())));
     }
@@ -179,7 +179,7 @@ public final class NodeReader {
     ConfigSources views = new ConfigSources(resolvedPod, catalogue, namespace);
     KafkaNodeConfig effective = views
         .collectEffectiveConfig()
-        .build(catalogue, placeForMissingProperty(resolvedPod, readFile));
+        .build(catalogue, locationForMissingProperty(resolvedPod, readFile));
     Optional<ConfigFile> unreadFile = resolvedPod.propertiesFileText().isPresent()
             || KafkaNode.hasKraftOrZooKeeperConfig(effective)
         ? Optional.empty()
@@ -188,7 +188,7 @@ public final class NodeReader {
             views.collectDeclaredConfig(unreadFile), resolvedPod, catalogue)
         .build(
             catalogue,
-            placeForMissingProperty(resolvedPod, readFile.isPresent() ? readFile : unreadFile));
+            locationForMissingProperty(resolvedPod, readFile.isPresent() ? readFile : unreadFile));
     unknowns.addAll(resolvedPod.unresolved());
     unknowns.addAll(views.unresolved());
 
@@ -264,7 +264,8 @@ public final class NodeReader {
         .collect(Collectors.toSet());
   }
 
-  private static Place placeForMissingProperty(ResolvedPod resolvedPod, Optional<ConfigFile> file) {
+  private static SourceLocation locationForMissingProperty(
+      ResolvedPod resolvedPod, Optional<ConfigFile> file) {
     Optional<ConfigFile.Properties> properties =
         file.isPresent() ? file.get().properties() : Optional.empty();
     if (properties.isEmpty() && resolvedPod.propertiesFileText().isPresent()) {
@@ -272,8 +273,8 @@ public final class NodeReader {
           Optional.of(ConfigFile.Properties.of(resolvedPod.propertiesFileText().get()));
     }
     return properties.isPresent() && !properties.get().entries().isEmpty()
-        ? properties.get().entries().get(0).place()
-        : resolvedPod.container().envPlace();
+        ? properties.get().entries().get(0).location()
+        : resolvedPod.container().envLocation();
   }
 
   /** Parses a node ID, which must be a non-negative 32-bit integer. */

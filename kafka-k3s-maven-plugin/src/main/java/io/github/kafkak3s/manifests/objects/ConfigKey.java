@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.objects;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,11 @@ import java.util.Optional;
  * @param text the decoded value that pods see, or empty if it is binary or invalid base64
  */
 public record ConfigKey(
-    K8sObject object, String key, Place keyPlace, YamlScalar scalar, Optional<String> text) {
+    K8sObject object,
+    String key,
+    SourceLocation keyLocation,
+    YamlScalar scalar,
+    Optional<String> text) {
   /** The number of base64 characters (48 bytes) to inspect for binary content. */
   private static final int BINARY_CHECK_LENGTH = 64;
 
@@ -49,7 +53,11 @@ public record ConfigKey(
         keys.put(
             key,
             new ConfigKey(
-                object, key, entry.keyPlace(), scalar, text.map(object::expandVaultPlaceholders)));
+                object,
+                key,
+                entry.keyLocation(),
+                scalar,
+                text.map(object::expandVaultPlaceholders)));
       }
     }
   }
@@ -72,9 +80,9 @@ public record ConfigKey(
   }
 
   /** Returns the source location of a 1-based line of the value. */
-  public Place placeOfLine(int line) {
+  public SourceLocation locationOfLine(int line) {
     return text.isPresent() && text.get().equals(object.expandVaultPlaceholders(scalar.text()))
-        ? scalar.placeOfLine(line)
-        : scalar.place();
+        ? scalar.locationOfLine(line)
+        : scalar.location();
   }
 }

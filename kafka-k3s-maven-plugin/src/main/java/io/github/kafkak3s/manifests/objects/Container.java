@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.objects;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -21,13 +21,13 @@ public record Container(
           : node.at("valueFrom") == null ? Optional.of("") : Optional.empty();
     }
 
-    public Place place() {
-      return node.place();
+    public SourceLocation location() {
+      return node.location();
     }
 
     /** Returns the location of the value, or of the entry if it has no literal value. */
-    public Place valuePlace() {
-      return node.placeOf("value");
+    public SourceLocation valueLocation() {
+      return node.locationOf("value");
     }
   }
 
@@ -51,8 +51,8 @@ public record Container(
       return node.hashCode();
     }
 
-    public Place place() {
-      return node.place();
+    public SourceLocation location() {
+      return node.location();
     }
   }
 
@@ -127,12 +127,12 @@ public record Container(
   }
 
   /** Returns the location of the {@code env} key, or of the container if there is none. */
-  public Place envPlace() {
-    return node.keyPlaceOf("env");
+  public SourceLocation envLocation() {
+    return node.keyLocationOf("env");
   }
 
   /** Returns the location of the container's first line. */
-  public Place place() {
-    return node.place();
+  public SourceLocation location() {
+    return node.location();
   }
 }

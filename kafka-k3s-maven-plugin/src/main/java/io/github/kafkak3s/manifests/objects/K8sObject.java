@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.objects;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.Collections;
@@ -144,18 +144,18 @@ public final class K8sObject {
   }
 
   /** Returns the location of the object's first line. */
-  public Place place() {
-    return node.place();
+  public SourceLocation location() {
+    return node.location();
   }
 
   /** Returns the location of the value at a path, or of its nearest existing parent. */
-  public Place placeOf(String... path) {
-    return node.placeOf(path);
+  public SourceLocation locationOf(String... path) {
+    return node.locationOf(path);
   }
 
   /** Returns the location of the key at a path, or of the nearest existing parent key. */
-  public Place keyPlaceOf(String... path) {
-    return node.keyPlaceOf(path);
+  public SourceLocation keyLocationOf(String... path) {
+    return node.keyLocationOf(path);
   }
 
   public Map<String, String> labels() {

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.objects;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param name the name of the referenced object
  * @param key the ConfigMap or Secret key, if the reference is to a single key
  * @param isOptional whether the pod can start without the object
- * @param place the location of the referring volume, variable or field
+ * @param location the location of the referring volume, variable or field
  */
 public record ObjectReference(
     ReferencePurpose purpose,
@@ -26,7 +26,7 @@ public record ObjectReference(
     String name,
     Optional<String> key,
     boolean isOptional,
-    Place place) {
+    SourceLocation location) {
 
   /** The purpose of a reference. */
   public enum ReferencePurpose {
@@ -191,7 +191,7 @@ public record ObjectReference(
       if (!name.isEmpty()) {
         Optional<String> onlyKey = key.isEmpty() ? Optional.empty() : Optional.of(key);
         found.add(
-            new ObjectReference(use, referrer, kind, name, onlyKey, isOptional, node.place()));
+            new ObjectReference(use, referrer, kind, name, onlyKey, isOptional, node.location()));
       }
     }
   }

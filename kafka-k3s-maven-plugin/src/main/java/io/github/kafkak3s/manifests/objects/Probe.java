@@ -1,7 +1,7 @@
 package io.github.kafkak3s.manifests.objects;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -16,9 +16,9 @@ import java.util.TreeMap;
  * A probe of a container.
  *
  * @param field {@code startupProbe}, {@code readinessProbe} or {@code livenessProbe}
- * @param place the location of the probe's key
+ * @param location the location of the probe's key
  */
-public record Probe(String field, YamlMap node, Place place) {
+public record Probe(String field, YamlMap node, SourceLocation location) {
   private static final Map<String, Integer> DEFAULTS = Map.of(
       "periodSeconds", 10, "timeoutSeconds", 1, "successThreshold", 1, "failureThreshold", 3);
 
@@ -33,7 +33,7 @@ public record Probe(String field, YamlMap node, Place place) {
 
   public static Optional<Probe> of(Container container, String field) {
     return container.node().at(field) instanceof YamlMap map
-        ? Optional.of(new Probe(field, map, container.node().keyPlaceOf(field)))
+        ? Optional.of(new Probe(field, map, container.node().keyLocationOf(field)))
         : Optional.empty();
   }
 

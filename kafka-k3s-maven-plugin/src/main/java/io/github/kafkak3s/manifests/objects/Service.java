@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.objects;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +17,8 @@ public record Service(K8sObject object, Selector selector, List<Port> ports) {
    * @param node the YAML of the entry
    */
   public record Port(String name, int port, String targetPort, YamlMap node) {
-    public Place place() {
-      return node.place();
+    public SourceLocation location() {
+      return node.location();
     }
   }
 

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.objects;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 
 /**
  * A construct that could not be analyzed. Any value that depends on it is unknown. It is reported
@@ -9,4 +9,4 @@ import io.github.kafkak3s.core.diagnostics.Place;
  * @param description a description for messages, such as {@code the variables of the Secret
  *     kafka-env, which is not in the bundle}
  */
-public record UnresolvedConstruct(Place place, String description) {}
+public record UnresolvedConstruct(SourceLocation location, String description) {}

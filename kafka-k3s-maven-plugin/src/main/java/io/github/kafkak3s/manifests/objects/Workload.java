@@ -1,7 +1,7 @@
 package io.github.kafkak3s.manifests.objects;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.ArrayList;
@@ -157,14 +157,16 @@ public record Workload(
   }
 
   /** Returns the location of the pod template's {@code spec} key. */
-  public Place podSpecPlace() {
-    return template.keyPlaceOf("spec");
+  public SourceLocation podSpecLocation() {
+    return template.keyLocationOf("spec");
   }
 
-  /** Returns the location of a pod spec field, or {@link #podSpecPlace} if the field is absent. */
-  public Place placeOfPodSpecField(String field) {
+  /**
+   * Returns the location of a pod spec field, or {@link #podSpecLocation} if the field is absent.
+   */
+  public SourceLocation locationOfPodSpecField(String field) {
     YamlMap.Entry entry = podSpec().byName().get(field);
-    return entry == null ? podSpecPlace() : entry.keyPlace();
+    return entry == null ? podSpecLocation() : entry.keyLocation();
   }
 
   /**
@@ -187,8 +189,8 @@ public record Workload(
   }
 
   /** Returns the location of the {@code replicas} key, or of its parent if it is absent. */
-  public Place replicasPlace() {
-    return object.keyPlaceOf("spec", "replicas");
+  public SourceLocation replicasLocation() {
+    return object.keyLocationOf("spec", "replicas");
   }
 
   /**

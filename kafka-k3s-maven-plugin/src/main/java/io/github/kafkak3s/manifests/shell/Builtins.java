@@ -214,7 +214,7 @@ record Builtins(
     StreamContent content = run.fileContent(path);
     String functions = content == null ? ImageLibraries.functionDefinitionsFor(path) : "";
     if (!functions.isEmpty()) {
-      content = StreamContent.of(LocatedText.at(run.currentScriptLine().place(), functions));
+      content = StreamContent.of(LocatedText.at(run.currentScriptLine().location(), functions));
     }
     if (content == null || !content.isKnown()) {
       // Confluent's bash-config file only sets shell options, so sourcing it leaves the known

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.List;
 import java.util.Set;
 
@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * @param words the program name and arguments
  * @param directory the working directory
- * @param place the location of the invocation
+ * @param location the location of the invocation
  * @param unknownPaths the absolute paths among the arguments that are not mounted and have not been
  *     written when the program runs
  * @param alwaysRuns whether the program always runs, unless the script fails earlier
@@ -21,7 +21,7 @@ import java.util.Set;
 public record Command(
     List<Word> words,
     ShellText directory,
-    Place place,
+    SourceLocation location,
     Set<String> unknownPaths,
     boolean alwaysRuns,
     LaunchMode launchMode,
@@ -69,14 +69,14 @@ public record Command(
    * Creates the command for a container that runs without a shell. Wrappers such as {@code tini}
    * are skipped.
    */
-  public static Command ofContainer(List<ShellText> words, Place place) {
+  public static Command ofContainer(List<ShellText> words, SourceLocation location) {
     int program = words.isEmpty()
         ? 0
         : Invocation.parse(words.stream().map(ShellText::raw).toList()).programIndex();
     return new Command(
         words.stream().skip(program).map(word -> new Word(word, false)).toList(),
         ShellText.unknown(),
-        place,
+        location,
         Set.of(),
         true,
         LaunchMode.EXEC,
@@ -90,7 +90,7 @@ public record Command(
   }
 
   boolean isSameCall(Command other) {
-    return place.equals(other.place) && words.equals(other.words);
+    return location.equals(other.location) && words.equals(other.words);
   }
 
   /** Returns the base name of the program, or an empty string if it is unknown. */

@@ -107,7 +107,7 @@ final class Launcher {
     } else if (flags.hasInlineScriptFlag()) {
       ScriptLine position = run.currentScriptLine();
       LocatedText script =
-          LocatedText.of(ShellText.ofRaw(line.get(at).raw()), n -> position.place());
+          LocatedText.of(ShellText.ofRaw(line.get(at).raw()), n -> position.location());
       launchNestedScript(script, flags, line.subList(at + 1, line.size()), launchMode);
     } else if (run.fileContent(run.resolvePath(line.get(at).raw())) == null) {
       recordExternalProgram(ProgramClassifier.baseName(words.get(0).raw()), words, launchMode);
@@ -156,7 +156,7 @@ final class Launcher {
     Command command = new Command(
         listed,
         ShellText.ofRaw(run.state.directory),
-        run.currentScriptLine().place(),
+        run.currentScriptLine().location(),
         findUnknownPathArguments(words),
         run.state.certain,
         run.pipelineDepth > 0 && launchMode != LaunchMode.BACKGROUND && !run.isBackground

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.function.IntFunction;
 
 /**
@@ -9,25 +9,25 @@ import java.util.function.IntFunction;
  */
 public final class LocatedText {
   private final ShellText text;
-  private final IntFunction<Place> places;
+  private final IntFunction<SourceLocation> locations;
 
-  private LocatedText(ShellText text, IntFunction<Place> places) {
+  private LocatedText(ShellText text, IntFunction<SourceLocation> locations) {
     this.text = text;
-    this.places = places;
+    this.locations = locations;
   }
 
   /**
    * Creates a text with per-line locations.
    *
-   * @param places maps a 1-based line number to its location; called lazily
+   * @param locations maps a 1-based line number to its location; called lazily
    */
-  public static LocatedText of(ShellText text, IntFunction<Place> places) {
-    return new LocatedText(text, places);
+  public static LocatedText of(ShellText text, IntFunction<SourceLocation> locations) {
+    return new LocatedText(text, locations);
   }
 
   /** Creates a fully known text whose lines all share one location. */
-  public static LocatedText at(Place place, String text) {
-    return new LocatedText(ShellText.of(text), line -> place);
+  public static LocatedText at(SourceLocation location, String text) {
+    return new LocatedText(ShellText.of(text), line -> location);
   }
 
   public ShellText text() {
@@ -35,13 +35,13 @@ public final class LocatedText {
   }
 
   /** Returns the source location of a 1-based line. */
-  public Place placeOfLine(int line) {
-    return places.apply(line);
+  public SourceLocation locationOfLine(int line) {
+    return locations.apply(line);
   }
 
   /** Returns the source location of the first line. */
-  public Place place() {
-    return placeOfLine(1);
+  public SourceLocation location() {
+    return locationOfLine(1);
   }
 
   @Override

@@ -108,7 +108,7 @@ final class RunState {
     if (unresolved.size() < 100) {
       unresolved.computeIfAbsent(
           System.identityHashCode(source) + ":" + line,
-          key -> new Issue(currentScriptLine().place(), description));
+          key -> new Issue(currentScriptLine().location(), description));
     }
   }
 
@@ -130,7 +130,7 @@ final class RunState {
   /** Records why a branch fails. Only the first reason is kept. */
   void recordFailure(String reason) {
     if (failure == null) {
-      failure = new Issue(currentScriptLine().place(), reason);
+      failure = new Issue(currentScriptLine().location(), reason);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public record ScriptRun(
    *
    * @param description a description for messages
    */
-  public record Issue(Place place, String description) {}
+  public record Issue(SourceLocation location, String description) {}
 
   public boolean isFullyAnalyzed() {
     return unresolved.isEmpty();

@@ -102,7 +102,7 @@ public final class ShellSimulator {
     SortedMap<String, ShellText> environment = run.exportedVariables(state);
     environment.replaceAll((name, value) -> ShellText.unknown());
     SortedMap<String, LocatedText> files = run.writtenFiles(state);
-    files.replaceAll((path, file) -> LocatedText.of(ShellText.unknown(), line -> file.place()));
+    files.replaceAll((path, file) -> LocatedText.of(ShellText.unknown(), line -> file.location()));
     return new ScriptRun(
         ScriptOutcome.UNKNOWN,
         run.starts,

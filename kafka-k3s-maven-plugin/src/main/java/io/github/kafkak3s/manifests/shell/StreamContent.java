@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +20,7 @@ final class StreamContent {
    * Placeholder content for an input stream if neither its text nor its source location is known.
    */
   static final StreamContent UNKNOWN_INPUT =
-      of("\0\n", new ScriptLine(LocatedText.at(Place.ofFile(""), ""), 1));
+      of("\0\n", new ScriptLine(LocatedText.at(SourceLocation.ofFile(""), ""), 1));
 
   private final String raw;
   private final List<ScriptLine> positions;
@@ -81,14 +81,14 @@ final class StreamContent {
   }
 
   /** Returns the source location of a 1-based line. Out-of-range line numbers are clamped. */
-  private Place placeOfLine(int line) {
+  private SourceLocation locationOfLine(int line) {
     return positions.isEmpty()
-        ? UNKNOWN_INPUT.positions.get(0).place()
-        : positions.get(Math.max(0, Math.min(line, positions.size()) - 1)).place();
+        ? UNKNOWN_INPUT.positions.get(0).location()
+        : positions.get(Math.max(0, Math.min(line, positions.size()) - 1)).location();
   }
 
   LocatedText toLocatedText() {
-    return LocatedText.of(ShellText.ofRaw(raw), this::placeOfLine);
+    return LocatedText.of(ShellText.ofRaw(raw), this::locationOfLine);
   }
 
   StreamContent plus(StreamContent other) {

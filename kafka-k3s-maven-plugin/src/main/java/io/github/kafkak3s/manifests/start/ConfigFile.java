@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.start;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -25,7 +25,7 @@ public record ConfigFile(
     String path,
     K8sObject source,
     String key,
-    Place keyPlace,
+    SourceLocation keyLocation,
     LocatedText text,
     Container.Mount mount,
     Optional<Properties> properties) {
@@ -62,7 +62,7 @@ public record ConfigFile(
       List<Entry> entries = new ArrayList<>();
       for (PropertiesText.Entry entry :
           PropertiesText.parse(text.text().renderWithPlaceholder(UNKNOWN_PART)).entries()) {
-        entries.add(new Entry(entry.key(), entry.value(), text.placeOfLine(entry.line())));
+        entries.add(new Entry(entry.key(), entry.value(), text.locationOfLine(entry.line())));
       }
       return new Properties(List.copyOf(entries));
     }
@@ -73,9 +73,9 @@ public record ConfigFile(
    *
    * @param name the property name
    * @param value the value as written, with placeholders
-   * @param place the location of the entry's line
+   * @param location the location of the entry's line
    */
-  public record Entry(String name, String value, Place place) {}
+  public record Entry(String name, String value, SourceLocation location) {}
 
   /**
    * Returns an ID for the ConfigMap or Secret key that this file comes from. The ID is the same in
@@ -86,7 +86,7 @@ public record ConfigFile(
   }
 
   ConfigFile withPathAndMount(String newPath, Container.Mount newMount) {
-    return new ConfigFile(newPath, source, key, keyPlace, text, newMount, properties);
+    return new ConfigFile(newPath, source, key, keyLocation, text, newMount, properties);
   }
 
   public boolean isKafkaProperties() {

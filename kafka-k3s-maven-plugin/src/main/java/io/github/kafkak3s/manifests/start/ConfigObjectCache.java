@@ -46,7 +46,7 @@ public final class ConfigObjectCache {
     Optional<LocatedText> read = texts.get(key);
     if (read == null) {
       read = key.text()
-          .map(text -> LocatedText.of(SecretPlaceholders.markAsUnknown(text), key::placeOfLine));
+          .map(text -> LocatedText.of(SecretPlaceholders.markAsUnknown(text), key::locationOfLine));
       texts.put(key, read);
     }
     return read;

@@ -65,13 +65,13 @@ public record ContainerFiles(
       Map<String, LocatedText> earlier =
           earlierWrites.writtenFiles().getOrDefault(mount.volume(), Map.of());
       for (Map.Entry<String, LocatedText> file : earlier.entrySet()) {
-        Optional<String> place = files.toContainerPath(mount, subPath.get(), file.getKey());
-        if (place.isPresent()) {
+        Optional<String> location = files.toContainerPath(mount, subPath.get(), file.getKey());
+        if (location.isPresent()) {
           ConfigFile original = earlierWrites.copies().get(file.getValue());
           files.contentsByPath.put(
-              place.get(), original == null ? file.getValue() : original.text());
+              location.get(), original == null ? file.getValue() : original.text());
           if (original != null) {
-            files.configs.put(place.get(), original.withPathAndMount(place.get(), mount));
+            files.configs.put(location.get(), original.withPathAndMount(location.get(), mount));
           }
         }
       }
@@ -186,7 +186,7 @@ public record ContainerFiles(
       }
       if (path.isPresent() && text.isEmpty()) {
         files.contentsByPath.put(
-            path.get(), LocatedText.of(ShellText.unknown(), configKey::placeOfLine));
+            path.get(), LocatedText.of(ShellText.unknown(), configKey::locationOfLine));
       }
       if (path.isPresent() && text.isPresent()) {
         files.contentsByPath.put(path.get(), text.get());
@@ -196,7 +196,7 @@ public record ContainerFiles(
                 path.get(),
                 configKey.object(),
                 configKey.key(),
-                configKey.keyPlace(),
+                configKey.keyLocation(),
                 text.get(),
                 mount,
                 objects.properties(configKey)));

@@ -73,7 +73,7 @@ public record ContainerScript(String text, ScriptRun run) {
           container.commandWords("lifecycle", "postStart", "exec", "command"))) {
         Command whole = Command.ofContainer(
             line.stream().map(word -> ShellText.of(word.text())).toList(),
-            line.isEmpty() ? container.place() : line.get(0).place());
+            line.isEmpty() ? container.location() : line.get(0).location());
         if (containsAll(whole.text(), substrings)) {
           of(container, line)
               .ifPresentOrElse(
@@ -124,7 +124,7 @@ public record ContainerScript(String text, ScriptRun run) {
     ShellText unknown = ShellText.unknown();
     ScriptInput input =
         new ScriptInput(unknown, unknown, environment, name -> true, Map.of(), path -> false);
-    LocatedText text = LocatedText.of(ShellText.of(script.text()), script::placeOfLine);
+    LocatedText text = LocatedText.of(ShellText.of(script.text()), script::locationOfLine);
     return new ContainerScript(
         script.text(), new ShellSimulator().run(text, flags, List.of(), input));
   }

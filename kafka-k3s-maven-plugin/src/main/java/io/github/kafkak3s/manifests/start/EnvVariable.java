@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.start;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.Optional;
 
@@ -10,11 +10,17 @@ import java.util.Optional;
  * @param text the value in this pod with references expanded, as far as it is known
  * @param rawValue the value as written, without expansion; an empty string if it comes from an
  *     unknown source
- * @param place the location of the definition: the {@code env} entry, ConfigMap key or script line
+ * @param location the location of the definition: the {@code env} entry, ConfigMap key or script
+ *     line
  * @param source the origin of the variable
  */
 public record EnvVariable(
-    String name, ShellText text, String rawValue, Place place, Place valuePlace, Source source) {
+    String name,
+    ShellText text,
+    String rawValue,
+    SourceLocation location,
+    SourceLocation valueLocation,
+    Source source) {
   /** The origin of an environment variable. */
   public enum Source {
     /** A literal {@code value} in the manifest. */

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.start;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -59,11 +59,12 @@ final class EnvironmentReader {
     }
     // Add HOSTNAME after all other variables: the container runtime sets it, so the kubelet cannot
     // expand $(HOSTNAME) in them.
-    Place place = pod.workload().object().place();
+    SourceLocation location = pod.workload().object().location();
     Optional<String> host = pod.hostName();
     variables.putIfAbsent(
         "HOSTNAME",
-        new EnvVariable("HOSTNAME", ShellText.of(host), host.orElse(""), place, place, Source.POD));
+        new EnvVariable(
+            "HOSTNAME", ShellText.of(host), host.orElse(""), location, location, Source.POD));
     return new Environment(variables, complete, Set.of());
   }
 
@@ -87,13 +88,13 @@ final class EnvironmentReader {
                 prefix + key,
                 SecretPlaceholders.markAsUnknown(held.text()),
                 held.text().orElse(""),
-                held.keyPlace(),
-                held.scalar().place(),
+                held.keyLocation(),
+                held.scalar().location(),
                 kind.equals("Secret") ? Source.SECRET : Source.CONFIG_MAP)));
       } else {
         complete = false;
         unknowns.add(new UnresolvedConstruct(
-            entry.place(),
+            entry.location(),
             "the variables of the " + kind + " " + name + ", which is not in the bundle"));
       }
     }
@@ -108,21 +109,21 @@ final class EnvironmentReader {
           entry.name(),
           Placeholders.expandLikeKubelet(raw, name -> Optional.ofNullable(variables.get(name))),
           raw,
-          entry.place(),
-          entry.valuePlace(),
+          entry.location(),
+          entry.valueLocation(),
           Source.LITERAL));
       return;
     }
     if (from.at("fieldRef") instanceof YamlMap field) {
       String path = field.textAt("fieldPath");
       Optional<String> value = path.startsWith("status.podIP") ? podIp : pod.downwardApiValue(path);
-      put(toVariable(entry, value, from.place(), Source.FIELD));
+      put(toVariable(entry, value, from.location(), Source.FIELD));
     } else if (from.at("configMapKeyRef") instanceof YamlMap reference) {
       readKeyReference(entry, "ConfigMap", reference);
     } else if (from.at("secretKeyRef") instanceof YamlMap reference) {
       readKeyReference(entry, "Secret", reference);
     } else {
-      put(toVariable(entry, Optional.empty(), from.place(), Source.FIELD));
+      put(toVariable(entry, Optional.empty(), from.location(), Source.FIELD));
     }
   }
 
@@ -134,20 +135,20 @@ final class EnvironmentReader {
     boolean isAbsent =
         object.isPresent() && held == null && reference.textAt("optional").equals("true");
     if (held != null) {
-      put(toVariable(entry, held.text(), held.scalar().place(), source));
+      put(toVariable(entry, held.text(), held.scalar().location(), source));
     } else if (!isAbsent) {
-      put(toVariable(entry, Optional.empty(), reference.place(), source));
+      put(toVariable(entry, Optional.empty(), reference.location(), source));
     }
   }
 
   private static EnvVariable toVariable(
-      EnvEntry entry, Optional<String> value, Place valuePlace, Source source) {
+      EnvEntry entry, Optional<String> value, SourceLocation valueLocation, Source source) {
     return new EnvVariable(
         entry.name(),
         SecretPlaceholders.markAsUnknown(value),
         value.orElse(""),
-        entry.place(),
-        valuePlace,
+        entry.location(),
+        valueLocation,
         source);
   }
 }

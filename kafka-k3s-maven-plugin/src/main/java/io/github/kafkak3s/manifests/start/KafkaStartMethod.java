@@ -1,15 +1,16 @@
 package io.github.kafkak3s.manifests.start;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.Optional;
 
 /**
  * How a container starts Kafka.
  *
  * @param configPath the properties file that Kafka reads, if known
- * @param place the location of the command, or of the image if there is no command
+ * @param location the location of the command, or of the image if there is no command
  */
-public record KafkaStartMethod(Mechanism mechanism, Optional<String> configPath, Place place) {
+public record KafkaStartMethod(
+    Mechanism mechanism, Optional<String> configPath, SourceLocation location) {
   /** The mechanism that starts Kafka. */
   public enum Mechanism {
     /**

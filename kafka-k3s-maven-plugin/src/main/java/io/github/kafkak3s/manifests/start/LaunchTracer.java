@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.start;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.objects.Container;
@@ -107,11 +107,11 @@ final class LaunchTracer {
     Map<String, YamlScalar> scalars = new HashMap<>();
     for (YamlScalar word : container.commandLine()) {
       words.add(new LocatedWord(
-          Placeholders.expandLikeKubelet(word.textAt(), environment::get), word.place()));
+          Placeholders.expandLikeKubelet(word.textAt(), environment::get), word.location()));
       scalars.putIfAbsent(word.text(), word);
     }
     if (words.isEmpty()) {
-      LocatedWord image = new LocatedWord(ShellText.of(""), container.node().placeOf("image"));
+      LocatedWord image = new LocatedWord(ShellText.of(""), container.node().locationOf("image"));
       return reader.buildLaunch(Kind.ENTRYPOINT, image, List.of());
     }
     return reader.traceCommand(words, scalars, 0);
@@ -149,21 +149,29 @@ final class LaunchTracer {
         ShellText script = ShellText.of("export " + name.get() + "=$(")
             .plus(command.text())
             .plus(ShellText.of("\n)"));
-        Place place = command.valuePlace();
+        SourceLocation location = command.valueLocation();
         ScriptRun run = shell.run(
-            LocatedText.of(script, line -> place), ShellFlags.NONE, List.of(), buildScriptInput());
+            LocatedText.of(script, line -> location),
+            ShellFlags.NONE,
+            List.of(),
+            buildScriptInput());
         ShellText output = run.environment().getOrDefault(name.get(), ShellText.unknown());
         set.put(
             name.get(),
             new EnvVariable(
-                name.get(), output, output.toString(), command.place(), place, Source.SCRIPT));
+                name.get(),
+                output,
+                output.toString(),
+                command.location(),
+                location,
+                Source.SCRIPT));
       }
     }
     environment = environment.withVariables(set);
   }
 
   private ProcessLaunch unresolvedLaunch(LocatedWord program, String description) {
-    unresolved.add(new UnresolvedConstruct(program.place(), description));
+    unresolved.add(new UnresolvedConstruct(program.location(), description));
     return buildLaunch(Kind.UNKNOWN, program, List.of());
   }
 
@@ -257,7 +265,8 @@ final class LaunchTracer {
           word.valueIfKnown().isPresent() ? ShellText.of(pair[1]) : ShellText.unknown();
       more.put(
           pair[0],
-          new EnvVariable(pair[0], value, pair[1], word.place(), word.place(), Source.SCRIPT));
+          new EnvVariable(
+              pair[0], value, pair[1], word.location(), word.location(), Source.SCRIPT));
     }
     environment = environment.retainOnly(left, invocation.unsetVariables()).withVariables(more);
   }
@@ -279,7 +288,7 @@ final class LaunchTracer {
           arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
       YamlScalar scalar = word.valueIfKnown().map(scalars::get).orElse(null);
       LocatedText script = LocatedText.of(
-          word.text(), scalar == null ? number -> word.place() : scalar::placeOfLine);
+          word.text(), scalar == null ? number -> word.location() : scalar::locationOfLine);
       return traceScript(script, flags, word, positional, depth);
     }
     LocatedText script = word.valueIfKnown().map(files::get).orElse(null);
@@ -300,7 +309,7 @@ final class LaunchTracer {
     }
     ScriptRun run = shell.run(script, flags, texts(arguments), buildScriptInput());
     for (ScriptRun.Issue gap : run.unresolved()) {
-      unresolved.add(new UnresolvedConstruct(gap.place(), gap.description()));
+      unresolved.add(new UnresolvedConstruct(gap.location(), gap.description()));
     }
     Optional<ScriptRun.MainProcess> start = run.mainProcess();
     SortedMap<String, LocatedText> made =
@@ -421,7 +430,7 @@ final class LaunchTracer {
   private static List<LocatedWord> locatedWordsOf(Command command) {
     List<LocatedWord> words = new ArrayList<>();
     for (Command.Word word : command.words()) {
-      words.add(new LocatedWord(word.text(), command.place()));
+      words.add(new LocatedWord(word.text(), command.location()));
     }
     return List.copyOf(words);
   }
@@ -495,10 +504,10 @@ final class LaunchTracer {
       Optional<EnvVariable> before = environment.get(name);
       boolean isSame = before.isPresent() && before.get().text().equals(text);
       if (!isSame && !name.equals("HOSTNAME")) {
-        Place place = script.placeOfLine(
+        SourceLocation location = script.locationOfLine(
             lineOfLastAssignment(script.text().renderWithPlaceholder(""), name + "="));
         changed.put(
-            name, new EnvVariable(name, text, text.toString(), place, place, Source.SCRIPT));
+            name, new EnvVariable(name, text, text.toString(), location, location, Source.SCRIPT));
       }
     }
     return changed;

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.start;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.Optional;
 
@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param text the word, which may have unknown parts
  */
-public record LocatedWord(ShellText text, Place place) {
+public record LocatedWord(ShellText text, SourceLocation location) {
   public Optional<String> valueIfKnown() {
     return text.valueIfKnown();
   }
@@ -23,7 +23,7 @@ public record LocatedWord(ShellText text, Place place) {
   LocatedWord substringFrom(int index) {
     String rest = text.renderWithPlaceholder("\0").substring(index);
     return new LocatedWord(
-        rest.indexOf('\0') < 0 ? ShellText.of(rest) : ShellText.unknown(), place);
+        rest.indexOf('\0') < 0 ? ShellText.of(rest) : ShellText.unknown(), location);
   }
 
   /** Returns the last path segment of the word, or an empty string if it is unknown. */

@@ -94,7 +94,8 @@ public record ProcessLaunch(
    */
   Optional<ConfigFile> findOriginalFile(LocatedText text) {
     for (ConfigFile file : configs) {
-      if (file.text().text().equals(text.text()) && file.text().place().equals(text.place())) {
+      if (file.text().text().equals(text.text())
+          && file.text().location().equals(text.location())) {
         return Optional.of(file);
       }
     }

@@ -47,7 +47,7 @@ public record ResolvedPod(
       case SERVER -> KafkaStartMethod.Mechanism.COMMAND;
       default -> KafkaStartMethod.Mechanism.UNKNOWN;
     };
-    return new KafkaStartMethod(by, configPath(), mainLaunch.program().place());
+    return new KafkaStartMethod(by, configPath(), mainLaunch.program().location());
   }
 
   /**
@@ -163,7 +163,7 @@ public record ResolvedPod(
     if (launch.runs().isEmpty() && launch.kind() == ProcessLaunch.Kind.OTHER) {
       List<ShellText> words = new ArrayList<>(List.of(launch.program().text()));
       launch.arguments().forEach(argument -> words.add(argument.text()));
-      return List.of(Command.ofContainer(words, launch.program().place()));
+      return List.of(Command.ofContainer(words, launch.program().location()));
     }
     List<Command> commands = new ArrayList<>();
     for (ScriptRun run : launch.runs()) {

@@ -146,7 +146,7 @@ public final class ClusterImport {
       Map<List<String>, Finding> refused = new LinkedHashMap<>();
       for (Finding finding : check.apply(draft.toYaml())) {
         if (finding.severity() == Severity.ERROR) {
-          enclosingOptionalField(finding.place().pointer())
+          enclosingOptionalField(finding.location().pointer())
               .filter(path -> draft.valueAt(path) != null)
               .ifPresent(path -> refused.merge(path, finding, ClusterImport::moreImportantFinding));
         }

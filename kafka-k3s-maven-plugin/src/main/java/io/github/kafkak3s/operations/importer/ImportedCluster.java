@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param name the cluster name, derived from its workloads or Strimzi resource
  * @param namespace the namespace, or empty if none is set
- * @param place the source location to show to the user
+ * @param location the source location to show to the user
  * @param fields other {@code spec} fields for kafka.yaml, keyed by name
  * @param nodes the Kafka nodes; at least one
  * @param listeners the client listeners
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public record ImportedCluster(
     String name,
     String namespace,
-    String place,
+    String location,
     Map<String, Object> fields,
     List<ImportedNode> nodes,
     List<ImportedListener> listeners,
@@ -92,7 +92,7 @@ public record ImportedCluster(
         texts,
         (old, added) -> Stream.concat(old.stream(), added.stream()).toList());
     return new ImportedCluster(
-        name, namespace, place, fields, nodes, listeners, addresses, users, topics, all);
+        name, namespace, location, fields, nodes, listeners, addresses, users, topics, all);
   }
 
   /** Returns whether kafka.yaml can reuse the disks of the cluster. */

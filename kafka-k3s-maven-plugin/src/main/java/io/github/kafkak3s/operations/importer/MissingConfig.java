@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.importer;
 
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.SecretMask;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -30,7 +30,7 @@ final class MissingConfig {
   private final Map<String, Set<String>> uses = new LinkedHashMap<>();
 
   private final Set<String> variables = new HashSet<>();
-  private final Set<Place> places = new HashSet<>();
+  private final Set<SourceLocation> locations = new HashSet<>();
 
   /**
    * The mount paths of persistent volumes that are not log directories. Config files may be missing
@@ -65,25 +65,25 @@ final class MissingConfig {
       if (reference.purpose() == ObjectReference.ReferencePurpose.FILES
           && !isKeystore
           && isMissing(reference, node)) {
-        addMissingReference(reference, mount.place());
+        addMissingReference(reference, mount.location());
       }
     }
   }
 
   private void checkVariablesForMissingConfig(KafkaNode node) {
-    Map<Place, String> names = new HashMap<>();
-    node.container().env().forEach(entry -> names.put(entry.node().place(), entry.name()));
+    Map<SourceLocation, String> names = new HashMap<>();
+    node.container().env().forEach(entry -> names.put(entry.node().location(), entry.name()));
     // Use an empty name for an envFrom entry, because it can supply any variable.
-    node.container().node().itemsAt("envFrom").forEach(entry -> names.put(entry.place(), ""));
+    node.container().node().itemsAt("envFrom").forEach(entry -> names.put(entry.location(), ""));
     for (ObjectReference reference : ObjectReference.findAllIn(node.workload())) {
-      String name = names.get(reference.place());
+      String name = names.get(reference.location());
       if (name == null || reference.purpose() != ObjectReference.ReferencePurpose.VARIABLES) {
         continue;
       }
       boolean isPassword = reference.kind().equals("Secret") && isPassword(name);
       if (!isPassword && !name.endsWith("CLUSTER_ID") && isMissing(reference, node)) {
         variables.add(name);
-        addMissingReference(reference, reference.place());
+        addMissingReference(reference, reference.location());
       }
     }
   }
@@ -95,8 +95,8 @@ final class MissingConfig {
         .isEmpty();
   }
 
-  private void addMissingReference(ObjectReference reference, Place place) {
-    places.add(place);
+  private void addMissingReference(ObjectReference reference, SourceLocation location) {
+    locations.add(location);
     uses.computeIfAbsent(reference.kind() + " " + reference.name(), name -> new LinkedHashSet<>())
         .add(reference.referrer());
   }
@@ -126,8 +126,8 @@ final class MissingConfig {
   }
 
   /** Returns the locations of the mounts and variables that need a missing ConfigMap or Secret. */
-  Set<Place> referenceLocations() {
-    return places;
+  Set<SourceLocation> referenceLocations() {
+    return locations;
   }
 
   /** Returns comments that list the missing configuration and explain how to add it. */

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.operations.importer;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -185,7 +185,7 @@ final class ReplacedWorkloads {
   private boolean isUsedByKafka(ConfigKey key) {
     boolean isVariable = cluster.nodes().stream()
         .flatMap(node -> node.environment().all().stream())
-        .anyMatch(variable -> variable.valuePlace().equals(key.scalar().place()));
+        .anyMatch(variable -> variable.valueLocation().equals(key.scalar().location()));
     List<PropertiesText.Entry> entries =
         PropertiesText.parse(key.text().orElse("")).entries();
     return isVariable
@@ -201,12 +201,12 @@ final class ReplacedWorkloads {
     List<Optional<NodeProperty>> options = entries.stream()
         .map(entry -> node.declaredConfig().findExplicit(entry.key()))
         .toList();
-    Set<Place> lines =
-        entries.stream().map(entry -> key.placeOfLine(entry.line())).collect(Collectors.toSet());
+    Set<SourceLocation> lines =
+        entries.stream().map(entry -> key.locationOfLine(entry.line())).collect(Collectors.toSet());
     return options.stream().allMatch(Optional::isPresent)
         && options.stream()
             .flatMap(Optional::stream)
-            .map(NodeProperty::keyPlace)
+            .map(NodeProperty::keyLocation)
             .anyMatch(lines::contains);
   }
 

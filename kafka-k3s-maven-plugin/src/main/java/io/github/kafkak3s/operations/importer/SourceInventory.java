@@ -110,6 +110,6 @@ final class SourceInventory {
         + (K8sObject.mayBeSameNamespace(object.namespace(), namespace)
             ? ""
             : " in " + object.namespace())
-        + (objectsById.getOrDefault(object.id(), 1L) > 1 ? " (" + object.place() + ")" : "");
+        + (objectsById.getOrDefault(object.id(), 1L) > 1 ? " (" + object.location() + ")" : "");
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.operations.importer;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -79,11 +79,12 @@ public final class SourceTree {
   /** Returns comments that list the files and Kustomize constructs that were not imported. */
   private static List<String> describeUnreadInput(
       ManifestSet imported, List<ManifestSet> directories) {
-    Set<Place> read = imported.objects().stream().map(K8sObject::place).collect(Collectors.toSet());
+    Set<SourceLocation> read =
+        imported.objects().stream().map(K8sObject::location).collect(Collectors.toSet());
     Set<String> files = new TreeSet<>();
     for (ManifestSet set : directories) {
       set.objectsIncludingUnlisted().stream()
-          .filter(object -> !read.contains(object.place()))
+          .filter(object -> !read.contains(object.location()))
           .forEach(object -> files.add(object.file()));
       set.otherDocuments().stream()
           .filter(document -> !(document instanceof YamlScalar scalar && scalar.isNull()))

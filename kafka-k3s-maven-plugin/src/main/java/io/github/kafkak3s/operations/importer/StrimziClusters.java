@@ -126,7 +126,7 @@ final class StrimziClusters {
     return new ImportedCluster(
         kafka.name(),
         kafka.namespace(),
-        kafka.place().toString(),
+        kafka.location().toString(),
         fields,
         nodes,
         listeners,

@@ -200,10 +200,10 @@ final class StrimziListeners {
    */
   private static String describeAddresses(YamlNode listener) {
     Set<String> named = new LinkedHashSet<>();
-    for (YamlNode place : addressEntries(listener)) {
+    for (YamlNode location : addressEntries(listener)) {
       String address = ADDRESS_FIELDS.stream()
           .skip(1)
-          .map(place::textAt)
+          .map(location::textAt)
           .filter(text -> !text.isEmpty())
           .collect(Collectors.joining(":"));
       if (!address.isEmpty()) {

@@ -103,7 +103,7 @@ final class TopicImporter {
           .filter(call -> !call.text().contains("SCRAM-SHA-"))
           .forEach(call -> remarks.accept(
               "Could not be evaluated, please compare: a call of %s, %s."
-                  .formatted(words[0], call.place()),
+                  .formatted(words[0], call.location()),
               List.of("spec")));
     }
   }
@@ -129,7 +129,7 @@ final class TopicImporter {
   private void addTopicFromCommand(TopicCreateCommand call) {
     if (call.topic().isEmpty()) {
       remarks.accept(
-          "A script creates topics whose names are not known: " + call.place() + ".",
+          "A script creates topics whose names are not known: " + call.location() + ".",
           List.of("spec"));
       return;
     }
@@ -160,7 +160,7 @@ final class TopicImporter {
     if (!unknown.isEmpty()) {
       remarks.accept(
           "Could not be evaluated, please compare: %s of the topic %s, %s."
-              .formatted(String.join(", ", unknown), call.topic().get(), call.place()),
+              .formatted(String.join(", ", unknown), call.topic().get(), call.location()),
           List.of("spec", "topics", call.topic().get()));
     }
   }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.operations.importer;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -123,7 +123,7 @@ final class WorkloadClusters {
   private String sourceLocationOf(K8sObject object) {
     String directory = bundle.set().directory();
     return directory.isEmpty() || object.file().startsWith(directory + "/")
-        ? object.place().toString()
+        ? object.location().toString()
         : directory;
   }
 
@@ -293,13 +293,13 @@ final class WorkloadClusters {
     if (cluster.nodes().stream().allMatch(node -> node.declaredConfig().isComplete())) {
       return;
     }
-    Set<Place> covered = new HashSet<>(missing.referenceLocations());
+    Set<SourceLocation> covered = new HashSet<>(missing.referenceLocations());
     cluster.nodes().stream()
         .flatMap(node -> node.declaredConfig().allProperties().stream())
         .filter(option -> option.value().isEmpty())
-        .forEach(option -> covered.add(option.valuePlace()));
+        .forEach(option -> covered.add(option.valueLocation()));
     bundle.unresolvedConstructs().stream()
-        .filter(unknown -> !covered.contains(unknown.place()))
+        .filter(unknown -> !covered.contains(unknown.location()))
         .filter(unknown -> !bundle.set().kustomizeOutcome().unresolved().contains(unknown))
         .forEach(unknown -> addComment(describeUnresolvedConstruct(unknown), SPEC));
   }
@@ -307,6 +307,6 @@ final class WorkloadClusters {
   /** Returns the comment for a construct that could not be evaluated. */
   static String describeUnresolvedConstruct(UnresolvedConstruct construct) {
     return "Could not be evaluated, please compare: %s, %s (KK1015)."
-        .formatted(construct.description(), construct.place());
+        .formatted(construct.description(), construct.location());
   }
 }

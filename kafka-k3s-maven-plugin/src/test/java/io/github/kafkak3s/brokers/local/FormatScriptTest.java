@@ -73,8 +73,8 @@ class FormatScriptTest {
         throws IOException {
       this.shell = shell;
       this.pod = pod;
-      Path place = Files.createDirectories(directory.resolve(pod));
-      this.disks = place.resolve("disks");
+      Path location = Files.createDirectories(directory.resolve(pod));
+      this.disks = location.resolve("disks");
       YamlNode data = Manifest.readAll(LabBundles.bundle(caseName, release)).stream()
           .filter(
               manifest -> !manifest.root().textAt("data", pod + ".properties").isEmpty())
@@ -82,15 +82,16 @@ class FormatScriptTest {
           .findFirst()
           .orElseThrow();
       this.properties = Files.writeString(
-          place.resolve(pod + ".properties"),
+          location.resolve(pod + ".properties"),
           data.textAt(pod + ".properties").replace("/var/lib/kafka", disks.toString()));
-      this.policy = Files.writeString(place.resolve("format.policy"), data.textAt("format.policy"));
-      Path storage = writeExecutable(place.resolve("kafka-storage"), tool);
-      Path run = writeExecutable(place.resolve("kafka-run-class"), program);
+      this.policy =
+          Files.writeString(location.resolve("format.policy"), data.textAt("format.policy"));
+      Path storage = writeExecutable(location.resolve("kafka-storage"), tool);
+      Path run = writeExecutable(location.resolve("kafka-run-class"), program);
       this.script = Files.writeString(
-          place.resolve("format.sh"),
+          location.resolve("format.sh"),
           data.textAt("format.sh")
-              .replace("/etc/kafka-k3s", place.toString())
+              .replace("/etc/kafka-k3s", location.toString())
               .replace("/var/lib/kafka", disks.toString())
               .replace("/opt/kafka/bin/kafka-storage.sh", storage.toString())
               .replace("/opt/kafka/bin/kafka-run-class.sh", run.toString())

@@ -52,20 +52,20 @@ class InSyncScriptTest {
   /** A simulated pod whose Kafka node ID (2) differs from its ordinal (0). */
   private final class Pod {
     private final Shell shell;
-    private final Path place = Files.createTempDirectory(directory, "a pod ");
+    private final Path location = Files.createTempDirectory(directory, "a pod ");
 
     Pod(Shell shell) throws IOException {
       this.shell = shell;
-      Files.writeString(place.resolve("kafka-0.properties"), """
+      Files.writeString(location.resolve("kafka-0.properties"), """
           node.id=2
           inter.broker.listener.name=REPLICATION
           advertised.listeners=OLD_REPLICATION://old:1,REPLICATION://kafka-0.kafka:9091,CLIENT://b:9
           log.dirs=/nowhere
 
           log.dirs=%1$s/data-0,%1$s/data-1
-          """.formatted(place));
+          """.formatted(location));
       for (String kept : List.of("data-0/__cluster_metadata-0", "data-1/old-0.5c-delete")) {
-        Files.createDirectories(place.resolve(kept));
+        Files.createDirectories(location.resolve(kept));
       }
       setProcessStartTime(100);
       stubKafkaTopics("echo 'Error while executing topic command : no topics are known'; exit 1");
@@ -74,37 +74,37 @@ class InSyncScriptTest {
     /** Creates the directories of three partition replicas, spread over two disks. */
     Pod withReplicas() throws IOException {
       for (String replica : List.of("data-0/a-0", "data-1/b-3", "data-1/__consumer_offsets-49")) {
-        Files.createDirectories(place.resolve(replica));
+        Files.createDirectories(location.resolve(replica));
       }
       return this;
     }
 
     void setProcessStartTime(int startTime) throws IOException {
       Files.writeString(
-          place.resolve("stat"),
+          location.resolve("stat"),
           "1 (java) S 0 1 1 0 -1 4194560 9 8 7 6 5 4 3 2 20 0 80 0 %s 6 7".formatted(startTime));
     }
 
     void stubKafkaTopics(String script) throws IOException {
-      Path tool = Files.writeString(place.resolve("tool"), "#!/bin/sh\n" + script + "\n");
+      Path tool = Files.writeString(location.resolve("tool"), "#!/bin/sh\n" + script + "\n");
       assertTrue(tool.toFile().setExecutable(true));
     }
 
     void stubToolOutput(String lines) throws IOException {
-      Path file = Files.writeString(place.resolve("lines"), lines);
-      stubKafkaTopics("echo \"$@\" >'" + place.resolve("asked") + "'; cat '" + file + "'");
+      Path file = Files.writeString(location.resolve("lines"), lines);
+      stubKafkaTopics("echo \"$@\" >'" + location.resolve("asked") + "'; cat '" + file + "'");
     }
 
     String toolArguments() throws IOException {
-      return Files.readString(place.resolve("asked")).strip();
+      return Files.readString(location.resolve("asked")).strip();
     }
 
     /** Runs the probe and returns its exit code followed by its output. */
     String runProbe() throws Exception {
-      String home = place.toString();
-      String tool = "timeout 50 '" + place.resolve("tool") + "' --command-config x";
+      String home = location.toString();
+      String tool = "timeout 50 '" + location.resolve("tool") + "' --command-config x";
       Path script = Files.writeString(
-          place.resolve("probe"), new InSyncScript(home, home, home + "/stat", tool).text());
+          location.resolve("probe"), new InSyncScript(home, home, home + "/stat", tool).text());
       List<String> command = new ArrayList<>(shell.command());
       command.add(script.toString());
       ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
@@ -165,7 +165,7 @@ class InSyncScriptTest {
   @MethodSource("shells")
   void failsWhenDiskIsUnreadable(Shell shell) throws Exception {
     Pod pod = new Pod(shell).withReplicas();
-    RunDirectory.deleteRecursively(pod.place.resolve("data-1"));
+    RunDirectory.deleteRecursively(pod.location.resolve("data-1"));
     assertTrue(pod.runProbe().startsWith("1 ls: "), pod::toString);
   }
 }

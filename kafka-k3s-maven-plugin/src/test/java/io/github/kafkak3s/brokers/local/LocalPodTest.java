@@ -27,13 +27,13 @@ class LocalPodTest {
 
   private PodPlan podPlanRunning(FormatStep format, String script) throws Exception {
     KafkaNode node = LocalBundles.loadHandWritten("environment").nodes().get(2);
-    Path place = Files.createDirectories(directory.resolve("pod"));
+    Path location = Files.createDirectories(directory.resolve("pod"));
     return new PodPlan(
         node,
         true,
         "127.0.0.1",
-        place,
-        List.of(place.resolve("disk")),
+        location,
+        List.of(location.resolve("disk")),
         format,
         List.of("/bin/sh", "-c", script),
         Map.of("GREETING", "hello"),

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.rehearse.TimelineRecorder.Replicas;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
-import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.FailureDomain;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.List;
 import java.util.Map;
@@ -157,11 +157,16 @@ class AvailabilityPredictorTest {
 
   @Test
   void guaranteeCoversOnlyItsPromiseAndFailureCount() throws Exception {
-    Guarantee guarantee = new Guarantee(
+    AvailabilityGuarantee guarantee = new AvailabilityGuarantee(
         Capability.WRITES,
         FailureDomain.NODE,
         1,
-        LocalBundles.loadGolden("smallest").clusters().get(0).workloads().get(0).replicasPlace());
+        LocalBundles.loadGolden("smallest")
+            .clusters()
+            .get(0)
+            .workloads()
+            .get(0)
+            .replicasLocation());
     Guarantees guarantees = new Guarantees(List.of(guarantee));
     AvailabilityPredictor model = predictorFor("smallest");
     assertEquals(

@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.local.PodHandle;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
-import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.FailureDomain;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests which pods lose their disks and which predictions are recorded. */
+/** Tests which pods lose their disks, and which effects on the cluster are predicted. */
 class DiskLossSimulatorTest {
   private ManifestModel bundle;
   private FakeCluster fake;
@@ -35,11 +35,11 @@ class DiskLossSimulatorTest {
 
   private Guarantees durabilityGuarantees(int... durability) {
     return new Guarantees(Arrays.stream(durability)
-        .mapToObj(failures -> new Guarantee(
+        .mapToObj(failures -> new AvailabilityGuarantee(
             Capability.DURABILITY,
             FailureDomain.NODE,
             failures,
-            bundle.clusters().get(0).workloads().get(0).replicasPlace()))
+            bundle.clusters().get(0).workloads().get(0).replicasLocation()))
         .toList());
   }
 

@@ -14,7 +14,7 @@ import io.github.kafkak3s.brokers.rehearse.StepResult.Outcome;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.lab.LabBundles;
 import io.github.kafkak3s.lab.Reproduces;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Verdict;
 import io.github.kafkak3s.brokers.rehearse.StepResult.Outcome;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.time.Duration;
 import java.util.EnumSet;

@@ -18,7 +18,7 @@ import io.github.kafkak3s.brokers.rehearse.Timeline.LatencyBucket;
 import io.github.kafkak3s.brokers.rehearse.Timeline.LeaderChange;
 import io.github.kafkak3s.brokers.rehearse.Timeline.PartitionChange;
 import io.github.kafkak3s.brokers.rehearse.Timeline.Span;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

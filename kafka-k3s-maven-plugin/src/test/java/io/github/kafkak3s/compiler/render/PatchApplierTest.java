@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.compiler.spec.PatchOperation;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PatchApplierTest {
-  private static final Place TARGET = new Place("kafka.yaml", 9, 3, "/spec/patches/0/target");
+  private static final SourceLocation TARGET =
+      new SourceLocation("kafka.yaml", 9, 3, "/spec/patches/0/target");
 
   private final Findings findings = new Findings();
 
@@ -64,7 +65,7 @@ class PatchApplierTest {
     render(parsePatch(kind, name, "{op: add, path: /spec/x, value: 1}"));
     Finding finding = onlyFinding();
     assertEquals("KK0010", finding.rule().id());
-    assertEquals(TARGET, finding.place());
+    assertEquals(TARGET, finding.location());
     assertTrue(finding.message().contains(kind + "/" + name), finding.message());
     assertTrue(finding.help().startsWith(help), finding.help());
   }
@@ -78,7 +79,7 @@ class PatchApplierTest {
         "{op: test, path: /spec/type, value: NodePort}"));
     Finding finding = onlyFinding();
     assertEquals("KK0011", finding.rule().id());
-    assertEquals("/spec/patches/0/patch/1", finding.place().pointer());
+    assertEquals("/spec/patches/0/patch/1", finding.location().pointer());
     assertEquals(
         "test on Service/kafka does not apply: the test fails: /spec/type is \"ClusterIP\", not \"NodePort\"",
         finding.message());
@@ -156,8 +157,9 @@ class PatchApplierTest {
     List<PatchOperation> list = new ArrayList<>();
     for (String yaml : operations) {
       PatchOperation read = parseOperation(yaml);
-      Place place = new Place("kafka.yaml", 10, 5, "/spec/patches/0/patch/" + list.size());
-      list.add(new PatchOperation(place, read.kind(), read.path(), read.from(), read.value()));
+      SourceLocation location =
+          new SourceLocation("kafka.yaml", 10, 5, "/spec/patches/0/patch/" + list.size());
+      list.add(new PatchOperation(location, read.kind(), read.path(), read.from(), read.value()));
     }
     return new ObjectPatch(TARGET, kind, name, list);
   }
@@ -175,7 +177,7 @@ class PatchApplierTest {
     String kind = (String) Trees.valueAt(tree, "op");
     String from = (String) Trees.valueAt(tree, "from");
     return new PatchOperation(
-        Place.ofFile("kafka.yaml"),
+        SourceLocation.ofFile("kafka.yaml"),
         PatchOperation.Kind.valueOf(kind.toUpperCase(Locale.ROOT)),
         (String) Trees.valueAt(tree, "path"),
         from == null ? "" : from,

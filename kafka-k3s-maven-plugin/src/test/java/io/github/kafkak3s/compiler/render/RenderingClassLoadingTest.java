@@ -29,7 +29,8 @@ class RenderingClassLoadingTest {
   void rendersWithoutLoadingJacksonOrBuilders() throws Exception {
     Set<String> loaded = new TreeSet<>();
     try (ModelLoader loader = new ModelLoader(loaded)) {
-      Method minimalCluster = loader.loadClass(Clusters.class.getName()).getDeclaredMethod("minimalCluster");
+      Method minimalCluster =
+          loader.loadClass(Clusters.class.getName()).getDeclaredMethod("minimalCluster");
       minimalCluster.setAccessible(true);
       Class<?> findings = loader.loadClass(Findings.class.getName());
       Method render = loader

@@ -129,15 +129,15 @@ class EveryFieldTest {
       for (List<String> path : pathsWhereSet(example.tree(), List.of(field.split("\\.")))) {
         Optional<Compilation> without = example.compile(withoutField(example.tree(), path));
         isNeeded |= without.isEmpty();
-        Set<String> places = without.isEmpty()
+        Set<String> locations = without.isEmpty()
             ? Set.of()
             : sourcePointersOfChanges(example.compile(example.tree()).orElseThrow(), without.get());
-        if (!places.isEmpty()) {
+        if (!locations.isEmpty()) {
           String pointer = "/" + String.join("/", path) + "/";
           assertTrue(
-              places.stream().anyMatch(place -> (place + "/").startsWith(pointer)),
+              locations.stream().anyMatch(location -> (location + "/").startsWith(pointer)),
               () -> "the values that %s changes map to %s: add the field to SourceMap"
-                  .formatted(field, places));
+                  .formatted(field, locations));
           return;
         }
       }

@@ -68,7 +68,7 @@ class TransitionsTest {
         configMap, Files.readString(configMap).replace("data:\n", "<<<<<<< HEAD\ndata:\n"));
     List<Finding> refused = findingsFor(output, change.compileBeforeChange(), Set.of());
     assertFalse(refused.isEmpty());
-    assertEquals("deploy/kafka/kafka-configmap.yaml", refused.get(0).place().file());
+    assertEquals("deploy/kafka/kafka-configmap.yaml", refused.get(0).location().file());
   }
 
   @Test
@@ -104,7 +104,8 @@ class TransitionsTest {
     Files.writeString(statefulSet, cut);
     Finding refused = findingsFor(output, change.compileAfterChange(), Set.of()).get(0);
     assertEquals(TransitionRules.STORAGE_SHRINK, refused.rule());
-    assertEquals(cut.substring(0, claims).lines().count() + 1, refused.place().line());
+    assertEquals(
+        cut.substring(0, claims).lines().count() + 1, refused.location().line());
   }
 
   @ParameterizedTest

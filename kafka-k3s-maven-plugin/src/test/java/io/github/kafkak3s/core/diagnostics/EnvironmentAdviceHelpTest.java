@@ -15,9 +15,9 @@ class EnvironmentAdviceHelpTest {
       new EnvironmentAdvice("kafka.yaml", List.of("dev", "prod"));
 
   private static Finding findingLimitedToDev(String pointer, String help) {
-    Place place = new Place("kafka.yaml", 1, 1, pointer);
+    SourceLocation location = new SourceLocation("kafka.yaml", 1, 1, pointer);
     return ADVICE.limitHelpToEnvironments(
-        new Finding(InputRules.WRONG_TYPE, place, "message", help), List.of("dev"), 1);
+        new Finding(InputRules.WRONG_TYPE, location, "message", help), List.of("dev"), 1);
   }
 
   @ParameterizedTest

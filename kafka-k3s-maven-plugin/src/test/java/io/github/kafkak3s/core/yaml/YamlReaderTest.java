@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,42 +63,42 @@ class YamlReaderTest {
   @Test
   void recordsLocationAndPointerOfEveryValue() {
     YamlMap root = parseMap(SEED);
-    assertPlace(4, 1, "/spec", entry(root, "spec").keyPlace());
+    assertLocation(4, 1, "/spec", entry(root, "spec").keyLocation());
     YamlMap spec = (YamlMap) root.get("spec").orElseThrow();
-    assertPlace(4, 7, "/spec", spec.place());
-    assertPlace(5, 12, "/spec/version", spec.get("version").orElseThrow().place());
-    assertPlace(3, 55, "/metadata/labels", nodeAt(root, "metadata", "labels").place());
-    assertPlace(
+    assertLocation(4, 7, "/spec", spec.location());
+    assertLocation(5, 12, "/spec/version", spec.get("version").orElseThrow().location());
+    assertLocation(3, 55, "/metadata/labels", nodeAt(root, "metadata", "labels").location());
+    assertLocation(
         3,
         45,
         "/metadata/labels",
-        entry((YamlMap) nodeAt(root, "metadata"), "labels").keyPlace());
+        entry((YamlMap) nodeAt(root, "metadata"), "labels").keyLocation());
     YamlList list = (YamlList) nodeAt(root, "spec", "list");
     YamlList nested = (YamlList) list.items().get(2);
-    assertPlace(18, 9, "/spec/list/2/1", nested.items().get(1).place());
+    assertLocation(18, 9, "/spec/list/2/1", nested.items().get(1).location());
     YamlList flow = (YamlList) ((YamlMap) list.items().get(1)).get("d").orElseThrow();
-    assertPlace(16, 21, "/spec/list/1/d/1", flow.items().get(1).place());
+    assertLocation(16, 21, "/spec/list/1/d/1", flow.items().get(1).location());
     // Values from a merge key or alias keep the location of their anchor.
-    assertPlace(
+    assertLocation(
         7,
         26,
         "/spec/config/min.insync.replicas",
-        nodeAt(root, "other", "config", "min.insync.replicas").place());
-    assertPlace(21, 12, "/other/version", nodeAt(root, "other", "version").place());
-    assertPlace(4, 7, "/spec", nodeAt(root, "other", "again").place());
+        nodeAt(root, "other", "config", "min.insync.replicas").location());
+    assertLocation(21, 12, "/other/version", nodeAt(root, "other", "version").location());
+    assertLocation(4, 7, "/spec", nodeAt(root, "other", "again").location());
   }
 
   @Test
   void escapesPointersAndCountsColumnsInCodePoints() {
     YamlMap root = parseMap("\"a/b~c\": {\uD83D\uDE00: x}\n");
-    assertPlace(
-        1, 14, "/a~1b~0c/\uD83D\uDE00", nodeAt(root, "a/b~c", "\uD83D\uDE00").place());
+    assertLocation(
+        1, 14, "/a~1b~0c/\uD83D\uDE00", nodeAt(root, "a/b~c", "\uD83D\uDE00").location());
   }
 
   @Test
   void countsCrlfAsOneLineBreak() {
-    assertPlace(
-        3, 4, "/c", parseMap("a: 1\r\n\r\nc: 2\r\n").get("c").orElseThrow().place());
+    assertLocation(
+        3, 4, "/c", parseMap("a: 1\r\n\r\nc: 2\r\n").get("c").orElseThrow().location());
   }
 
   @Test
@@ -179,11 +179,11 @@ class YamlReaderTest {
         "a: \"\\\\ud800\"              | 1:4 | an escape in this text is half a surrogate pair",
         "a: \"\\\\ud83dx\\\\ude00\"      | 1:4 | an escape in this text is half a surrogate pair",
       })
-  void reportsLocationOfSyntaxErrors(String text, String place, String message) {
+  void reportsLocationOfSyntaxErrors(String text, String location, String message) {
     String unescaped = text.replace("\\n", "\n").replace("\\t", "\t").replace("\\\\", "\\");
     Finding finding = onlyError(unescaped);
     assertEquals("KK0001", finding.rule().id());
-    assertEquals("f:" + place, finding.place().toString());
+    assertEquals("f:" + location, finding.location().toString());
     String expected = message.replace("\\t", "\\t");
     assertTrue(finding.message().startsWith(expected), finding.message());
   }
@@ -221,14 +221,14 @@ class YamlReaderTest {
   void reportsForbiddenCharactersWithLocation() {
     for (String character : List.of("\0", "\u0007", "\u001B", "\uFFFE", "\u0080")) {
       Finding finding = onlyError("a: 1\nb: \uD83D\uDE00x" + character + "y\n");
-      assertEquals("f:2:6", finding.place().toString());
+      assertEquals("f:2:6", finding.location().toString());
       assertEquals(
           "the character U+%04X is not allowed in YAML".formatted((int) character.charAt(0)),
           finding.message());
     }
     // Also check a character beyond the parser's first buffer.
     Finding far = onlyError("a: 1\n".replace("1", "x".repeat(2_000)) + "b: \0\n");
-    assertEquals("f:2:4", far.place().toString());
+    assertEquals("f:2:4", far.location().toString());
   }
 
   @Test
@@ -313,7 +313,7 @@ class YamlReaderTest {
     Findings findings = new Findings();
     List<YamlNode> documents = YamlReader.readAll("f", text, YamlLimits.KAFKA_YAML, findings);
     for (Finding finding : findings.sorted()) {
-      int line = finding.place().line();
+      int line = finding.location().line();
       assertTrue(line >= 0
           && line
               <= text.chars()
@@ -485,12 +485,13 @@ class YamlReaderTest {
     assertEquals(2, documents.size());
     assertEquals("3", documents.get(0).textAt("a"));
     assertEquals("4", documents.get(1).textAt("c"));
-    assertEquals("f:3:1", lenient.sorted().get(0).place().toString());
+    assertEquals("f:3:1", lenient.sorted().get(0).location().toString());
     assertEquals(twice, lenient.sorted().get(0).rule());
   }
 
-  private static void assertPlace(int line, int column, String pointer, Place place) {
-    assertEquals(new Place("f", line, column, pointer), place);
+  private static void assertLocation(
+      int line, int column, String pointer, SourceLocation location) {
+    assertEquals(new SourceLocation("f", line, column, pointer), location);
   }
 
   private static YamlMap.Entry entry(YamlMap map, String name) {
@@ -524,9 +525,9 @@ class YamlReaderTest {
     return findParseError(text).orElseThrow(() -> new AssertionError("this was accepted"));
   }
 
-  private static void assertError(String place, String message, String text) {
+  private static void assertError(String location, String message, String text) {
     Finding finding = onlyError(text);
     assertTrue(finding.message().startsWith(message), finding.message());
-    assertEquals(place, finding.place().toString());
+    assertEquals(location, finding.location().toString());
   }
 }

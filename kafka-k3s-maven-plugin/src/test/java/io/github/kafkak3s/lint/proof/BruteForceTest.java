@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.proof;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.EnumMap;
 import java.util.Map;
 import net.jqwik.api.ForAll;

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.proof;
 
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -254,7 +254,10 @@ final class RandomCluster {
     return counts;
   }
 
-  /** Returns every valid assignment of pods to hosts, with the pods that a drain may evict. */
+  /**
+   * Returns every valid assignment of pods to hosts. Each also lists the pods that a drain may
+   * evict.
+   */
   private List<BruteForceProver.PodAssignment> validAssignments(List<Integer> zonesOfHosts) {
     List<BruteForceProver.PodAssignment> found = new ArrayList<>();
     collectAssignments(0, new int[zonesOfHosts.size()], zonesOfHosts, found);

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.InputRules;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class FindingFormatterTest {
     return new Finding(
         InputRules.UNKNOWN_FIELD,
         Severity.ERROR,
-        new Place("kafka.yaml", 8, 7, "/spec/nodePools/kafka/replics"),
+        new SourceLocation("kafka.yaml", 8, 7, "/spec/nodePools/kafka/replics"),
         message,
         help);
   }
@@ -39,7 +39,11 @@ class FindingFormatterTest {
   @Test
   void masksPlainTextSecret() {
     Finding secret = new Finding(
-        InputRules.PLAIN_SECRET, Severity.ERROR, new Place("kafka.yaml", 1, 1, ""), "m", "");
+        InputRules.PLAIN_SECRET,
+        Severity.ERROR,
+        new SourceLocation("kafka.yaml", 1, 1, ""),
+        "m",
+        "");
     assertEquals(
         "  1 | sasl.something: ***",
         new FindingFormatter("", name -> Optional.of("sasl.something: hunter2"))

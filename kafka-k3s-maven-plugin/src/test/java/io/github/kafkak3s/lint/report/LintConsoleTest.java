@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ class LintConsoleTest {
     Rule rule =
         new Rule("KK7004", "short-grace", Impact.UNAVAILABLE, Severity.ERROR, "x", List.of());
     Finding finding =
-        new Finding(rule, Severity.ERROR, new Place("f.yaml", line, column, ""), "m", "");
+        new Finding(rule, Severity.ERROR, new SourceLocation("f.yaml", line, column, ""), "m", "");
     LintReport report = new LintReport(
         List.of(finding.withIdentity(new Finding.Identity(object, "", "0"))),
         Map.of(),
@@ -75,7 +75,7 @@ class LintConsoleTest {
     Finding json = new Finding(
         SampleReports.withEveryKindOfFinding().findings().get(0).rule(),
         Severity.WARNING,
-        new Place("a.json", 1, 9, ""),
+        new SourceLocation("a.json", 1, 9, ""),
         "m",
         "");
     assertEquals(
@@ -98,7 +98,8 @@ class LintConsoleTest {
   /** Returns an error finding whose rule has the given impact. */
   private static Finding error(String id, Impact impact, int line) {
     Rule rule = new Rule(id, "rule-" + id, impact, Severity.ERROR, "x", List.of());
-    return new Finding(rule, Severity.ERROR, new Place("f.yaml", line, 1, ""), "m" + line, "do it");
+    return new Finding(
+        rule, Severity.ERROR, new SourceLocation("f.yaml", line, 1, ""), "m" + line, "do it");
   }
 
   private static LintReport reportWithErrors(Finding... findings) {
@@ -233,8 +234,8 @@ class LintConsoleTest {
 
   private static Finding finding(String file, String message, Severity severity, String help) {
     Rule rule = new Rule("KK7004", "short-grace", Impact.UNAVAILABLE, severity, "x", List.of());
-    Place place = new Place(file, 1, 1, "");
-    return new Finding(rule, severity, place, message, help);
+    SourceLocation location = new SourceLocation(file, 1, 1, "");
+    return new Finding(rule, severity, location, message, help);
   }
 
   private static LintReport report(List<Finding> findings, int infos) {

@@ -7,7 +7,7 @@ import io.github.kafkak3s.lint.proof.AffectedComponent;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;

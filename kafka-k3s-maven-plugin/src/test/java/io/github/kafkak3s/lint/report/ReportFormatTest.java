@@ -15,7 +15,7 @@ import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.brokers.report.RehearsalJson;
 import io.github.kafkak3s.brokers.report.Rehearsals;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintReport;
 import io.github.kafkak3s.manifests.files.ManifestSource;
 import java.io.IOException;
@@ -177,9 +177,12 @@ class ReportFormatTest {
   void pathsAndCategoryAreRelativeToCheckoutRoot() {
     ReportContext tool =
         new ReportContext("1", "orders/", "platform/orders/", "manifests=../../k8s");
-    assertEquals("k8s/kafka.yaml", tool.repositoryPathOf(Place.ofFile("../../k8s/kafka.yaml")));
-    assertEquals("platform/orders/kafka.yaml", tool.repositoryPathOf(Place.ofFile("kafka.yaml")));
-    assertEquals("../kafka.yaml", tool.repositoryPathOf(Place.ofFile("../../../kafka.yaml")));
+    assertEquals(
+        "k8s/kafka.yaml", tool.repositoryPathOf(SourceLocation.ofFile("../../k8s/kafka.yaml")));
+    assertEquals(
+        "platform/orders/kafka.yaml", tool.repositoryPathOf(SourceLocation.ofFile("kafka.yaml")));
+    assertEquals(
+        "../kafka.yaml", tool.repositoryPathOf(SourceLocation.ofFile("../../../kafka.yaml")));
     assertEquals("kafka-k3s/platform/orders/manifests=../../k8s/", tool.sarifCategory());
     assertEquals("kafka-k3s/", new ReportContext("1", "", "", "").sarifCategory());
   }

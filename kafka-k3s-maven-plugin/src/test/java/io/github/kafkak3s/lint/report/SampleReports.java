@@ -8,10 +8,10 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.lint.Baseline;
 import io.github.kafkak3s.lint.Bundles;
@@ -24,7 +24,7 @@ import io.github.kafkak3s.lint.proof.AffectedComponent;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
@@ -67,30 +67,34 @@ final class SampleReports {
 
   /** Returns a report with every kind of finding, and with texts and names that need escaping. */
   static LintReport withEveryKindOfFinding() {
-    Place place = new Place("deploy/a b&c/kafka.yaml", 14, 7, "/spec/x~1y");
-    Place other = new Place("kafka.yaml", 3, 1, "");
+    SourceLocation location = new SourceLocation("deploy/a b&c/kafka.yaml", 14, 7, "/spec/x~1y");
+    SourceLocation other = new SourceLocation("kafka.yaml", 3, 1, "");
     return of(List.of(
         new Finding(
             NO_WRITE_SLACK_RULE,
             ERROR,
             NO_WRITE_SLACK_RULE.impact(),
-            place,
+            location,
             "min.insync.replicas=3 is the replication factor",
             "any restart stalls acks=all",
             "set it to 2",
             List.of(
                 new RelatedLocation(other, "replication factor 3"),
-                new RelatedLocation(place, NEEDS_ESCAPING)),
+                new RelatedLocation(location, NEEDS_ESCAPING)),
             "KK9001",
             Optional.empty(),
             new Finding.Identity(
                 "apps StatefulSet kafka/kafka", "/spec/x~1y", "0123456789abcdef0123456789abcdef"),
             false),
-        new Finding(SHORT_GRACE_RULE, WARNING, place, NEEDS_ESCAPING, "")
+        new Finding(SHORT_GRACE_RULE, WARNING, location, NEEDS_ESCAPING, "")
             .withIdentity(new Finding.Identity(
                 "apps StatefulSet kafka/kafka", "/spec", "1123456789abcdef0123456789abcdef")),
         new Finding(
-                NO_PRIORITY_RULE, INFO, Place.ofFile("kafka.yaml"), "the whole file", "write more")
+                NO_PRIORITY_RULE,
+                INFO,
+                SourceLocation.ofFile("kafka.yaml"),
+                "the whole file",
+                "write more")
             .withIdentity(
                 new Finding.Identity("kafka.yaml", "", "2123456789abcdef0123456789abcdef"))));
   }

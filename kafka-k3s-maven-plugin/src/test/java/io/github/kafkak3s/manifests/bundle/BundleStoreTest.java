@@ -276,7 +276,7 @@ class BundleStoreTest {
         Map<String, String> before = snapshotProject();
         List<Finding> findings = assertWriteRejected(compiledOutput("one", "dev"));
         assertEquals(List.of("KK0015"), ruleIds(findings));
-        assertEquals(path, findings.get(0).place().file());
+        assertEquals(path, findings.get(0).location().file());
         assertEquals(before, snapshotProject());
         assertTrue(Files.isSymbolicLink(project.resolve(path)));
       }

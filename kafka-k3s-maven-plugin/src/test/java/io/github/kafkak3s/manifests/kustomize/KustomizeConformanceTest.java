@@ -208,7 +208,7 @@ class KustomizeConformanceTest {
     List<String> reasons = new ArrayList<>();
     set.kustomizeOutcome().problems().stream()
         .filter(fault -> fault.effect() != BuildEffect.IGNORED)
-        .forEach(fault -> reasons.add(fault.place() + ": " + fault.message()));
+        .forEach(fault -> reasons.add(fault.location() + ": " + fault.message()));
     Set<String> listed = new TreeSet<>();
     for (K8sObject each : set.kustomizations()) {
       KustomizeFiles files = KustomizeFiles.of(FileNames.parentDirectory(each.file()), each.node());
@@ -217,16 +217,16 @@ class KustomizeConformanceTest {
       listed.addAll(files.auxiliaryFiles());
     }
     readErrors.sorted().stream()
-        .filter(fault ->
-            fault.severity() == Severity.ERROR && listed.contains(fault.place().file()))
-        .forEach(fault -> reasons.add(fault.place() + ": " + fault.message()));
+        .filter(fault -> fault.severity() == Severity.ERROR
+            && listed.contains(fault.location().file()))
+        .forEach(fault -> reasons.add(fault.location() + ": " + fault.message()));
     set.otherDocuments().stream()
         .filter(stray -> listed.contains(stray.file()))
-        .forEach(stray -> reasons.add(stray.place() + ": no object"));
+        .forEach(stray -> reasons.add(stray.location() + ": no object"));
     Set<String> ids = new TreeSet<>();
     set.objects().stream()
         .filter(object -> !ids.add(object.id()) || object.name().isEmpty())
-        .forEach(object -> reasons.add(object.place() + ": twice, or without name"));
+        .forEach(object -> reasons.add(object.location() + ": twice, or without name"));
     return reasons;
   }
 

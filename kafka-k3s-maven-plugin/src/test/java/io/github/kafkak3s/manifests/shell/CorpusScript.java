@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.shell.Command.Word;
 import io.github.kafkak3s.manifests.shell.ScriptRun.Issue;
 import io.github.kafkak3s.manifests.shell.ScriptRun.MainProcess;
@@ -67,7 +67,8 @@ final class CorpusScript {
     String name = path.substring(path.lastIndexOf('/') + 1);
     files.put(
         path,
-        LocatedText.of(ShellText.of(content.toString()), line -> new Place(name, line, 1, "")));
+        LocatedText.of(
+            ShellText.of(content.toString()), line -> new SourceLocation(name, line, 1, "")));
   }
 
   ScriptRun run() {
@@ -80,7 +81,8 @@ final class CorpusScript {
         path -> false);
     String called =
         command.isEmpty() ? text : "exec " + command + " '" + text.replace("'", "'\\''") + "'";
-    LocatedText script = LocatedText.of(ShellText.of(called), line -> new Place("sh", line, 1, ""));
+    LocatedText script =
+        LocatedText.of(ShellText.of(called), line -> new SourceLocation("sh", line, 1, ""));
     return new ShellSimulator().run(script, ShellFlags.NONE, arguments, input);
   }
 
@@ -115,13 +117,13 @@ final class CorpusScript {
     }
     run.failure()
         .ifPresent(failure -> out.append("fails ")
-            .append(failure.place())
+            .append(failure.location())
             .append(' ')
             .append(failure.description())
             .append('\n'));
     for (Issue gap : run.unresolved()) {
       out.append("gap ")
-          .append(gap.place())
+          .append(gap.location())
           .append(' ')
           .append(gap.description())
           .append('\n');
@@ -142,10 +144,10 @@ final class CorpusScript {
     out.append("file ").append(path).append('\n');
     List<ShellText> lines = content.text().lines();
     for (int i = 0; i < lines.size(); i++) {
-      Place place = content.placeOfLine(i + 1);
+      SourceLocation location = content.locationOfLine(i + 1);
       out.append("  ")
-          .append(place.file().equals("sh") ? "" : place.file() + ":")
-          .append(place.line())
+          .append(location.file().equals("sh") ? "" : location.file() + ":")
+          .append(location.line())
           .append("| ")
           .append(lines.get(i))
           .append('\n');
@@ -157,7 +159,7 @@ final class CorpusScript {
   }
 
   private static String formatCommand(Command command) {
-    StringBuilder out = new StringBuilder().append(command.place().line()).append(' ');
+    StringBuilder out = new StringBuilder().append(command.location().line()).append(' ');
     for (Word word : command.words()) {
       out.append(word.isGlob() ? "{" + word.text() + "}" : word.text()).append(' ');
     }

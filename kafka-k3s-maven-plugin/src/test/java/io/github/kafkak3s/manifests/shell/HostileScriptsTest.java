@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +27,10 @@ class HostileScriptsTest {
         ShellText.unknown(),
         Map.of("KNOWN", ShellText.of("a b"), "SECRET", ShellText.unknown()),
         name -> name.startsWith("IMAGE"),
-        Map.of("/f", LocatedText.at(new Place("f", 1, 1, ""), "a=b\nc=d\n")),
+        Map.of("/f", LocatedText.at(new SourceLocation("f", 1, 1, ""), "a=b\nc=d\n")),
         path -> false);
-    LocatedText script = LocatedText.of(ShellText.of(text), line -> new Place("sh", line, 1, ""));
+    LocatedText script =
+        LocatedText.of(ShellText.of(text), line -> new SourceLocation("sh", line, 1, ""));
     return new ShellSimulator().run(script, ShellFlags.NONE, List.of(ShellText.of("x")), input);
   }
 
@@ -37,7 +38,7 @@ class HostileScriptsTest {
     ScriptRun run = simulateScript(text);
     int lines = (int) text.chars().filter(c -> c == '\n').count() + 1;
     for (ScriptRun.Issue gap : run.unresolved()) {
-      assertTrue(gap.place().line() >= 1 && gap.place().line() <= lines + 1, gap::toString);
+      assertTrue(gap.location().line() >= 1 && gap.location().line() <= lines + 1, gap::toString);
     }
     run.writtenFiles().values().forEach(file -> assertFalse(file.text().raw().length() > 1 << 21));
   }

@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,7 +94,7 @@ class PartlyKnownTextTest {
         Map.of(),
         path -> false);
     return new ShellSimulator()
-        .run(LocatedText.at(Place.ofFile("sh"), script), ShellFlags.NONE, List.of(), input)
+        .run(LocatedText.at(SourceLocation.ofFile("sh"), script), ShellFlags.NONE, List.of(), input)
         .environment()
         .get("CUT")
         .raw();

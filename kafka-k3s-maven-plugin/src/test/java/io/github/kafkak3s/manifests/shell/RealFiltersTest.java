@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,8 +50,8 @@ class RealFiltersTest {
         name -> false,
         Map.of(),
         path -> false);
-    LocatedText text =
-        LocatedText.of(ShellText.of(script + "export OUT"), line -> new Place("sh", line, 1, ""));
+    LocatedText text = LocatedText.of(
+        ShellText.of(script + "export OUT"), line -> new SourceLocation("sh", line, 1, ""));
     ShellText ours = new ShellSimulator()
         .run(text, ShellFlags.NONE, List.of(), input)
         .environment()

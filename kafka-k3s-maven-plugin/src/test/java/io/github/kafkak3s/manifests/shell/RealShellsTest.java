@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.shell;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -214,7 +214,8 @@ class RealShellsTest {
     all.put("T", ShellText.of(directory.toString()));
     ScriptInput input = new ScriptInput(
         ShellText.of("kafka-2"), ShellText.unknown(), all, name -> false, Map.of(), path -> false);
-    LocatedText text = LocatedText.of(ShellText.of(script), line -> new Place("sh", line, 1, ""));
+    LocatedText text =
+        LocatedText.of(ShellText.of(script), line -> new SourceLocation("sh", line, 1, ""));
     return new ShellSimulator().run(text, ShellFlags.NONE, List.of(), input);
   }
 

@@ -82,7 +82,7 @@ record ConfigProviderRewriter(KafkaNode node, SecurityOverrides replaced, Secret
     if (isUnused(option, omittedListeners)) {
       replaced.put(option.name(), "", "empty", "nothing here uses it, and its Secret is not here");
     } else if (missing.isPresent()) {
-      throw new LocalException(option.valuePlace() + ": " + option.name() + " of pod "
+      throw new LocalException(option.valueLocation() + ": " + option.name() + " of pod "
           + node.podName()
           + " is " + missing.get().text() + ", which refers to a file that is not in the bundle."
           + " Write the value itself, or use a bundle that has the file.");

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.local.secure;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.PrincipalRules;
@@ -162,11 +162,11 @@ record ListenerSecurity(
   }
 
   /** Returns the source location of the property named by {@link #peerMechanismProperty}. */
-  Place peerMechanismLocation() {
+  SourceLocation peerMechanismLocation() {
     return options
         .findOrDefault(peerMechanismProperty())
-        .map(NodeProperty::valuePlace)
-        .orElse(options.placeForMissingProperty());
+        .map(NodeProperty::valueLocation)
+        .orElse(options.locationForMissingProperty());
   }
 
   /** Returns the name of the property that sets the SASL mechanism between Kafka nodes. */

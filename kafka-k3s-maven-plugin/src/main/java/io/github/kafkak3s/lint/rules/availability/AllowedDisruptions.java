@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.availability;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 import java.util.ArrayList;
@@ -15,10 +15,10 @@ import java.util.OptionalInt;
  * @param pods the number of pods in the bundle that the budget selects
  * @param allowed the number of pods that may be unavailable
  * @param displayName the budget's field and value, as shown in messages
- * @param place the source location of that field
+ * @param location the source location of that field
  */
 record AllowedDisruptions(
-    DisruptionBudget budget, int pods, int allowed, String displayName, Place place) {
+    DisruptionBudget budget, int pods, int allowed, String displayName, SourceLocation location) {
   private static final String MAX_UNAVAILABLE = "maxUnavailable";
   private static final String MIN_AVAILABLE = "minAvailable";
 
@@ -43,9 +43,9 @@ record AllowedDisruptions(
     String max = budget.maxUnavailable();
     String min = budget.minAvailable();
     if (max.isEmpty() && min.isEmpty()) {
-      Place place = budget.object().keyPlaceOf("spec");
+      SourceLocation location = budget.object().keyLocationOf("spec");
       return Optional.of(new AllowedDisruptions(
-          budget, pods, 0, "neither " + MAX_UNAVAILABLE + " nor " + MIN_AVAILABLE, place));
+          budget, pods, 0, "neither " + MAX_UNAVAILABLE + " nor " + MIN_AVAILABLE, location));
     }
     String field = max.isEmpty() ? MIN_AVAILABLE : MAX_UNAVAILABLE;
     return Optional.of(new AllowedDisruptions(
@@ -53,7 +53,7 @@ record AllowedDisruptions(
         pods,
         allowed.getAsInt(),
         field + ": " + (max.isEmpty() ? min : max),
-        budget.object().placeOf("spec", field)));
+        budget.object().locationOf("spec", field)));
   }
 
   /**

@@ -52,7 +52,7 @@ public final class BudgetBreaksQuorum implements LintRule {
           KafkaNodeConfig.parseLong(plan.node().textAt("spec", "concurrency")).orElse(1L);
       reporter
           .at(
-              plan.keyPlaceOf("spec", "drain", "disableEviction"),
+              plan.keyLocationOf("spec", "drain", "disableEviction"),
               "%s bypasses the PodDisruptionBudget of Kafka: with disableEviction, its drains delete pods%s"
                   .formatted(
                       plan.displayName(),
@@ -76,7 +76,7 @@ public final class BudgetBreaksQuorum implements LintRule {
         .filter(word -> word.text().matches("--force-reboot(=true)?"))
         .forEach(word -> reporter
             .at(
-                word.place(),
+                word.location(),
                 "kured bypasses the PodDisruptionBudget of Kafka: with --force-reboot, it reboots a node whose drain has failed")
             .consequence(NOT_IN_SYNC_CONSEQUENCE)
             .affectsKafka()
@@ -128,7 +128,7 @@ public final class BudgetBreaksQuorum implements LintRule {
       Reporter reporter) {
     Reporter.FindingBuilder report = reporter
         .at(
-            disruption.place(),
+            disruption.location(),
             "%s of %s allows drains to evict %s pods%s, but %s tolerates only %s"
                 .formatted(
                     disruption.displayName(),
@@ -146,6 +146,6 @@ public final class BudgetBreaksQuorum implements LintRule {
                 ? disruption.maxUnavailableHelp(tolerance.max())
                 : "use one PodDisruptionBudget for all these pods, with maxUnavailable: "
                     + tolerance.max());
-    earlierBudgets.forEach(other -> report.related(other.place(), other.displayName()));
+    earlierBudgets.forEach(other -> report.related(other.location(), other.displayName()));
   }
 }

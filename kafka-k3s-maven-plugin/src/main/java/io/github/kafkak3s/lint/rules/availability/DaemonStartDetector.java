@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.availability;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.shell.Command;
@@ -22,13 +22,13 @@ final class DaemonStartDetector {
   private DaemonStartDetector() {}
 
   /** Returns the source location of the {@code -daemon} call, or empty if there is no such call. */
-  static Optional<Place> findDaemonCall(KafkaNode node) {
+  static Optional<SourceLocation> findDaemonCall(KafkaNode node) {
     for (ContainerRun container : node.runs()) {
       for (int i = 0; !container.isInit() && i < container.runs().size(); i++) {
         for (ScriptRun.MainProcess start : container.runs().get(i).mainProcesses()) {
           if (hasDaemonFlag(start.command())
               && NoExec.isLastCommand(container.scripts().get(i), start.command())) {
-            return Optional.of(start.command().place());
+            return Optional.of(start.command().location());
           }
         }
       }
@@ -41,7 +41,7 @@ final class DaemonStartDetector {
     return isDirect
         ? words.stream()
             .filter(word -> word.text().equals(DAEMON))
-            .map(YamlScalar::place)
+            .map(YamlScalar::location)
             .findFirst()
         : Optional.empty();
   }

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.lint.rules.availability;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -60,7 +60,7 @@ public final class DefaultHeap implements TemplateRule {
     String text = ((YamlScalar) limit).text();
     reporter
         .at(
-            limit.place(),
+            limit.location(),
             "the memory limit of %s in container %s is less than 1 MiB"
                 .formatted(text, node.container().name()))
         .severity(Severity.ERROR)
@@ -79,7 +79,7 @@ public final class DefaultHeap implements TemplateRule {
       if (option.isPresent()) {
         reporter
             .at(
-                variable.get().valuePlace(),
+                variable.get().valueLocation(),
                 "%s contains %3$s, which Java %2$s of this image does not support"
                     .formatted(name, java, option.get()))
             .severity(Severity.ERROR)
@@ -92,7 +92,7 @@ public final class DefaultHeap implements TemplateRule {
             .flatMap(EnvVariable::value)
             .flatMap(InvalidHeapOptions::findMalformedOption)
             .ifPresent(fault -> reporter
-                .at(variable.get().valuePlace(), name + ": " + fault)
+                .at(variable.get().valueLocation(), name + ": " + fault)
                 .severity(Severity.ERROR)
                 .consequence(REJECTED_CONSEQUENCE)
                 .help("write a size as an integer with k, m or g, and a percentage without %"));
@@ -109,7 +109,7 @@ public final class DefaultHeap implements TemplateRule {
     boolean isKilled = limit > 0 && recommendation.isOomKilled(DEFAULT_MEBIBYTES, limit);
     Reporter.FindingBuilder report = reporter
         .at(
-            node.container().envPlace(),
+            node.container().envLocation(),
             HEAP_VARIABLE + " is not set in container " + node.container().name()
                 + (isKilled
                     ? ", and the default of 1 GiB does not fit into the memory limit of %sMi"
@@ -149,7 +149,7 @@ public final class DefaultHeap implements TemplateRule {
         : InvalidHeapOptions.findError(options);
     if (fault.isPresent()) {
       reporter
-          .at(heap.valuePlace(), "%s: %s".formatted(HEAP_VARIABLE, fault.get()))
+          .at(heap.valueLocation(), "%s: %s".formatted(HEAP_VARIABLE, fault.get()))
           .severity(Severity.ERROR)
           .consequence(REJECTED_CONSEQUENCE)
           .help(heapHelp(node, recommendation)
@@ -159,7 +159,7 @@ public final class DefaultHeap implements TemplateRule {
     OptionalLong size = HeapSize.explicitMaxMebibytes(options);
     if (size.isEmpty()
         || checkMinimumHeap(node, heap, size.getAsLong(), recommendation, reporter)) {
-      checkHeapAgainstMemoryLimit(node, heap.valuePlace(), options, recommendation, reporter);
+      checkHeapAgainstMemoryLimit(node, heap.valueLocation(), options, recommendation, reporter);
     }
   }
 
@@ -173,7 +173,7 @@ public final class DefaultHeap implements TemplateRule {
     if (size < MIN_HEAP_MEBIBYTES) {
       reporter
           .at(
-              heap.valuePlace(),
+              heap.valueLocation(),
               "the maximum heap in %s is less than 2 MiB".formatted(HEAP_VARIABLE))
           .severity(Severity.ERROR)
           .consequence(REJECTED_CONSEQUENCE)
@@ -184,7 +184,7 @@ public final class DefaultHeap implements TemplateRule {
     if (buffer.isPresent() && RecommendedHeap.isTooSmallForCleanerBuffer(size, buffer.get())) {
       reporter
           .at(
-              heap.valuePlace(),
+              heap.valueLocation(),
               "the heap of %sm is too small for the log cleaner, which allocates %s MiB"
                       .formatted(size, buffer.get())
                   + " (log.cleaner.dedupe.buffer.size)")
@@ -198,7 +198,7 @@ public final class DefaultHeap implements TemplateRule {
 
   private static void checkHeapAgainstMemoryLimit(
       KafkaNode node,
-      Place place,
+      SourceLocation location,
       String options,
       RecommendedHeap recommendation,
       Reporter reporter) {
@@ -220,10 +220,10 @@ public final class DefaultHeap implements TemplateRule {
           : leaves
               + ", but the JVM needs %s MiB outside the heap".formatted(recommendation.overhead());
       addOomKillConsequence(
-          reporter.at(place, message).help(recommendation.help(memory)), memory, recommendation);
+          reporter.at(location, message).help(recommendation.help(memory)), memory, recommendation);
     } else if (recommendation.leavesTooLittlePageCache(heap, memory)) {
       reporter
-          .at(place, leaves)
+          .at(location, leaves)
           .impact(Impact.IN_PRODUCTION)
           .consequence("reads and writes are slow: Kafka depends on the page cache")
           .help(recommendation.help(memory));

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.availability;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
@@ -37,18 +37,19 @@ public final class EvictionOfPinnedPod implements TemplateRule {
 
   private static void report(
       Reporter reporter, Workload workload, LogDirectory directory, Optional<YamlMap> toleration) {
-    Place place =
-        toleration.map(each -> each.at(TOLERATION_SECONDS).place()).orElse(workload.podSpecPlace());
+    SourceLocation location = toleration
+        .map(each -> each.at(TOLERATION_SECONDS).location())
+        .orElse(workload.podSpecLocation());
     reporter
         .at(
-            place,
+            location,
             ("the pods of %s are evicted %s s after their node is unreachable, but their volumes "
                         + "of the")
                     .formatted(
                         workload.displayName(),
                         toleration.map(each -> each.textAt(TOLERATION_SECONDS)).orElse("300"))
                 + " class " + directory.storageClass().orElse("") + " exist only on that node")
-        .related(directory.volumePlace(), "the volume")
+        .related(directory.volumeLocation(), "the volume")
         .consequence(
             "after a network outage, the kubelet kills brokers that kept running, and they "
                 + "restart on the same node")

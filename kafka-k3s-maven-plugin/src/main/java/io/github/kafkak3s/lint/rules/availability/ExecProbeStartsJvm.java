@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.availability;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaTool;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.Reporter;
@@ -43,7 +43,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
         Optional<String> tool = findJvmProgram(word.text() + " "
             + String.join("\n", ProbedAddress.readScriptLines(node, word.text())));
         if (tool.isPresent()) {
-          report(reporter, node, probe, word.place(), tool.get());
+          report(reporter, node, probe, word.location(), tool.get());
           break;
         }
       }
@@ -63,7 +63,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
   }
 
   private static void report(
-      Reporter reporter, KafkaNode node, Probe probe, Place place, String tool) {
+      Reporter reporter, KafkaNode node, Probe probe, SourceLocation location, String tool) {
     int timeout = probe.numericField("timeoutSeconds");
     boolean isTooShort = timeout <= 1;
     if (!isTooShort && probe.field().equals("startupProbe")) {
@@ -71,7 +71,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
     }
     Reporter.FindingBuilder report = reporter
         .at(
-            place,
+            location,
             "the %s runs %s, which starts a JVM, every %s s%s"
                 .formatted(
                     probe.field(),

@@ -22,10 +22,10 @@ public final class IdenticalProbes implements TemplateRule {
         && readiness.get().effectiveSettings().equals(liveness.get().effectiveSettings())) {
       reporter
           .at(
-              readiness.get().place(),
+              readiness.get().location(),
               "the readiness and the liveness probe of container %s are identical"
                   .formatted(container.name()))
-          .related(liveness.get().place(), "the liveness probe")
+          .related(liveness.get().location(), "the liveness probe")
           .consequence("the kubelet restarts a broker that is slow for a moment, instead of only "
               + "removing it from its Services")
           .help("set a higher failureThreshold for the liveness probe, or remove it");

@@ -13,7 +13,7 @@ public final class ImplicitProbeTiming implements TemplateRule {
       if (usesDefaultTiming(probe)) {
         reporter
             .at(
-                probe.place(),
+                probe.location(),
                 ("%s of container %s does not set timeoutSeconds, periodSeconds or "
                         + "failureThreshold")
                     .formatted(probe.field(), node.container().name()))

@@ -16,13 +16,13 @@ public final class ImplicitUpdateStrategy implements WorkloadRule {
     }
     if (object.node().at("spec", "updateStrategy") == null) {
       reporter
-          .at(object.keyPlaceOf("spec"), object.displayName() + " has no updateStrategy")
+          .at(object.keyLocationOf("spec"), object.displayName() + " has no updateStrategy")
           .consequence("the default, RollingUpdate, applies")
           .help("set updateStrategy: {type: RollingUpdate}");
     } else if (object.node().textAt("spec", "updateStrategy", "type").equals("OnDelete")) {
       reporter
           .at(
-              object.keyPlaceOf("spec", "updateStrategy"),
+              object.keyLocationOf("spec", "updateStrategy"),
               object.displayName() + " has the updateStrategy OnDelete")
           .severity(Severity.WARNING)
           .consequence("a changed pod template applies to a pod only after it is deleted by hand")

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.availability;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -20,9 +20,9 @@ import java.util.regex.Pattern;
  *
  * @param container the name of the init container
  * @param awaitedAddress the address it waits for, such as {@code kafka:9092}
- * @param place the source location of the waiting command
+ * @param location the source location of the waiting command
  */
-record InitDeadlock(String container, String awaitedAddress, Place place) {
+record InitDeadlock(String container, String awaitedAddress, SourceLocation location) {
   private static final Pattern NETCAT_PROGRAM = Pattern.compile("nc|ncat|netcat");
   private static final Pattern LOOP =
       Pattern.compile("\\b(?:until|while\\s+!)\\s+(?:nc|ncat|netcat)\\s");
@@ -64,7 +64,7 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
                     resolvesOnlyToSameWorkload(bundle, node, each.substring(0, each.indexOf(':'))));
             if (address.isPresent()) {
               return Optional.of(
-                  new InitDeadlock(run.container().name(), address.get(), command.place()));
+                  new InitDeadlock(run.container().name(), address.get(), command.location()));
             }
           }
         }

@@ -58,7 +58,7 @@ public final class LivenessKillsStart implements TemplateRule {
         && budget * 1000 < timeout.get()) {
       reporter
           .at(
-              first.get().place(),
+              first.get().location(),
               "the %s probe kills a broker after %s s, but it may wait %s s for the quorum"
                   .formatted(
                       startup.isPresent() ? "startup" : "liveness", budget, timeout.get() / 1000))
@@ -86,7 +86,7 @@ public final class LivenessKillsStart implements TemplateRule {
     }
     reporter
         .at(
-            probe.place(),
+            probe.location(),
             "the %s kills a broker that has not opened its port after %s s%s"
                 .formatted(
                     probe.field(),

@@ -39,7 +39,7 @@ public final class NoDisruptionBudget implements ClusterRule {
       K8sObject object = first.object();
       Reporter.FindingBuilder report = reporter
           .at(
-              object.place(),
+              object.location(),
               "no PodDisruptionBudget selects %s of %s"
                   .formatted(
                       first.replicas() == 1 ? "the pod" : "the %s pods".formatted(first.replicas()),
@@ -51,7 +51,8 @@ public final class NoDisruptionBudget implements ClusterRule {
               + describeOutage(cluster, uncovered))
           .help("add one PodDisruptionBudget with maxUnavailable: 1 that selects all Kafka pods");
       for (Workload other : uncovered.subList(1, uncovered.size())) {
-        report.related(other.object().place(), other.object().displayName() + " has none either");
+        report.related(
+            other.object().location(), other.object().displayName() + " has none either");
       }
     }
   }

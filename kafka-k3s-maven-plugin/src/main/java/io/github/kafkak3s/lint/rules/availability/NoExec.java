@@ -49,7 +49,7 @@ public final class NoExec implements TemplateRule {
               && isLastCommand(script, command))) {
         reporter
             .at(
-                command.place(),
+                command.location(),
                 "the start script runs %s %s"
                     .formatted(
                         Texts.shortenForDisplay(command.words().get(0).text().toString()),
@@ -80,7 +80,8 @@ public final class NoExec implements TemplateRule {
       return false;
     }
     YamlScalar word = words.get(call.get().scriptIndex());
-    if (!word.place().equals(script.place()) && !word.placeOfLine(1).equals(script.place())) {
+    if (!word.location().equals(script.location())
+        && !word.locationOfLine(1).equals(script.location())) {
       return false;
     }
     String path = words.get(call.get().programIndex()).text();
@@ -104,9 +105,9 @@ public final class NoExec implements TemplateRule {
         while (from > 0 && lines.get(from - 1).endsWith("\\")) {
           from--;
         }
-        int line = command.place().line();
-        return line >= script.placeOfLine(from + 1).line()
-            && line <= script.placeOfLine(i + 1).line();
+        int line = command.location().line();
+        return line >= script.locationOfLine(from + 1).line()
+            && line <= script.locationOfLine(i + 1).line();
       }
     }
     return true;

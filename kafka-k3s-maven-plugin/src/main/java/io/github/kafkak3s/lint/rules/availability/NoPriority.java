@@ -11,7 +11,7 @@ public final class NoPriority implements WorkloadRule {
     if (workload.podSpec().textAt("priorityClassName").isEmpty()) {
       reporter
           .at(
-              workload.podSpecPlace(),
+              workload.podSpecLocation(),
               "the pods of " + workload.displayName() + " have no priorityClassName")
           .consequence("when a node runs out of memory, the kubelet evicts them like any batch job")
           .help("set priorityClassName to a PriorityClass of the Kubernetes cluster");

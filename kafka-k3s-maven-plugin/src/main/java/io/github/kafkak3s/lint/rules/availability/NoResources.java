@@ -37,7 +37,7 @@ public final class NoResources implements TemplateRule {
         && !hasDefaultMemoryLimit(workload, reporter.bundle())) {
       reporter
           .at(
-              workload.placeOfPodSpecField("containers"),
+              workload.locationOfPodSpecField("containers"),
               "%s has containers without a memory %s: %s"
                   .formatted(
                       workload.displayName(),

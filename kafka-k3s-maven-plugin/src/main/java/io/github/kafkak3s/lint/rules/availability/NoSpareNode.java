@@ -73,7 +73,7 @@ public final class NoSpareNode implements LintRule {
     boolean areBound = group.stream().allMatch(node -> isBoundToNode(bundle, node));
     reporter
         .at(
-            group.get(0).workload().placeOfPodSpecField("affinity"),
+            group.get(0).workload().locationOfPodSpecField("affinity"),
             "%s pods of %s need different nodes (anti-affinity), but the cluster has %s"
                 .formatted(
                     pods,

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.lint.rules.availability;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -128,7 +128,7 @@ public final class NoSpread implements ClusterRule {
         Workload workload = each.getValue().get(0).workload();
         Reporter.FindingBuilder report = reporter
             .at(
-                workload.podSpecPlace(),
+                workload.podSpecLocation(),
                 "%s of %s %s have only one node to run on: their pod template allows only %s"
                     .formatted(
                         pods, nodes.size(), group.displayName, String.join(" and ", each.getKey())))
@@ -167,12 +167,12 @@ public final class NoSpread implements ClusterRule {
     if (volumeHosts.pods() * 2 > nodes.size()) {
       reporter
           .at(
-              nodes.get(0).workload().podSpecPlace(),
+              nodes.get(0).workload().podSpecLocation(),
               "%s of %s %s may run on one node: their PersistentVolumes are on %s"
                   .formatted(
                       volumeHosts.pods(), nodes.size(), group.displayName, volumeHosts.host()))
           .markLatent()
-          .related(volumeHosts.volume().object().place(), "one of the volumes")
+          .related(volumeHosts.volume().object().location(), "one of the volumes")
           .consequence(group.consequence())
           .help("put each PersistentVolume on a node of its own: kubernetes.io/hostname in its"
               + " nodeAffinity");
@@ -233,15 +233,15 @@ public final class NoSpread implements ClusterRule {
    * Returns the source location of the anti-affinity or topology spread term that has a wrong
    * topology key or selector. Falls back to the location of the pod template.
    */
-  private static Place findingLocation(Workload workload) {
+  private static SourceLocation findingLocation(Workload workload) {
     for (YamlNode term : PodPlacement.termsWithMisspeltKey(workload)) {
-      return term.at("topologyKey").place();
+      return term.at("topologyKey").location();
     }
     for (PodPlacement.SeparationRule apart : PodPlacement.separationRulesOf(workload)) {
       if (apart.node().at("labelSelector") != null) {
-        return apart.node().keyPlaceOf("labelSelector");
+        return apart.node().keyLocationOf("labelSelector");
       }
     }
-    return workload.podSpecPlace();
+    return workload.podSpecLocation();
   }
 }

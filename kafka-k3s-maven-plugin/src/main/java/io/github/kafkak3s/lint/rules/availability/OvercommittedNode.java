@@ -146,13 +146,13 @@ public final class OvercommittedNode implements LintRule {
   }
 
   private static long countPodsThatFit(BigDecimal size, List<BigDecimal> capacities) {
-    long places = 0;
+    long locations = 0;
     for (BigDecimal each : capacities) {
-      places += each.divide(size, 0, RoundingMode.DOWN)
+      locations += each.divide(size, 0, RoundingMode.DOWN)
           .min(BigDecimal.valueOf(1_000_000))
           .longValue();
     }
-    return places;
+    return locations;
   }
 
   private static void report(
@@ -171,7 +171,7 @@ public final class OvercommittedNode implements LintRule {
                 ", ", sizes.stream().map(Quantity::toCanonicalForm).distinct().toList());
     reporter
         .at(
-            pods.size().largestValueNode().place(),
+            pods.size().largestValueNode().location(),
             (count == 1
                     ? "a Kafka pod with %s of %s does not fit on %s%s"
                     : count + " Kafka pods with %s of %s or more do not fit on %s%s")

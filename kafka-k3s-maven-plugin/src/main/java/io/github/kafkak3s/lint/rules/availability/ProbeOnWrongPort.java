@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint.rules.availability;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaTool;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.NodeRule;
@@ -39,13 +39,13 @@ public final class ProbeOnWrongPort implements NodeRule {
     Optional<Integer> number = Ports.resolve(node.container(), port.textAt());
     if (handler.equals("httpGet") && asked.isPresent()) {
       String fault = "sends HTTP to the Kafka listener " + asked.get().name();
-      report(node, probe, port.place(), fault, reporter)
+      report(node, probe, port.location(), fault, reporter)
           .consequence(
               "Kafka closes the connection, and the probe always fails: the pod never becomes "
                   + "ready, or keeps restarting")
           .help("use tcpSocket instead of httpGet");
     } else if (number.isPresent() && OpenPorts.neverOpens(node, number.get())) {
-      reportClosedPort(node, probe, port.place(), "port " + number.get(), reporter);
+      reportClosedPort(node, probe, port.location(), "port " + number.get(), reporter);
     }
   }
 
@@ -65,8 +65,8 @@ public final class ProbeOnWrongPort implements NodeRule {
     }
     if (!asked.isEmpty()) {
       ProbedAddress first = asked.get(0);
-      Place place = probe.node().placeOf("exec", "command");
-      reportClosedPort(node, probe, place, first.host() + ":" + first.port(), reporter);
+      SourceLocation location = probe.node().locationOf("exec", "command");
+      reportClosedPort(node, probe, location, first.host() + ":" + first.port(), reporter);
     }
   }
 
@@ -81,7 +81,7 @@ public final class ProbeOnWrongPort implements NodeRule {
     if (tool.isPresent() && !words.contains("config") && listener.isPresent()) {
       String fault = "runs %s without a client config file, but port %s requires %s"
           .formatted(tool.get().name(), port, listener.get().protocol().orElseThrow());
-      report(node, probe, probe.node().placeOf("exec", "command"), fault, reporter)
+      report(node, probe, probe.node().locationOf("exec", "command"), fault, reporter)
           .help("use a tcpSocket probe on this port");
     }
   }
@@ -91,7 +91,7 @@ public final class ProbeOnWrongPort implements NodeRule {
     if (!text.isEmpty()) {
       reporter
           .at(
-              probe.node().placeOf(handler, "host"),
+              probe.node().locationOf(handler, "host"),
               "the %s connects to the host %s instead of the pod".formatted(probe.field(), text))
           .consequence(
               "the probe checks another target: for the kubelet, localhost is the node, and a "
@@ -103,17 +103,21 @@ public final class ProbeOnWrongPort implements NodeRule {
   }
 
   private static void reportClosedPort(
-      KafkaNode node, Probe probe, Place place, String probedAddress, Reporter reporter) {
+      KafkaNode node,
+      Probe probe,
+      SourceLocation location,
+      String probedAddress,
+      Reporter reporter) {
     String fault = "connects to %s, but Kafka listens on %s"
         .formatted(probedAddress, OpenPorts.describeListenerPorts(node));
-    report(node, probe, place, fault, reporter).help("use the port of one of these listeners");
+    report(node, probe, location, fault, reporter).help("use the port of one of these listeners");
   }
 
   private static Reporter.FindingBuilder report(
-      KafkaNode node, Probe probe, Place place, String problem, Reporter reporter) {
+      KafkaNode node, Probe probe, SourceLocation location, String problem, Reporter reporter) {
     return reporter
         .at(
-            place,
+            location,
             "the %s of %s %s".formatted(probe.field(), node.workload().displayName(), problem))
         .consequence(
             probe.field().equals("readinessProbe")

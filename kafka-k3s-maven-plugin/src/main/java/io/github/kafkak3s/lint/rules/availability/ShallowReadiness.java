@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.availability;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
@@ -24,7 +24,7 @@ public final class ShallowReadiness implements TemplateRule {
       if (readiness.isEmpty()) {
         reporter
             .at(
-                node.workload().placeOfPodSpecField("containers"),
+                node.workload().locationOfPodSpecField("containers"),
                 "the pods of " + object.displayName() + " have no readiness probe")
             .consequence("Services route clients to a broker that is still starting")
             .help("add a readinessProbe with tcpSocket on the broker's port");
@@ -32,7 +32,7 @@ public final class ShallowReadiness implements TemplateRule {
     } else if (readiness.isEmpty()) {
       report(
           reporter,
-          node.workload().placeOfPodSpecField("containers"),
+          node.workload().locationOfPodSpecField("containers"),
           node,
           "have no readiness probe",
           "add a readinessProbe with tcpSocket on the %s's port, and set minReadySeconds: 30"
@@ -40,7 +40,7 @@ public final class ShallowReadiness implements TemplateRule {
     } else if (!readiness.get().isExec() && object.node().at("spec", "minReadySeconds") == null) {
       report(
           reporter,
-          readiness.get().place(),
+          readiness.get().location(),
           node,
           "are ready as soon as the port opens, and minReadySeconds is not set",
           "set minReadySeconds: 30 in the spec of the " + object.kind());
@@ -48,9 +48,9 @@ public final class ShallowReadiness implements TemplateRule {
   }
 
   private static void report(
-      Reporter reporter, Place place, KafkaNode node, String problem, String help) {
+      Reporter reporter, SourceLocation location, KafkaNode node, String problem, String help) {
     reporter
-        .at(place, "the pods of %s %s".formatted(node.workload().displayName(), problem))
+        .at(location, "the pods of %s %s".formatted(node.workload().displayName(), problem))
         .consequence(
             node.isDedicatedController()
                 ? "a rolling update restarts the next controller before this one has joined the "

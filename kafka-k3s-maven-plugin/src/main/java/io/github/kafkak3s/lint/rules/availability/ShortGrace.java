@@ -22,7 +22,7 @@ public final class ShortGrace implements TemplateRule {
     if (seconds >= 0 && seconds < 60 && node.hasPersistentLogDirectory()) {
       reporter
           .at(
-              workload.placeOfPodSpecField(GRACE_PERIOD_FIELD),
+              workload.locationOfPodSpecField(GRACE_PERIOD_FIELD),
               "the pods of %s have %s s to stop%s"
                   .formatted(
                       workload.displayName(),

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.availability;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -25,7 +25,7 @@ public final class StartFails implements LintRule {
       InitDeadlock.detect(bundle, workload)
           .ifPresent(wait -> reporter
               .at(
-                  wait.place(),
+                  wait.location(),
                   "the init container %s waits for %s, which only its own pods open (%s)"
                       .formatted(wait.container(), wait.awaitedAddress(), workload.displayName()))
               .consequence(
@@ -46,9 +46,9 @@ public final class StartFails implements LintRule {
             .ifPresent(format -> reportRepeatedFormat(node, format, reporter));
       }
       DaemonStartDetector.findDaemonCall(node)
-          .ifPresent(place -> reportBackgroundStart(node, place, reporter));
+          .ifPresent(location -> reportBackgroundStart(node, location, reporter));
     }
-    Set<Place> reported = new HashSet<>();
+    Set<SourceLocation> reported = new HashSet<>();
     for (KafkaNode node : bundle.nodes()) {
       for (ContainerRun container : node.runs()) {
         int last = container.runs().size() - 1;
@@ -58,11 +58,11 @@ public final class StartFails implements LintRule {
           boolean endsEarly = !container.isInit()
               && run.mainProcesses().isEmpty()
               && node.startMethod().mechanism() == KafkaStartMethod.Mechanism.UNKNOWN;
-          Place place = run.failure().isPresent()
-              ? run.failure().get().place()
-              : container.scripts().get(last).placeOfLine(1);
-          if ((fails || endsEarly) && reported.add(place)) {
-            reportScriptExit(node, container, run, place, reporter);
+          SourceLocation location = run.failure().isPresent()
+              ? run.failure().get().location()
+              : container.scripts().get(last).locationOfLine(1);
+          if ((fails || endsEarly) && reported.add(location)) {
+            reportScriptExit(node, container, run, location, reporter);
           }
         }
       }
@@ -73,7 +73,7 @@ public final class StartFails implements LintRule {
       Workload workload, Container container, YamlScalar program, Reporter reporter) {
     reporter
         .at(
-            program.place(),
+            program.location(),
             "container %s of %s runs %s, which is not executable"
                 .formatted(container.name(), workload.displayName(), program.text()))
         .consequence(
@@ -86,7 +86,7 @@ public final class StartFails implements LintRule {
   private static void reportRepeatedFormat(KafkaNode node, Command format, Reporter reporter) {
     reporter
         .at(
-            format.place(),
+            format.location(),
             ("kafka-storage format without --ignore-formatted fails at every start of %s except "
                     + "the first")
                 .formatted(node.podName()))
@@ -96,10 +96,11 @@ public final class StartFails implements LintRule {
         .help("add --ignore-formatted to the command");
   }
 
-  private static void reportBackgroundStart(KafkaNode node, Place place, Reporter reporter) {
+  private static void reportBackgroundStart(
+      KafkaNode node, SourceLocation location, Reporter reporter) {
     reporter
         .at(
-            place,
+            location,
             "the container of %s starts Kafka in the background, with -daemon"
                 .formatted(node.podName()))
         .consequence("the container exits immediately, and Kafka with it (CrashLoopBackOff)")
@@ -107,12 +108,16 @@ public final class StartFails implements LintRule {
   }
 
   private static void reportScriptExit(
-      KafkaNode node, ContainerRun container, ScriptRun run, Place place, Reporter reporter) {
+      KafkaNode node,
+      ContainerRun container,
+      ScriptRun run,
+      SourceLocation location,
+      Reporter reporter) {
     String name = container.container().name();
     String why = run.failure().map(failure -> ": " + failure.description()).orElse("");
     reporter
         .at(
-            place,
+            location,
             run.outcome() == ScriptRun.ScriptOutcome.FAILS
                 ? "the script of container %s always fails in %s%s"
                     .formatted(name, node.podName(), why)

@@ -36,7 +36,7 @@ public final class UncheckedScript implements TemplateRule {
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).renderWithPlaceholder("");
       boolean isFromCommand =
-          script.placeOfLine(i + 1).line() >= command.place().line();
+          script.locationOfLine(i + 1).line() >= command.location().line();
       if (isFromCommand && line.contains("||")) {
         return true;
       }
@@ -57,7 +57,7 @@ public final class UncheckedScript implements TemplateRule {
     boolean isFormat = command.name().startsWith("kafka-storage");
     reporter
         .at(
-            command.place(),
+            command.location(),
             "the script of container %s continues if \"%s\" fails"
                 .formatted(run.container().name(), Texts.shortenForDisplay(command.text())))
         .consequence(

@@ -35,7 +35,7 @@ public final class Unschedulable implements LintRule {
       if (each.textAt("whenUnsatisfiable").equals("DoNotSchedule")) {
         reporter
             .at(
-                each.at("topologyKey").place(),
+                each.at("topologyKey").location(),
                 ("the pods of %s have a topology spread constraint over %s, but no node has this "
                         + "label")
                     .formatted(workload.displayName(), each.textAt("topologyKey")))
@@ -69,7 +69,7 @@ public final class Unschedulable implements LintRule {
         .toList();
     reporter
         .at(
-            first.node().place(),
+            first.node().location(),
             "a pod of %s needs %s, but no node fits: %s%s"
                 .formatted(
                     workload.displayName(),
@@ -83,7 +83,7 @@ public final class Unschedulable implements LintRule {
   private static void reportMissingToleration(Workload workload, Reporter reporter) {
     reporter
         .at(
-            workload.podSpecPlace(),
+            workload.podSpecLocation(),
             "the pods of %s have no toleration, but every node is tainted"
                 .formatted(workload.displayName()))
         .consequence("the pods stay Pending")

@@ -42,7 +42,7 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
   private static void report(Workload workload, K8sObject configMap, Reporter reporter) {
     reporter
         .at(
-            configMap.keyPlaceOf("metadata", "name"),
+            configMap.keyLocationOf("metadata", "name"),
             "a change of %s does not restart the pods of %s"
                 .formatted(configMap.displayName(), workload.object().displayName()))
         .consequence(
@@ -50,7 +50,7 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
                 + " until they restart, and then differ from each other")
         .help("add a checksum of the ConfigMap as an annotation of the pod template, or use"
             + " Kustomize's configMapGenerator, which adds a hash to its name")
-        .related(workload.podSpecPlace(), "the pod template, which does not change");
+        .related(workload.podSpecLocation(), "the pod template, which does not change");
   }
 
   private static boolean hasChecksumAnnotation(Workload workload) {

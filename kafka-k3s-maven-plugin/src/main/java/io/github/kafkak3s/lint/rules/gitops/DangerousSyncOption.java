@@ -2,7 +2,7 @@ package io.github.kafkak3s.lint.rules.gitops;
 
 import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.LintRule;
@@ -36,9 +36,9 @@ public final class DangerousSyncOption implements LintRule {
 
   private static void checkAnnotations(K8sObject object, Reporter reporter) {
     if (object.hasSyncOption(FORCE_SYNC_OPTION)) {
-      Place place =
-          object.keyPlaceOf("metadata", "annotations", K8sObject.ARGO_CD_SYNC_OPTIONS_ANNOTATION);
-      Reporter.FindingBuilder report = report(place, FORCE_SYNC_OPTION, object, reporter);
+      SourceLocation location = object.keyLocationOf(
+          "metadata", "annotations", K8sObject.ARGO_CD_SYNC_OPTIONS_ANNOTATION);
+      Reporter.FindingBuilder report = report(location, FORCE_SYNC_OPTION, object, reporter);
       if (object.hasKind("PersistentVolumeClaim") && object.hasSyncOption("Replace=true")) {
         report
             .severity(ERROR)
@@ -50,7 +50,7 @@ public final class DangerousSyncOption implements LintRule {
         .textAt("metadata", "annotations", FLUX_FORCE_ANNOTATION)
         .equalsIgnoreCase("enabled")) {
       report(
-          object.keyPlaceOf("metadata", "annotations", FLUX_FORCE_ANNOTATION),
+          object.keyLocationOf("metadata", "annotations", FLUX_FORCE_ANNOTATION),
           "Flux's force",
           object,
           reporter);
@@ -65,20 +65,20 @@ public final class DangerousSyncOption implements LintRule {
     if (object.hasKind("Application") && object.group().equals("argoproj.io")) {
       for (YamlNode item : object.node().itemsAt("spec", "syncPolicy", "syncOptions")) {
         if (item instanceof YamlScalar option && option.text().equals(FORCE_SYNC_OPTION)) {
-          report(option.place(), FORCE_SYNC_OPTION, object, reporter);
+          report(option.location(), FORCE_SYNC_OPTION, object, reporter);
         }
       }
     } else if (object.hasKind("Kustomization")
         && object.group().equals("kustomize.toolkit.fluxcd.io")
         && object.node().textAt("spec", "force").equals("true")) {
-      report(object.keyPlaceOf("spec", "force"), "Flux's force", object, reporter);
+      report(object.keyLocationOf("spec", "force"), "Flux's force", object, reporter);
     }
   }
 
   private static Reporter.FindingBuilder report(
-      Place place, String option, K8sObject object, Reporter reporter) {
+      SourceLocation location, String option, K8sObject object, Reporter reporter) {
     return reporter
-        .at(place, "%s is enabled for %s".formatted(option, object.displayName()))
+        .at(location, "%s is enabled for %s".formatted(option, object.displayName()))
         .markLatent()
         .consequence(
             "if the API server rejects a change, even a typo, the sync deletes and recreates the"

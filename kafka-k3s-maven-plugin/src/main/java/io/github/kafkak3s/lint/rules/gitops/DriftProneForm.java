@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.gitops;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.kubernetes.Durations;
@@ -77,10 +77,13 @@ public final class DriftProneForm implements LintRule {
     } else if (FILE_MODE_FIELDS.contains(name) && value instanceof YamlScalar mode) {
       checkFileMode(mode, reporter);
     } else if (name.equals("creationTimestamp")) {
-      report(entry.keyPlace(), "creationTimestamp is set by the API server", REMOVE_HELP, reporter);
+      report(
+          entry.keyLocation(), "creationTimestamp is set by the API server", REMOVE_HELP, reporter);
     }
     if (name.equals("volumeClaimTemplates") && value instanceof YamlList claims) {
-      claims.items().forEach(claim -> checkVolumeClaimTemplate(entry.keyPlace(), claim, reporter));
+      claims
+          .items()
+          .forEach(claim -> checkVolumeClaimTemplate(entry.keyLocation(), claim, reporter));
     }
     if (name.equals("ports") && value instanceof YamlList ports) {
       ports.items().forEach(port -> checkPortProtocol(port, reporter));
@@ -88,11 +91,13 @@ public final class DriftProneForm implements LintRule {
     if (DROPPED_FIELDS.contains(name)
         && value instanceof YamlMap map
         && map.entries().isEmpty()) {
-      report(entry.keyPlace(), name + " is empty; the API server drops it", REMOVE_HELP, reporter);
+      report(
+          entry.keyLocation(), name + " is empty; the API server drops it", REMOVE_HELP, reporter);
     }
   }
 
-  private static void checkVolumeClaimTemplate(Place place, YamlNode claim, Reporter reporter) {
+  private static void checkVolumeClaimTemplate(
+      SourceLocation location, YamlNode claim, Reporter reporter) {
     Map<String, YamlNode> fields = new LinkedHashMap<>();
     fields.put("apiVersion: v1", claim.at("apiVersion"));
     fields.put("kind: PersistentVolumeClaim", claim.at("kind"));
@@ -102,7 +107,7 @@ public final class DriftProneForm implements LintRule {
       String name = claim.textAt("metadata", "name");
       String missing = String.join(", ", fields.keySet());
       report(
-              place,
+              location,
               "the API server adds defaults to the claim template " + name,
               "write " + missing,
               reporter)
@@ -124,7 +129,7 @@ public final class DriftProneForm implements LintRule {
       if (!stored.equals(text)) {
         String what =
             "%s: %s is stored as %s".formatted(entry.name(), Texts.shortenForDisplay(text), stored);
-        report(scalar.place(), what, "write " + stored, reporter);
+        report(scalar.location(), what, "write " + stored, reporter);
       }
     }
   }
@@ -133,7 +138,7 @@ public final class DriftProneForm implements LintRule {
     String text = mode.text();
     if (mode.isPlain() && text.matches("0[0-7]{1,5}|0o[0-7]{1,4}")) {
       report(
-          mode.place(),
+          mode.location(),
           "the mode %s is octal for some parsers and decimal for others".formatted(text),
           "write " + Integer.parseInt(text.replace("o", ""), 8),
           reporter);
@@ -148,7 +153,7 @@ public final class DriftProneForm implements LintRule {
     boolean isPort = port.at("port") != null || port.at("containerPort") != null;
     if (isPort && port.at("protocol") == null) {
       report(
-          port.place(),
+          port.location(),
           "the port has no protocol; the API server stores TCP",
           "write protocol: TCP",
           reporter);
@@ -156,9 +161,9 @@ public final class DriftProneForm implements LintRule {
   }
 
   private static Reporter.FindingBuilder report(
-      Place place, String problem, String help, Reporter reporter) {
+      SourceLocation location, String problem, String help, Reporter reporter) {
     return reporter
-        .at(place, problem)
+        .at(location, problem)
         .consequence(
             "Argo CD can compare the text with the stored form and show the object as OutOfSync"
                 + " after every sync")

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.gitops;
 import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 import static io.github.kafkak3s.core.diagnostics.Severity.INFO;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.LintRule;
@@ -60,7 +60,8 @@ public final class FluxSubstitution implements LintRule {
         int end = next == '$' ? i + 1 : text.indexOf('}', i);
         String found = text.substring(i, end < 0 ? text.length() : end + 1);
         if (!isFluxVariable(found, fluxKustomizations)) {
-          report(scalar.placeOfLine(line), found, object, !fluxKustomizations.isEmpty(), reporter);
+          report(
+              scalar.locationOfLine(line), found, object, !fluxKustomizations.isEmpty(), reporter);
           return;
         }
         i++;
@@ -82,14 +83,14 @@ public final class FluxSubstitution implements LintRule {
   }
 
   private static void report(
-      Place place,
+      SourceLocation location,
       String expression,
       K8sObject object,
       boolean isSubstitutionEnabled,
       Reporter reporter) {
     reporter
         .at(
-            place,
+            location,
             (isSubstitutionEnabled
                     ? "Flux's post-build substitution rewrites %s in %s"
                     : "Flux's post-build substitution, if it is enabled, rewrites %s in %s")

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.gitops;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.WorkloadRule;
@@ -20,14 +20,14 @@ public final class ImmutableFields implements WorkloadRule {
     if (!reporter.bundle().context().isGenerated()
         && workload.object().hasKind("StatefulSet")
         && workload.object().node().at("spec") instanceof YamlMap spec) {
-      List<Place> places = spec.entries().stream()
+      List<SourceLocation> locations = spec.entries().stream()
           .filter(entry -> FIELDS.contains(entry.name()))
-          .map(YamlMap.Entry::keyPlace)
+          .map(YamlMap.Entry::keyLocation)
           .toList();
-      if (!places.isEmpty()) {
+      if (!locations.isEmpty()) {
         Reporter.FindingBuilder report = reporter
             .at(
-                places.get(0),
+                locations.get(0),
                 "serviceName, podManagementPolicy and selector of %s are immutable"
                     .formatted(workload.object().displayName()))
             .consequence(
@@ -35,7 +35,7 @@ public final class ImmutableFields implements WorkloadRule {
                     + " reverted")
             .help("run kubectl delete statefulset --cascade=orphan before you change one, then"
                 + " sync");
-        places.stream().skip(1).forEach(place -> report.related(place, "also immutable"));
+        locations.stream().skip(1).forEach(location -> report.related(location, "also immutable"));
       }
     }
   }

@@ -2,7 +2,7 @@ package io.github.kafkak3s.lint.rules.gitops;
 
 import static io.github.kafkak3s.core.diagnostics.Severity.INFO;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -35,18 +35,18 @@ public final class MutableHelperImage implements LintRule {
 
   private static void check(Container container, Set<String> kafkaImages, Reporter reporter) {
     String image = container.image().text();
-    Place place = container.node().placeOf("image");
+    SourceLocation location = container.node().locationOf("image");
     String named = "the image %s of the container %s".formatted(image, container.name());
     if (container.image().isMutable()) {
       reporter
-          .at(place, named + " has no fixed version")
+          .at(location, named + " has no fixed version")
           .consequence(
               "a rescheduled pod may run another version than the other pods, and does not start"
                   + " while the registry is down")
           .help("set an exact version, or remove the container");
     } else if (container.image().digest().isEmpty() && !kafkaImages.contains(image)) {
       reporter
-          .at(place, named + " has a tag, but no digest")
+          .at(location, named + " has a tag, but no digest")
           .severity(INFO)
           .help("add its digest, @sha256:…");
     }

@@ -2,7 +2,7 @@ package io.github.kafkak3s.lint.rules.gitops;
 
 import static io.github.kafkak3s.core.diagnostics.Severity.INFO;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
@@ -17,13 +17,13 @@ public final class MutableImage implements TemplateRule {
     if (container.node().at("image") == null) {
       return;
     }
-    Place place = container.node().at("image").place();
+    SourceLocation location = container.node().at("image").location();
     String image = container.image().text();
     boolean isAlone =
         reporter.bundle().clusterOf(node).filter(KafkaCluster::isSingleNode).isPresent();
     if (container.image().isMutable()) {
       Reporter.FindingBuilder report = reporter
-          .at(place, "the image " + image + " has no fixed version")
+          .at(location, "the image " + image + " has no fixed version")
           .consequence(
               isAlone
                   ? "any restart can be an upgrade to another Kafka release"
@@ -34,7 +34,7 @@ public final class MutableImage implements TemplateRule {
       }
     } else if (container.image().digest().isEmpty()) {
       reporter
-          .at(place, "the image " + image + " has a tag, but no digest")
+          .at(location, "the image " + image + " has a tag, but no digest")
           .severity(INFO)
           .help("add its digest, @sha256:…");
     }

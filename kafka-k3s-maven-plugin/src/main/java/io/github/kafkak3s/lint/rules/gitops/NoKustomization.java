@@ -1,8 +1,8 @@
 package io.github.kafkak3s.lint.rules.gitops;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -19,15 +19,16 @@ public final class NoKustomization implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     ManifestSet set = bundle.set();
-    Optional<Place> place = bundle.bundleLocation();
+    Optional<SourceLocation> location = bundle.bundleLocation();
     // Skip a bundle without brokers, unless its kustomization has an error and it mentions Kafka.
     // That error may be the reason why no brokers were found.
-    if (place.isEmpty() && (set.kustomizeOutcome().problems().isEmpty() || !mentionsKafka(set))) {
+    if (location.isEmpty()
+        && (set.kustomizeOutcome().problems().isEmpty() || !mentionsKafka(set))) {
       return;
     }
     if (set.kustomizations().isEmpty()) {
       reporter
-          .at(place.get(), "the directory has no kustomization.yaml")
+          .at(location.get(), "the directory has no kustomization.yaml")
           .impact(Impact.IN_PRODUCTION)
           .consequence("files that are applied by hand can be forgotten")
           .help("add a kustomization.yaml that lists the files");
@@ -38,7 +39,7 @@ public final class NoKustomization implements LintRule {
         .filter(fault -> fault.effect() == KustomizeOutcome.BuildEffect.INVALID)
         .toList();
     (invalid.isEmpty() ? faults : invalid).forEach(fault -> report(fault, reporter));
-    if (!invalid.isEmpty() || place.isEmpty()) {
+    if (!invalid.isEmpty() || location.isEmpty()) {
       return;
     }
     Map<String, K8sObject> unlisted = new LinkedHashMap<>();
@@ -47,11 +48,11 @@ public final class NoKustomization implements LintRule {
         .forEach(object -> unlisted.putIfAbsent(object.file(), object));
     for (K8sObject first : unlisted.values()) {
       reporter
-          .at(first.place(), "the kustomization does not list this file")
+          .at(first.location(), "the kustomization does not list this file")
           .consequence("kubectl, Argo CD and Flux do not apply its objects")
           .help("add it to resources: or patches: of the kustomization, or delete it")
           .related(
-              set.kustomizations().get(0).keyPlaceOf("resources"),
+              set.kustomizations().get(0).keyLocationOf("resources"),
               "the resources of the kustomization");
     }
   }
@@ -63,7 +64,7 @@ public final class NoKustomization implements LintRule {
 
   private static void report(KustomizeOutcome.Problem problem, Reporter reporter) {
     Reporter.FindingBuilder finding =
-        reporter.at(problem.place(), problem.message()).help(problem.help()).affectsKafka();
+        reporter.at(problem.location(), problem.message()).help(problem.help()).affectsKafka();
     switch (problem.effect()) {
       case IGNORED -> finding.consequence("Kustomize ignores the entry without a message");
       case NEEDS_FILE ->

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.gitops;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -25,15 +25,15 @@ public final class NoMetrics implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    Optional<Place> place = bundle.bundleLocation();
-    if (place.isEmpty()
+    Optional<SourceLocation> location = bundle.bundleLocation();
+    if (location.isEmpty()
         || !reporter.hasAllObjectsOfKind("Pod")
         || bundle.set().objects().stream().anyMatch(NoMetrics::scrapesMetrics)
         || bundle.workloads().stream().anyMatch(NoMetrics::hasMetrics)) {
       return;
     }
     reporter
-        .at(place.get(), "the bundle has no metrics of Kafka: no exporter, JMX port or monitor")
+        .at(location.get(), "the bundle has no metrics of Kafka: no exporter, JMX port or monitor")
         .consequence(
             "under-replicated partitions, a full disk or a lost voter go unnoticed until clients"
                 + " fail")

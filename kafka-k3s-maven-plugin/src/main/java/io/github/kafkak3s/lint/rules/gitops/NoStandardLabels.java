@@ -34,7 +34,7 @@ public final class NoStandardLabels implements LintRule {
     String selector = describeSelector(workload);
     Reporter.FindingBuilder report = reporter
         .at(
-            workload.object().keyPlaceOf("metadata"),
+            workload.object().keyLocationOf("metadata"),
             isLabelled
                 ? "the selector %s also matches the pods of %s"
                     .formatted(selector, other.get().object().displayName())
@@ -45,7 +45,7 @@ public final class NoStandardLabels implements LintRule {
         .help(
             "add the labels app.kubernetes.io/name, /instance and /component, and select by labels"
                 + " that only these pods have; the selector of a StatefulSet is immutable");
-    other.ifPresent(each -> report.related(each.object().place(), "also matched"));
+    other.ifPresent(each -> report.related(each.object().location(), "also matched"));
   }
 
   private static Optional<Workload> otherSelectedWorkload(ManifestModel bundle, Workload workload) {

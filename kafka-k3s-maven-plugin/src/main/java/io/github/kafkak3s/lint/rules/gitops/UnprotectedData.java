@@ -36,7 +36,7 @@ public final class UnprotectedData implements LintRule {
       if (!missing.isEmpty()) {
         reporter
             .at(
-                object.keyPlaceOf("metadata"),
+                object.keyLocationOf("metadata"),
                 "Argo CD or Flux can prune %s".formatted(object.displayName()))
             .consequence(
                 "if it is removed from Git by mistake, pruning deletes it with the brokers' data,"

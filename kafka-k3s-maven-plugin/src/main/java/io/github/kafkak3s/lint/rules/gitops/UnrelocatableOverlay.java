@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint.rules.gitops;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.core.yaml.YamlMap;
@@ -44,7 +44,7 @@ public final class UnrelocatableOverlay implements LintRule {
         if (isGenerated
             && TRANSFORMER_FIELDS.contains(entry.name())
             && !entry.name().equals("namespace")) {
-          report(entry.keyPlace(), deployer.object().displayName(), entry.name(), reporter)
+          report(entry.keyLocation(), deployer.object().displayName(), entry.name(), reporter)
               .impact(RENAMING_FIELDS.contains(entry.name()) ? Impact.CANNOT_RUN : Impact.OTHER);
         }
       }
@@ -76,7 +76,7 @@ public final class UnrelocatableOverlay implements LintRule {
           && written.filter(name -> !name.equals(target.textAt())).isPresent()) {
         reporter
             .at(
-                target.place(),
+                target.location(),
                 "%s moves Kafka to the namespace %s, but its host names end in .%s.svc"
                     .formatted(deployer.object().displayName(), target.textAt(), written.get()))
             .impact(node.voterList().size() > 1 ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)
@@ -127,22 +127,23 @@ public final class UnrelocatableOverlay implements LintRule {
     for (K8sObject kustomization : bundle.set().kustomizations()) {
       for (YamlMap.Entry entry : kustomization.node().entries()) {
         if (TRANSFORMER_FIELDS.contains(entry.name())) {
-          report(entry.keyPlace(), "the kustomization", entry.name(), reporter);
+          report(entry.keyLocation(), "the kustomization", entry.name(), reporter);
         }
       }
       for (YamlNode labels : kustomization.node().itemsAt("labels")) {
         if (labels.textAt("includeSelectors").equals("true")
             || labels.textAt("includeTemplates").equals("true")) {
-          report(labels.place(), "the kustomization", "labels in selectors or templates", reporter);
+          report(
+              labels.location(), "the kustomization", "labels in selectors or templates", reporter);
         }
       }
     }
   }
 
   private static Reporter.FindingBuilder report(
-      Place place, String subject, String field, Reporter reporter) {
+      SourceLocation location, String subject, String field, Reporter reporter) {
     return reporter
-        .at(place, "%s changes %s of a generated bundle".formatted(subject, field))
+        .at(location, "%s changes %s of a generated bundle".formatted(subject, field))
         .consequence("Kustomize does not change advertised listeners, voters, node ids and the"
             + " configuration checksum: the brokers cannot connect to each other, or connect"
             + " to another cluster")

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.image;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -30,13 +30,14 @@ public final class ConfigFileNotRead implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    Set<Place> done = new HashSet<>();
+    Set<SourceLocation> done = new HashSet<>();
     bundle
         .nodes()
-        .forEach(node -> node.propertiesFileInUse().ifPresent(file -> done.add(file.keyPlace())));
+        .forEach(
+            node -> node.propertiesFileInUse().ifPresent(file -> done.add(file.keyLocation())));
     for (KafkaNode node : bundle.nodes()) {
       for (ConfigFile file : node.unreadFiles()) {
-        if (done.add(file.keyPlace())) {
+        if (done.add(file.keyLocation())) {
           report(reporter, node, file);
         }
       }
@@ -51,7 +52,7 @@ public final class ConfigFileNotRead implements LintRule {
         .collect(Collectors.joining(", "));
     reporter
         .at(
-            file.keyPlace(),
+            file.keyLocation(),
             "%s is mounted at %s, but Kafka does not read it: its %s no effect"
                 .formatted(
                     file.key(),
@@ -64,8 +65,8 @@ public final class ConfigFileNotRead implements LintRule {
                 ? "pass this file to kafka-server-start instead of "
                     + node.startMethod().configPath().get()
                 : mountHelp(node))
-        .related(file.mount().place(), "mounted here")
-        .related(node.startMethod().place(), "started here");
+        .related(file.mount().location(), "mounted here")
+        .related(node.startMethod().location(), "started here");
   }
 
   /** Returns help text that explains how to make Kafka read a properties file. */

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.image;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.lint.LintRule;
@@ -20,7 +20,7 @@ import java.util.Set;
 public final class ControllerListenerMissing implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    Set<Place> reported = new HashSet<>();
+    Set<SourceLocation> reported = new HashSet<>();
     for (KafkaNode node : bundle.nodes()) {
       if (node.isController() && node.effectiveConfig().isComplete() && areListenersKnown(node)) {
         checkControllerListener(node.effectiveConfig(), node, reported, reporter);
@@ -39,7 +39,7 @@ public final class ControllerListenerMissing implements LintRule {
   }
 
   private static void checkControllerListener(
-      KafkaNodeConfig options, KafkaNode node, Set<Place> reported, Reporter reporter) {
+      KafkaNodeConfig options, KafkaNode node, Set<SourceLocation> reported, Reporter reporter) {
     Optional<NodeProperty> written =
         options.findExplicitOrImageDefault("controller.listener.names");
     Optional<List<String>> names = options.listValue("controller.listener.names");
@@ -56,20 +56,20 @@ public final class ControllerListenerMissing implements LintRule {
     }
     boolean isCase = names.orElse(List.of()).stream()
         .anyMatch(name -> bound.contains(name.toUpperCase(Locale.ROOT)));
-    Place place = options
+    SourceLocation location = options
         .findExplicitOrImageDefault("listeners")
         .filter(option -> option.isExplicit() && !isCase)
         .or(() -> written)
-        .map(NodeProperty::definitionPlace)
-        .orElse(options.placeForMissingProperty());
-    if (!reported.add(place)) {
+        .map(NodeProperty::definitionLocation)
+        .orElse(options.locationForMissingProperty());
+    if (!reported.add(location)) {
       return;
     }
     Optional<String> unnamed =
         names.isEmpty() ? findUnadvertisedListener(bound, options) : Optional.empty();
     Reporter.FindingBuilder report = reporter
         .at(
-            place,
+            location,
             unnamed.isPresent()
                 ? node.podName() + " is a controller, but controller.listener.names is not set"
                 : "%s is a controller, but listens on %s only; controller.listener.names is %s"
@@ -90,7 +90,7 @@ public final class ControllerListenerMissing implements LintRule {
     node.declaredConfig()
         .findExplicit("controller.listener.names")
         .filter(option -> written.isEmpty())
-        .ifPresent(option -> report.related(option.keyPlace(), "set here, but not in effect"));
+        .ifPresent(option -> report.related(option.keyLocation(), "set here, but not in effect"));
   }
 
   /**

@@ -85,7 +85,7 @@ public final class EnvMapping implements TemplateRule {
       Reporter reporter, KafkaNode node, EnvVariable variable, String option, String intended) {
     reporter
         .at(
-            variable.place(),
+            variable.location(),
             "%s sets the option %s, not %s".formatted(variable.name(), option, intended))
         .consequence("Kafka ignores the unknown option")
         .help("rename it to "

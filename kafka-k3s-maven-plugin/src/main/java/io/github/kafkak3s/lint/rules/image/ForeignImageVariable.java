@@ -86,7 +86,7 @@ public final class ForeignImageVariable implements TemplateRule {
         .orElse("");
     reporter
         .at(
-            variable.place(),
+            variable.location(),
             "%s is read by %s, not by %s".formatted(variable.name(), reader, image))
         .consequence(made + describeEffectiveValue(node, variable.name()))
         .help(equivalentVariable(node.image(), variable.name())

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.image;
 import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -51,13 +51,13 @@ public final class FrozenImage implements LintRule {
     if (container.node().at("image") == null) {
       return;
     }
-    Place place = container.node().at("image").place();
+    SourceLocation location = container.node().at("image").location();
     String shown = Texts.shortenForDisplay(image.text());
     boolean isChart = image.text().startsWith("oci://")
         || CHART_REPOSITORY.matcher(image.text()).matches();
     if (isChart || PROBABLE_CHART_REPOSITORY.matcher(image.text()).matches()) {
       reporter
-          .at(place, shown + (isChart ? " is" : " looks like") + " a Helm chart, not an image")
+          .at(location, shown + (isChart ? " is" : " looks like") + " a Helm chart, not an image")
           .severity(isChart ? ERROR : WARNING)
           .consequence("a chart has no program to run: the container never starts")
           .help("use " + suggestedImage(image) + "; a chart is installed by helm");
@@ -72,10 +72,10 @@ public final class FrozenImage implements LintRule {
     }
     Reporter.FindingBuilder report = withdrawn.isPresent()
         ? reporter
-            .at(place, withdrawn.get() + ": " + shown)
+            .at(location, withdrawn.get() + ": " + shown)
             .consequence("a pod on a node without the image in its cache stays in ImagePullBackOff")
         : reporter
-            .at(place, "the image " + shown + " is no longer updated")
+            .at(location, "the image " + shown + " is no longer updated")
             .severity(WARNING)
             .consequence("the image gets no security fixes and no newer Kafka release");
     report.help("use " + suggestedImage(image) + ", or a copy of the image in your own registry");

@@ -17,7 +17,7 @@ public final class HiddenImageFiles implements TemplateRule {
         node.isStartedByImageEntrypoint() ? node.image().entrypointPrograms() : List.<String>of()) {
       hidingMount(node, program)
           .ifPresent(mount -> reporter
-              .at(mount.place(), describeHiddenFile(mount, program))
+              .at(mount.location(), describeHiddenFile(mount, program))
               .consequence("the container exits before Kafka starts (no such file or directory)")
               .help("mount it at a directory that the image does not have"));
     }
@@ -37,7 +37,7 @@ public final class HiddenImageFiles implements TemplateRule {
         .filter(mount ->
             node.files().stream().noneMatch(each -> each.path().startsWith(directory + "/log4j")))
         .ifPresent(mount -> reporter
-            .at(mount.place(), describeHiddenFile(mount, file))
+            .at(mount.location(), describeHiddenFile(mount, file))
             .consequence("Kafka starts without a logging configuration, and kubectl logs shows only"
                 + " errors")
             .help("mount it at a directory that the image does not have, such as"

@@ -28,7 +28,7 @@ public final class JmxPortInEnv implements TemplateRule {
           && !port.isAgentPort()) {
         reporter
             .at(
-                port.place(),
+                port.location(),
                 "%s makes every JVM in %s open the JMX port of Kafka"
                     .formatted(port.variable().name(), node.podName()))
             .consequence(
@@ -54,11 +54,11 @@ public final class JmxPortInEnv implements TemplateRule {
       if (tool.isPresent() && node.image().hasJava()) {
         reporter
             .at(
-                port.place(),
+                port.location(),
                 "the %s can never succeed: %s makes its %s open port %s of %s, which Kafka uses"
                     .formatted(
                         field, name, tool.get(), port.number(), port.owner().displayName()))
-            .related(probe.orElseThrow().place(), "the probe")
+            .related(probe.orElseThrow().location(), "the probe")
             .severity(Severity.ERROR)
             .impact(Impact.CANNOT_RUN)
             .consequence("the tool exits with \"Address already in use\", and "

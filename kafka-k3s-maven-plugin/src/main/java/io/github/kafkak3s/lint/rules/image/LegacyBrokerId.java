@@ -23,7 +23,7 @@ public final class LegacyBrokerId implements TemplateRule {
         String current = node.image().variableForProperty("node.id").orElseThrow();
         reporter
             .at(
-                variable.place(),
+                variable.location(),
                 variable.name() + " is the old name of " + current + ", from ZooKeeper mode")
             .consequence("Kafka uses it as node.id, and exits if both are set and differ")
             .help("rename it to " + current);

@@ -18,7 +18,7 @@ public final class MissingAdvertisedListenersEnv implements TemplateRule {
     }
     Reporter.FindingBuilder report = reporter
         .at(
-            node.container().envPlace(),
+            node.container().envLocation(),
             "KAFKA_ADVERTISED_LISTENERS is not set, but the image "
                 + node.container().image().text() + " requires it for a broker")
         .consequence("the container exits before Kafka starts: environment variable"
@@ -28,7 +28,7 @@ public final class MissingAdvertisedListenersEnv implements TemplateRule {
     node.declaredConfig()
         .findExplicit("advertised.listeners")
         .ifPresent(
-            option -> report.related(option.keyPlace(), "the image does not read this option"));
+            option -> report.related(option.keyLocation(), "the image does not read this option"));
   }
 
   /**

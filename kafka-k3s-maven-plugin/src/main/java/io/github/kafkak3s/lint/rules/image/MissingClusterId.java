@@ -15,7 +15,7 @@ public final class MissingClusterId implements TemplateRule {
         && node.environment().isDefinitelyUnset("CLUSTER_ID")) {
       Reporter.FindingBuilder report = reporter
           .at(
-              node.container().envPlace(),
+              node.container().envLocation(),
               "CLUSTER_ID is not set, but the image " + node.container().image().text()
                   + " requires it")
           .consequence("the container exits before Kafka starts, and the disk stays unformatted")

@@ -19,7 +19,7 @@ public final class MissingProcessRolesEnv implements TemplateRule {
     boolean isOld = !node.release().isAtLeast(Threshold.KRAFT_ONLY);
     Reporter.FindingBuilder report = reporter
         .at(
-            node.container().envPlace(),
+            node.container().envLocation(),
             "KAFKA_PROCESS_ROLES is not set, but the image "
                 + node.container().image().text() + " requires it for KRaft mode")
         .consequence(
@@ -33,7 +33,7 @@ public final class MissingProcessRolesEnv implements TemplateRule {
     node.declaredConfig()
         .findExplicit("process.roles")
         .ifPresent(option -> report
-            .related(option.keyPlace(), "the image does not read this option")
+            .related(option.keyLocation(), "the image does not read this option")
             .causedBy("KK4005"));
     node.declaredConfig()
         .findExplicit(ConfluentEntrypoint.ZOOKEEPER_CONNECT_PROPERTY)
@@ -41,6 +41,6 @@ public final class MissingProcessRolesEnv implements TemplateRule {
     node.effectiveConfig()
         .findExplicit("controller.quorum.voters")
         .ifPresent(
-            option -> report.related(option.definitionPlace(), "the KRaft quorum is set here"));
+            option -> report.related(option.definitionLocation(), "the KRaft quorum is set here"));
   }
 }

@@ -51,11 +51,11 @@ public final class OptionInTwoPlaces implements TemplateRule {
         .isPresent();
     reporter
         .at(
-            variable.place(),
+            variable.location(),
             "%s is set by %s and in a properties file, but only %s takes effect"
                 .formatted(entry.name(), variable.name(), isFile ? "the file" : "the variable"))
         .consequence("editing the other one has no effect")
         .help("keep one of them")
-        .related(entry.place(), isFile ? "the one that takes effect" : "the overridden value");
+        .related(entry.location(), isFile ? "the one that takes effect" : "the overridden value");
   }
 }

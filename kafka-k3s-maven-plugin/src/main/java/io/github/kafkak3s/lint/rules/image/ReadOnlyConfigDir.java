@@ -29,7 +29,7 @@ public final class ReadOnlyConfigDir implements TemplateRule {
     String source = node.workload().volumeSourceType(mount.volume());
     reporter
         .at(
-            mount.place(),
+            mount.location(),
             "%s is mounted read-only at %s, but the image %s writes to %s at each start"
                 .formatted(
                     source.isEmpty()

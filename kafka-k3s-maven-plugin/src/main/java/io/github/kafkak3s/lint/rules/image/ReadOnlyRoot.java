@@ -35,7 +35,7 @@ public final class ReadOnlyRoot implements TemplateRule {
     if (!paths.isEmpty()) {
       reporter
           .at(
-              node.container().node().keyPlaceOf("securityContext", READ_ONLY_ROOT_FIELD),
+              node.container().node().keyLocationOf("securityContext", READ_ONLY_ROOT_FIELD),
               ("the root filesystem of %s is read-only, but the image writes to %s, which "
                       + "is not on a writable volume")
                   .formatted(node.container().name(), String.join(", ", paths)))
@@ -73,7 +73,7 @@ public final class ReadOnlyRoot implements TemplateRule {
           node.declaredConfig().value("compression.type").orElse("").trim().matches("snappy|zstd");
       reporter
           .at(
-              node.container().node().keyPlaceOf("securityContext", READ_ONLY_ROOT_FIELD),
+              node.container().node().keyLocationOf("securityContext", READ_ONLY_ROOT_FIELD),
               "the root filesystem of %s is read-only, and %s is not on a writable volume: Kafka cannot unpack its compression libraries"
                   .formatted(node.container().name(), path))
           .severity(isRecompressed ? Severity.ERROR : Severity.WARNING)

@@ -89,7 +89,7 @@ public final class ServiceLinkEnv implements LintRule {
             .anyMatch(each -> rejectsInjectedVariable(each, image, variable))) {
       reporter
           .at(
-              workload.placeOfPodSpecField(SERVICE_LINKS_FIELD),
+              workload.locationOfPodSpecField(SERVICE_LINKS_FIELD),
               "the Service %s sets %s in the pods of %s, which the image rejects"
                   .formatted(service.name(), variable, workload.object().displayName()))
           .consequence(
@@ -98,7 +98,7 @@ public final class ServiceLinkEnv implements LintRule {
                   : "the container exits with \"PORT is deprecated\"")
           .affectsKafka()
           .help("set enableServiceLinks: false in the pod template")
-          .related(service.object().place(), "this Service");
+          .related(service.object().location(), "this Service");
     }
   }
 
@@ -169,7 +169,7 @@ public final class ServiceLinkEnv implements LintRule {
         + (injectedNames.size() > 2 ? " and more" : "");
     reporter
         .at(
-            node.workload().placeOfPodSpecField(SERVICE_LINKS_FIELD),
+            node.workload().locationOfPodSpecField(SERVICE_LINKS_FIELD),
             "the Service %s sets %s in the pods of %s, which the image turns into options"
                 .formatted(service.name(), names, node.workload().object().displayName()))
         .severity(stops ? ERROR : WARNING)
@@ -183,7 +183,7 @@ public final class ServiceLinkEnv implements LintRule {
                     : "these options replace the image's default configuration, and Kafka does not"
                         + " start")
         .help("set enableServiceLinks: false in the pod template")
-        .related(service.object().place(), "this Service");
+        .related(service.object().location(), "this Service");
   }
 
   /**

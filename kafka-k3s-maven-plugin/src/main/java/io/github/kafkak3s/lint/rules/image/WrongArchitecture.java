@@ -35,7 +35,7 @@ public final class WrongArchitecture implements LintRule {
       if (!there.isEmpty() && !there.contains(one)) {
         Reporter.FindingBuilder report = reporter
             .at(
-                container.node().at("image").place(),
+                container.node().at("image").location(),
                 "the image %s does not exist for %s, but a pod of %s can be scheduled on such a node; it exists for %s"
                     .formatted(
                         container.image().text(),

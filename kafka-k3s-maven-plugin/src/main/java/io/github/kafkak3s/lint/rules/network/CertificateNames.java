@@ -40,7 +40,7 @@ public final class CertificateNames implements LintRule {
           .findFirst()
           .ifPresent(host -> reporter
               .at(
-                  certificates.get(0).keyPlaceOf("spec", "dnsNames"),
+                  certificates.get(0).keyLocationOf("spec", "dnsNames"),
                   "%s does not contain %s, the advertised host of %s"
                       .formatted(certificates.get(0).displayName(), host, node.podName()))
               .impact(
@@ -56,8 +56,8 @@ public final class CertificateNames implements LintRule {
                   .formatted(host))
               .related(
                   node.declaredConfig().findOrDefault("advertised.listeners").isPresent()
-                      ? node.advertisedListenersPlace()
-                      : node.workload().object().place(),
+                      ? node.advertisedListenersLocation()
+                      : node.workload().object().location(),
                   "the listener"));
     }
   }

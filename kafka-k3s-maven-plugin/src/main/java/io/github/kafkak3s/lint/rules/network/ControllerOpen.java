@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.network;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
@@ -76,19 +76,19 @@ public final class ControllerOpen implements TemplateRule {
             && peer.itemsAt("ipBlock", "except").isEmpty();
   }
 
-  private static Place findPortLocation(ManifestModel bundle, KafkaNode node, int port) {
+  private static SourceLocation findPortLocation(ManifestModel bundle, KafkaNode node, int port) {
     for (Service service : bundle.servicesOf(node.workload())) {
       for (Service.Port each : service.ports()) {
         if (each.port() == port) {
-          return each.place();
+          return each.location();
         }
       }
     }
     for (YamlNode each : node.container().node().itemsAt("ports")) {
       if (each.textAt("containerPort").equals(Integer.toString(port))) {
-        return each.place();
+        return each.location();
       }
     }
-    return node.workload().podSpecPlace();
+    return node.workload().podSpecLocation();
   }
 }

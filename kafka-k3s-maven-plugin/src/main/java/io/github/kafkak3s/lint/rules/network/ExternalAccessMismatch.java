@@ -105,7 +105,7 @@ public final class ExternalAccessMismatch implements LintRule {
       ManifestModel bundle, String listener, ForwardedListener forwarded, Reporter reporter) {
     reporter
         .at(
-            forwarded.firstBroker.advertisedListenersPlace(),
+            forwarded.firstBroker.advertisedListenersLocation(),
             "the listener %s is advertised as localhost: only clients on a computer that forwards %s can connect"
                 .formatted(listener, formatPorts(forwarded.ports)))
         .severity(INFO)
@@ -160,7 +160,7 @@ public final class ExternalAccessMismatch implements LintRule {
   private static void reportHttpRoute(KafkaNode node, ExternalAccess route, Reporter reporter) {
     reporter
         .at(
-            route.place(),
+            route.location(),
             "%s routes HTTP to the listener %s of %s, which uses Kafka's protocol"
                 .formatted(
                     route.object().displayName(),
@@ -198,7 +198,7 @@ public final class ExternalAccessMismatch implements LintRule {
               + listener.protocol().get();
       reporter
           .at(
-              access.place(),
+              access.location(),
               "%s for the listener %s %s"
                   .formatted(access.object().displayName(), listener.name(), fault))
           .consequence("no Kafka client can connect through this route")
@@ -240,12 +240,12 @@ public final class ExternalAccessMismatch implements LintRule {
           && lacksRouteForHost(routes, accesses, address.host())) {
         reporter
             .at(
-                node.advertisedListenersPlace(),
+                node.advertisedListenersLocation(),
                 "the listener %s of %s is advertised as %s, but no route matches that host name"
                     .formatted(listener.name(), node.podName(), address.host()))
             .consequence(CLIENTS_CONNECT_CONSEQUENCE + ", and reach no broker")
             .help("route that name to this broker, or advertise the host name of its route")
-            .related(access.place(), "the external access")
+            .related(access.location(), "the external access")
             .about(listener.name());
       }
       return;
@@ -257,7 +257,7 @@ public final class ExternalAccessMismatch implements LintRule {
             || address.host().endsWith(".docker.internal"));
     reporter
         .at(
-            node.advertisedListenersPlace(),
+            node.advertisedListenersLocation(),
             "the listener %s of %s is advertised with port %s, but %s opens port %s"
                 .formatted(
                     listener.name(),
@@ -273,7 +273,7 @@ public final class ExternalAccessMismatch implements LintRule {
             + (UnresolvableAdvertisedHost.hasPeers(bundle, node)
                 ? ", and open a port or host name for each other broker"
                 : ""))
-        .related(access.place(), "the external access")
+        .related(access.location(), "the external access")
         .about(listener.name());
   }
 
@@ -397,7 +397,7 @@ public final class ExternalAccessMismatch implements LintRule {
     }
     reporter
         .at(
-            node.advertisedListenersPlace(),
+            node.advertisedListenersLocation(),
             "%s exposes the listener %s of %s, which is %s"
                 .formatted(access.object().displayName(), listener.name(), node.podName(), fault))
         .severity(mayWork ? WARNING : ERROR)
@@ -409,7 +409,7 @@ public final class ExternalAccessMismatch implements LintRule {
                     ? "remove the Service or route: a listener's expose field in kafka.yaml generates a working one"
                     : "add a listener for external clients, advertise it by an address and port that"
                         + " they can connect to, and point the Service to it")
-        .related(access.place(), "the external access")
+        .related(access.location(), "the external access")
         .about(listener.name());
   }
 }

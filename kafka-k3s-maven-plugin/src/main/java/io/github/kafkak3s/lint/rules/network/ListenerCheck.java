@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.network;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
@@ -91,7 +91,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   private void reportPortConflict(JvmPort port, String other) {
     reporter
         .at(
-            port.place(),
+            port.location(),
             "%s and %s of %s use the same port, %s"
                 .formatted(port.owner().displayName(), other, node.podName(), port.number()))
         .consequence("Kafka exits with \"Address already in use\"")
@@ -208,7 +208,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
       return;
     }
     String name = toUpperCase(value.get().trim());
-    Place place = locationOfProperty(
+    SourceLocation location = locationOfProperty(
         written.isPresent()
             ? INTER_BROKER_LISTENER_NAME
             : protocol.isPresent() ? INTER_BROKER_PROTOCOL : LISTENERS);
@@ -224,12 +224,12 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     List<String> advertised = listenerNamesIn(ADVERTISED);
     if (controllerListenerNames().contains(name)) {
       report(
-          place,
+          location,
           "%s, which is the controllers' listener".formatted(setting),
           "set %s to a listener of the brokers".formatted(INTER_BROKER_LISTENER_NAME));
     } else if (!usable.contains(name)) {
       report(
-          place,
+          location,
           "%s, but the listeners of %s are %s"
               .formatted(setting, node.podName(), String.join(", ", usable)),
           "set %s to one of them".formatted(INTER_BROKER_LISTENER_NAME));
@@ -289,16 +289,16 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     return addresses.stream().map(ListenerAddress::name).toList();
   }
 
-  private Place locationOfProperty(String option) {
+  private SourceLocation locationOfProperty(String option) {
     Optional<NodeProperty> fact = node.declaredConfig().findOrDefault(option);
     return fact.isPresent()
-        ? fact.get().keyPlace()
-        : node.declaredConfig().placeForMissingProperty();
+        ? fact.get().keyLocation()
+        : node.declaredConfig().locationForMissingProperty();
   }
 
-  private void report(Place place, String message, String help) {
+  private void report(SourceLocation location, String message, String help) {
     reporter
-        .at(place, message)
+        .at(location, message)
         .consequence("Kafka exits before it opens a port")
         .help(help);
   }

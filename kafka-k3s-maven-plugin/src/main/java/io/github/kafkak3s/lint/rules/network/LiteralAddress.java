@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.network;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
@@ -35,15 +35,15 @@ public final class LiteralAddress implements LintRule {
         if (isUnstableIpAddress(bundle, host)) {
           report(
               reporter,
-              node.advertisedListenersPlace(),
+              node.advertisedListenersLocation(),
               "the listener %s of %s is advertised as the IP address %s"
                   .formatted(listener.name(), node.podName(), host));
         }
       }
       for (Voter voter : node.voterList()) {
         if (isUnstableIpAddress(bundle, voter.host())) {
-          Place place = node.voters().orElseThrow().property().keyPlace();
-          report(reporter, place, "the voter list contains the IP address " + voter.host());
+          SourceLocation location = node.voters().orElseThrow().property().keyLocation();
+          report(reporter, location, "the voter list contains the IP address " + voter.host());
           break;
         }
       }
@@ -74,9 +74,9 @@ public final class LiteralAddress implements LintRule {
     return false;
   }
 
-  private static void report(Reporter reporter, Place place, String message) {
+  private static void report(Reporter reporter, SourceLocation location, String message) {
     reporter
-        .at(place, message)
+        .at(location, message)
         .consequence(
             "when that pod or node gets another address, clients and peers cannot connect until "
                 + "every configuration and certificate has changed")

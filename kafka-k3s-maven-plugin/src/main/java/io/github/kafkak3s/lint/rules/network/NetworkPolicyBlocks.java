@@ -86,7 +86,7 @@ public final class NetworkPolicyBlocks implements LintRule {
       NetworkPolicy policy, ScrapedPort port, boolean isGenerated, Reporter reporter) {
     reporter
         .at(
-            policy.object().keyPlaceOf("spec", "ingress"),
+            policy.object().keyLocationOf("spec", "ingress"),
             "%s blocks port %s of %s, which %s"
                 .formatted(
                     policy.object().displayName(),
@@ -101,7 +101,7 @@ public final class NetworkPolicyBlocks implements LintRule {
                 ? "open it in kafka.yaml: set spec.metrics.jmxPort: %s".formatted(port.number())
                 : "add an ingress rule or a NetworkPolicy that allows the namespace of "
                     + "Prometheus on this port")
-        .related(port.place(), "the scrape configuration");
+        .related(port.location(), "the scrape configuration");
   }
 
   /**
@@ -133,7 +133,7 @@ public final class NetworkPolicyBlocks implements LintRule {
           .policy();
       reporter
           .at(
-              policy.object().keyPlaceOf("spec", "ingress"),
+              policy.object().keyLocationOf("spec", "ingress"),
               "%s blocks all clients from the listener %s of %s, port %s"
                   .formatted(
                       policy.object().displayName(),
@@ -174,7 +174,7 @@ public final class NetworkPolicyBlocks implements LintRule {
         int port = listener.bindAddress().port();
         Map<Workload, Integer> sources = listener.isController() ? nodes : brokers;
         if (target.isInterNodeListener(listener)
-            && seen.add(target.workload().object().place() + " " + port)) {
+            && seen.add(target.workload().object().location() + " " + port)) {
           for (Map.Entry<Workload, Integer> source : sources.entrySet()) {
             boolean isAlone = source.getKey().equals(target.workload()) && source.getValue() == 1;
             Optional<NetworkPolicyEvaluator.PolicyDenial> block = isAlone
@@ -217,7 +217,7 @@ public final class NetworkPolicyBlocks implements LintRule {
       String consequence) {
     return reporter
         .at(
-            block.policy().object().keyPlaceOf("spec", block.direction()),
+            block.policy().object().keyLocationOf("spec", block.direction()),
             "%s blocks the pods of %s from %s of %s"
                 .formatted(
                     block.policy().object().displayName(),
@@ -237,7 +237,7 @@ public final class NetworkPolicyBlocks implements LintRule {
       String consequence) {
     return reporter
         .at(
-            block.policy().object().keyPlaceOf("spec", "egress"),
+            block.policy().object().keyLocationOf("spec", "egress"),
             "%s blocks the pods of %s from the cluster DNS, which they need to resolve %s"
                 .formatted(block.policy().object().displayName(), workload.displayName(), name))
         .affectsKafka()

@@ -25,7 +25,7 @@ public final class NoBootstrapService implements ClusterRule {
       Service first = services.get(0);
       reporter
           .at(
-              first.object().place(),
+              first.object().location(),
               "the only Service for clients is the headless Service " + first.name())
           .consequence(
               "for the quorum it has to publish pods that are not ready: clients bootstrap from "

@@ -26,7 +26,7 @@ public final class NoExternalAccess implements LintRule {
       if (!services.isEmpty() && !isOpen) {
         reporter
             .at(
-                services.get(0).object().place(),
+                services.get(0).object().location(),
                 "no Service exposes the brokers outside the Kubernetes cluster")
             .consequence("only pods can be clients")
             .help("add a Service of type NodePort or LoadBalancer if clients run outside the "

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint.rules.network;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -35,7 +35,7 @@ public final class NodePortRange implements LintRule {
         int number = Ports.parsePort(port.node().textAt("nodePort"));
         if (number > 0) {
           opened.add(number);
-          NodePortUse own = new NodePortUse(service, port.node().placeOf("nodePort"));
+          NodePortUse own = new NodePortUse(service, port.node().locationOf("nodePort"));
           isRejected |= reportIfRejected(own, port, number, taken, reporter);
         }
       }
@@ -93,7 +93,7 @@ public final class NodePortRange implements LintRule {
       KafkaNode broker, ExternalAccess access, Reporter reporter) {
     reporter
         .at(
-            broker.advertisedListenersPlace(),
+            broker.advertisedListenersLocation(),
             "%s advertises the node port %s for the listener %s, but %s opens the node port %s"
                 .formatted(
                     broker.podName(),
@@ -106,12 +106,12 @@ public final class NodePortRange implements LintRule {
             "external clients connect to the advertised port after the bootstrap request, and "
                 + "reach another broker or none")
         .help("advertise the node port of the Service for this broker")
-        .related(access.place(), "the open port")
+        .related(access.location(), "the open port")
         .about(access.listener().name());
   }
 
   /** The Service that uses a node port, and the source location of that port. */
-  private record NodePortUse(Service service, Place place) {}
+  private record NodePortUse(Service service, SourceLocation location) {}
 
   private static boolean reportIfRejected(
       NodePortUse portUse,
@@ -123,7 +123,7 @@ public final class NodePortRange implements LintRule {
     if (!isInNodePortRange(number)) {
       reporter
           .at(
-              portUse.place(),
+              portUse.location(),
               "the node port %s of %s is not in the range %s to %s"
                   .formatted(number, portUse.service().object().displayName(), MIN_PORT, MAX_PORT))
           .consequence("the API server rejects the Service")
@@ -132,14 +132,14 @@ public final class NodePortRange implements LintRule {
     } else if (first != null) {
       reporter
           .at(
-              portUse.place(),
+              portUse.location(),
               "the node port %s of %s is already used by another Service port"
                   .formatted(number, portUse.service().object().displayName()))
           .consequence(
               "the API server rejects the second Service: provided port is already allocated")
           .help("set a different nodePort for each port")
           .affectsKafka()
-          .related(first.place(), "the first port");
+          .related(first.location(), "the first port");
     }
     return !isInNodePortRange(number) || first != null;
   }
@@ -152,7 +152,7 @@ public final class NodePortRange implements LintRule {
       KafkaNode broker, NodeListener listener, int port, Reporter reporter) {
     reporter
         .at(
-            broker.advertisedListenersPlace(),
+            broker.advertisedListenersLocation(),
             "%s advertises the node port %s for the listener %s, but no Service opens it"
                 .formatted(broker.podName(), port, listener.name()))
         .impact(Impact.NO_EXTERNAL_ACCESS)

@@ -36,7 +36,7 @@ public final class OrderedStart implements TemplateRule {
     if (own > 1 && own <= voters && alone < majority) {
       reporter
           .at(
-              object.keyPlaceOf("spec", POD_MANAGEMENT_POLICY_FIELD),
+              object.keyLocationOf("spec", POD_MANAGEMENT_POLICY_FIELD),
               ("podManagementPolicy of %s is OrderedReady, but its first pod is ready only with "
                       + "%s of %s voters")
                   .formatted(object.displayName(), majority, voters))
@@ -45,8 +45,8 @@ public final class OrderedStart implements TemplateRule {
                   + "pod is created only when the first is ready")
           .help("set podManagementPolicy: Parallel; in a running cluster, delete the StatefulSet "
               + "with --cascade=orphan first, since the field cannot be changed")
-          .related(probe.get().place(), "this probe passes only with a quorum")
-          .related(node.voters().get().property().definitionPlace(), "the voters");
+          .related(probe.get().location(), "this probe passes only with a quorum")
+          .related(node.voters().get().property().definitionLocation(), "the voters");
     }
   }
 }

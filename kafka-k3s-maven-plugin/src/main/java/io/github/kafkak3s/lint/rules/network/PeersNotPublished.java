@@ -21,14 +21,14 @@ public final class PeersNotPublished implements TemplateRule {
     boolean isAlone = node.voters().orElseThrow().voters().size() == 1;
     reporter
         .at(
-            service.object().keyPlaceOf("spec"),
+            service.object().keyLocationOf("spec"),
             "Service %s publishes only ready pods, but the %s of %s %s it to become ready"
                 .formatted(
                     service.name(),
                     isAlone ? "pod" : "pods",
                     node.workload().displayName(),
                     isAlone ? "needs" : "need"))
-        .related(node.voters().orElseThrow().property().definitionPlace(), "the voters")
+        .related(node.voters().orElseThrow().property().definitionLocation(), "the voters")
         .consequence(
             isAlone
                 ? "the broker connects to its controller by the address in the voter list, which "

@@ -34,13 +34,13 @@ public final class PrivateKeyForm implements LintRule {
                 || node.listeners().stream().allMatch(node::usesBuiltInSslEngineFactory))) {
           reporter
               .at(
-                  certificate.keyPlaceOf("spec", "privateKey"),
+                  certificate.keyLocationOf("spec", "privateKey"),
                   "%s creates a PKCS#1 key, but Kafka in %s reads only PKCS#8 keys from PEM files"
                       .formatted(certificate.displayName(), node.workload().displayName()))
               .consequence("Kafka exits at startup: Private key could not be loaded")
               .help("set spec.privateKey.encoding: PKCS8, and delete the Secret unless "
                   + "rotationPolicy is Always")
-              .related(key.get().keyPlace(), "the option that reads it");
+              .related(key.get().keyLocation(), "the option that reads it");
         }
       }
     }

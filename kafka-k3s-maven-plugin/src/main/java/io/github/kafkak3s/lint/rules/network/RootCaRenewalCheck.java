@@ -32,7 +32,7 @@ final class RootCaRenewalCheck {
     if (!root.node().textAt("spec", "privateKey", "rotationPolicy").equals("Never")) {
       reporter
           .at(
-              root.keyPlaceOf("spec", "privateKey", "rotationPolicy"),
+              root.keyLocationOf("spec", "privateKey", "rotationPolicy"),
               "cert-manager gives the CA of %s a new key at each renewal%s"
                   .formatted(root.displayName(), duration.isEmpty() ? ", every 60 days" : ""))
           .impact(Impact.CANNOT_SERVE)
@@ -44,7 +44,7 @@ final class RootCaRenewalCheck {
             < IssuerReference.MIN_CA_LIFETIME.toSeconds()) {
       reporter
           .at(
-              root.keyPlaceOf("spec", "duration"),
+              root.keyLocationOf("spec", "duration"),
               "the CA certificate of %s is valid for less than a year"
                   .formatted(root.displayName()))
           .impact(Impact.CANNOT_SERVE)

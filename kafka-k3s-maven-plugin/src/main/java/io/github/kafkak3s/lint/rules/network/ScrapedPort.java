@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.network;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.Container;
@@ -18,11 +18,11 @@ import java.util.Map;
  * monitor, or by {@code prometheus.io/} annotations.
  *
  * @param scraper the message fragment that names the scraper, such as "PodMonitor kafka scrapes"
- * @param place the source location of the object that configures the scrape
+ * @param location the source location of the object that configures the scrape
  * @param workload the scraped workload
  * @param number the port number
  */
-record ScrapedPort(String scraper, Place place, Workload workload, int number) {
+record ScrapedPort(String scraper, SourceLocation location, Workload workload, int number) {
   private static final String ANNOTATION_PREFIX = "prometheus.io/";
 
   static List<ScrapedPort> all(ManifestModel bundle) {
@@ -138,6 +138,6 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
       List<ScrapedPort> ports) {
     Ports.resolve(workload, port)
         .ifPresent(
-            number -> ports.add(new ScrapedPort(scraperName, object.place(), workload, number)));
+            number -> ports.add(new ScrapedPort(scraperName, object.location(), workload, number)));
   }
 }

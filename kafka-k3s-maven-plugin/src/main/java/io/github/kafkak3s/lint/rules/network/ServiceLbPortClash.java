@@ -60,7 +60,7 @@ public final class ServiceLbPortClash implements LintRule {
         if (other != null && !other.object().equals(service.object())) {
           Reporter.FindingBuilder report = reporter
               .at(
-                  port.node().placeOf("port"),
+                  port.node().locationOf("port"),
                   "%s and %s are both LoadBalancer Services on port %s"
                       .formatted(
                           other.object().displayName(),
@@ -71,7 +71,7 @@ public final class ServiceLbPortClash implements LintRule {
                       + "Service stay Pending, and the Service gets no address")
               .severity(isServiceLbConfirmed(bundle) ? ERROR : WARNING)
               .help("set a different port for each Service and advertise it, or use type NodePort")
-              .related(other.object().place(), "the first Service");
+              .related(other.object().location(), "the first Service");
           // Either Service may lose the port, depending on which starts first, so the conflict also
           // affects Kafka if the other Service is Kafka's.
           if (bundle.kafkaWorkloads().stream().anyMatch(other::selects)) {
@@ -80,7 +80,7 @@ public final class ServiceLbPortClash implements LintRule {
         } else if (user != null) {
           reporter
               .at(
-                  port.node().placeOf("port"),
+                  port.node().locationOf("port"),
                   "the LoadBalancer port %2$s of %1$s is already used by %3$s on every node"
                       .formatted(service.object().displayName(), port.port(), user))
               .consequence(

@@ -27,10 +27,10 @@ public final class ServiceLinks implements TemplateRule {
           && K8sObject.mayBeSameNamespace(service.object().namespace(), node.namespace())) {
         reporter
             .at(
-                node.workload().podSpecPlace(),
+                node.workload().podSpecLocation(),
                 "enableServiceLinks is on for %s, and a Service is named %s"
                     .formatted(node.workload().object().displayName(), service.name()))
-            .related(service.object().place(), "the Service")
+            .related(service.object().location(), "the Service")
             .severity(
                 node.image().isConfluent() && service.name().equals("kafka")
                     ? Severity.WARNING

@@ -43,7 +43,7 @@ public final class ServiceNameMismatch implements LintRule {
         if (hosts.isEmpty() && lacksRequiredDnsNames(bundle, workload)) {
           reporter
               .at(
-                  workload.object().keyPlaceOf("spec", SERVICE_NAME_FIELD),
+                  workload.object().keyLocationOf("spec", SERVICE_NAME_FIELD),
                   workload.displayName() + " has no serviceName, and no Service for each pod")
               .severity(WARNING)
               .consequence("the pods have no DNS names by which brokers and controllers could find"
@@ -78,7 +78,7 @@ public final class ServiceNameMismatch implements LintRule {
                 : service.get().selector().isEmpty() ? used : ", which does not select its pods";
     Reporter.FindingBuilder report = reporter
         .at(
-            workload.object().keyPlaceOf("spec", SERVICE_NAME_FIELD),
+            workload.object().keyLocationOf("spec", SERVICE_NAME_FIELD),
             (name.isEmpty()
                     ? shown + " has no serviceName"
                     : "serviceName of " + shown + " is " + name)
@@ -103,7 +103,7 @@ public final class ServiceNameMismatch implements LintRule {
       report.severity(WARNING);
     }
     if (service.isPresent()) {
-      report.related(service.get().object().place(), "the Service");
+      report.related(service.get().object().location(), "the Service");
     }
     return true;
   }

@@ -36,10 +36,10 @@ public final class SharedExternalAddress implements ClusterRule {
 
   private static void report(
       Reporter reporter, KafkaNode one, KafkaNode other, NodeListener listener, String address) {
-    var place = other.advertisedListenersPlace();
+    var location = other.advertisedListenersLocation();
     var report = reporter
         .at(
-            place,
+            location,
             "%s and %s both advertise %s for the listener %s"
                 .formatted(one.podName(), other.podName(), address, listener.name()))
         .host(listener.advertisedAddress().orElseThrow().host())
@@ -54,8 +54,8 @@ public final class SharedExternalAddress implements ClusterRule {
           .consequence("followers and clients reach the wrong broker: replicas fall out of sync,"
               + " and requests fail with NOT_LEADER_OR_FOLLOWER");
     }
-    var first = one.advertisedListenersPlace();
-    if (!first.equals(place)) {
+    var first = one.advertisedListenersLocation();
+    if (!first.equals(location)) {
       report.related(first, "the first broker");
     }
   }

@@ -29,7 +29,7 @@ final class TraefikHostCheck {
         .findFirst()
         .ifPresent(host -> reporter
             .at(
-                object.keyPlaceOf("spec", "routes"),
+                object.keyLocationOf("spec", "routes"),
                 "Java clients send no server name (SNI) for the host %s, because it has no dot"
                     .formatted(host))
             .severity(Severity.WARNING)
@@ -58,7 +58,7 @@ final class TraefikHostCheck {
           .findFirst()
           .ifPresent(host -> reporter
               .at(
-                  object.keyPlaceOf("spec", "routes"),
+                  object.keyLocationOf("spec", "routes"),
                   "%s for %s takes precedence over the route for %s%s"
                       .formatted(
                           ingress.displayName(),
@@ -66,7 +66,7 @@ final class TraefikHostCheck {
                           host,
                           host.equals(pattern) ? "" : " in Traefik 3.7 and later"))
               .severity(Severity.WARNING)
-              .related(rule.place(), "the Ingress rule")
+              .related(rule.location(), "the Ingress rule")
               .consequence(CONSEQUENCE)
               .help("use a host that no Ingress matches, such as "
                   + host.replaceFirst("\\.", ".mq.")));

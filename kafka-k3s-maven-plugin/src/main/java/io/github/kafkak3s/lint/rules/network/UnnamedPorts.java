@@ -16,7 +16,7 @@ public final class UnnamedPorts implements TemplateRule {
       if (port.textAt("name").isEmpty()) {
         reporter
             .at(
-                node.container().node().keyPlaceOf("ports"),
+                node.container().node().keyLocationOf("ports"),
                 "port %s of container %s has no name"
                     .formatted(port.textAt("containerPort"), node.container().name()))
             .consequence("Services and probes have to repeat the number")

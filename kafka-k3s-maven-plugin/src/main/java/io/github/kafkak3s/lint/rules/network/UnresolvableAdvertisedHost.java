@@ -61,7 +61,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
           .filter(field -> needed.isPresent())
           .ifPresent(field -> reporter
               .at(
-                  field.place(),
+                  field.location(),
                   "the pods of %s use the DNS of their node, which cannot resolve %s"
                       .formatted(node.workload().displayName(), needed.get()))
               .impact(Impact.CANNOT_RUN)
@@ -84,7 +84,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         if (problem.isPresent()) {
           reporter
               .at(
-                  node.advertisedListenersPlace(),
+                  node.advertisedListenersLocation(),
                   "listener %s of %s is advertised as \"%s\", %s"
                       .formatted(
                           listener.name(), node.podName(), host, problem.get().text()))
@@ -185,7 +185,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     }
     reporter
         .at(
-            node.advertisedListenersPlace(),
+            node.advertisedListenersLocation(),
             "advertised.listeners %s, so %s is advertised by %s"
                 .formatted(
                     isUnset ? "is not set" : "has no host",
@@ -266,7 +266,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       KafkaNode node, NodeListener listener, String problem, Reporter reporter) {
     return reporter
         .at(
-            node.declaredConfig().findOrDefault("listeners").orElseThrow().keyPlace(),
+            node.declaredConfig().findOrDefault("listeners").orElseThrow().keyLocation(),
             "the listener %s of %s binds to %s%s"
                 .formatted(
                     listener.name(), node.podName(), listener.bindAddress().host(), problem))

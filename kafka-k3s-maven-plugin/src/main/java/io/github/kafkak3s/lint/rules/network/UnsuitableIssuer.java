@@ -44,7 +44,7 @@ enum UnsuitableIssuer {
       if (issuer.get().node().at("spec", each.type) != null && each.appliesTo(certificate)) {
         reporter
             .at(
-                certificate.keyPlaceOf("spec", "issuerRef"),
+                certificate.keyLocationOf("spec", "issuerRef"),
                 "%s cannot sign %s: %s"
                     .formatted(issuer.get().displayName(), certificate.displayName(), each.reason))
             .severity(each == ACME || usesTlsBetweenNodes(node) ? Severity.ERROR : Severity.WARNING)
@@ -55,7 +55,7 @@ enum UnsuitableIssuer {
                         .formatted(certificate.node().textAt("spec", "secretName"))
                     : "after the renewal, TLS handshakes fail: unable to find valid certification path")
             .help("use an issuer of type ca, vault or venafi")
-            .related(issuer.get().keyPlaceOf("spec", each.type), "the issuer");
+            .related(issuer.get().keyLocationOf("spec", each.type), "the issuer");
       }
     }
   }

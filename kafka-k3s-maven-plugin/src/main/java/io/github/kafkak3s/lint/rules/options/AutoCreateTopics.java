@@ -28,7 +28,7 @@ public final class AutoCreateTopics implements ClusterRule {
   private static void report(Reporter reporter, KafkaNodeConfig options, boolean isDeclared) {
     reporter
         .at(
-            options.placeOf(AUTO_CREATE_PROPERTY),
+            options.locationOf(AUTO_CREATE_PROPERTY),
             "auto.create.topics.enable is true"
                 + (options.findExplicit(AUTO_CREATE_PROPERTY).isPresent() ? "" : " (the default)")
                 + (isDeclared

@@ -70,9 +70,9 @@ public final class DuplicateOption implements NodeRule {
       Entry before = first.putIfAbsent(entry.name(), entry);
       if (before != null) {
         reporter
-            .at(entry.place(), entry.name() + " is set twice in the file")
+            .at(entry.location(), entry.name() + " is set twice in the file")
             .about(entry.name())
-            .related(before.place(), "also set here")
+            .related(before.location(), "also set here")
             .consequence("Kafka uses the last line; editing the first one changes nothing")
             .help("remove one of them");
       }
@@ -93,10 +93,10 @@ public final class DuplicateOption implements NodeRule {
           .filter(winner -> !winner.name().equals(variable.name()))
           .ifPresent(winner -> reporter
               .at(
-                  winner.place(),
+                  winner.location(),
                   "%s overrides %s, which has another value"
                       .formatted(winner.name(), variable.name()))
-              .related(variable.place(), "the overridden variable")
+              .related(variable.location(), "the overridden variable")
               .consequence("editing " + variable.name() + " changes nothing")
               .help("remove one of them"));
     }
@@ -117,11 +117,11 @@ public final class DuplicateOption implements NodeRule {
             each.declaredConfig().findExplicit(effectiveName),
             each.declaredConfig().findExplicit(alias)));
     reporter
-        .at(other.get().keyPlace(), alias + " is set as well as " + effectiveName)
+        .at(other.get().keyLocation(), alias + " is set as well as " + effectiveName)
         .about(alias)
         .severity(isId && differs ? ERROR : WARNING)
         .impact(isId && differs ? Impact.CANNOT_RUN : Impact.OTHER)
-        .related(one.get().keyPlace(), effectiveName + " is set here")
+        .related(one.get().keyLocation(), effectiveName + " is set here")
         .consequence(
             !isId
                 ? "Kafka reads " + effectiveName + " and ignores " + alias

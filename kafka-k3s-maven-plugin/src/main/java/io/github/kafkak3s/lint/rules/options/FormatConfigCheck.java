@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.options;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.StartupConfigChecks;
 import io.github.kafkak3s.core.kafka.Voter;
@@ -33,13 +33,13 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
           .catalogue()
           .findBrokerProperty(setting.name())
           .flatMap(known -> setting.value().flatMap(known::findProblem))
-          .ifPresent(
-              problem -> report(setting.keyPlace(), setting.name() + ": " + problem, "correct it"));
+          .ifPresent(problem ->
+              report(setting.keyLocation(), setting.name() + ": " + problem, "correct it"));
     }
     for (StartupConfigChecks.FailedCheck rejection : StartupConfigChecks.findFailures(
         options::longValue, option -> options.findExplicit(option).isPresent())) {
       NodeProperty setting = options.findFirstExplicit(rejection.options()).orElseThrow();
-      report(setting.keyPlace(), String.join(" and ", rejection.options()), rejection.help());
+      report(setting.keyLocation(), String.join(" and ", rejection.options()), rejection.help());
     }
     reportIfMissing("process.roles", "process.roles=broker,controller");
     if (options.findExplicit("broker.id").isEmpty()) {
@@ -54,7 +54,7 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
 
   private void reportIfMissing(String option, String value) {
     if (options.isDefinitelyUnset(option)) {
-      report(options.placeForMissingProperty(), option + " is not set", "add " + value);
+      report(options.locationForMissingProperty(), option + " is not set", "add " + value);
     }
   }
 
@@ -74,7 +74,7 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
                 : isBroker && advertised.isEmpty());
         if (address.host().equals("0.0.0.0") && isAdvertised) {
           report(
-              setting.get().keyPlace(),
+              setting.get().keyLocation(),
               "%s is advertised, to which no client can connect".formatted(address),
               "set advertised.listeners, or remove the host: %s://:%s"
                   .formatted(address.name(), address.port()));
@@ -97,7 +97,7 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
         && !bound.isEmpty()
         && Collections.disjoint(bound, controllerListenerNames())) {
       report(
-          listeners.orElseThrow().keyPlace(),
+          listeners.orElseThrow().keyLocation(),
           "listeners contains no listener from " + CONTROLLER_LISTENER_NAMES,
           "add the controller listener");
     }
@@ -108,7 +108,7 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
         && id.isPresent()
         && voters.get().stream().noneMatch(voter -> voter.id() == id.get())) {
       report(
-          options.findExplicit(VOTERS).orElseThrow().keyPlace(),
+          options.findExplicit(VOTERS).orElseThrow().keyLocation(),
           "the controller %s is not among the voters".formatted(id.get()),
           "add it to " + VOTERS);
     }
@@ -120,9 +120,9 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
         .toList();
   }
 
-  private void report(Place place, String problem, String help) {
+  private void report(SourceLocation location, String problem, String help) {
     reporter
-        .at(place, "invalid configuration for kafka-storage format: " + problem)
+        .at(location, "invalid configuration for kafka-storage format: " + problem)
         .consequence(
             "kafka-storage format fails, the disk stays unformatted, and Kafka never starts")
         .help(help)

@@ -23,7 +23,7 @@ public final class ImplicitProtocolMap implements NodeRule {
             .anyMatch(name -> SecurityProtocol.findByName(name).isEmpty());
     if (isDerived) {
       reporter
-          .at(options.placeOf("listeners"), "listener.security.protocol.map is not set")
+          .at(options.locationOf("listeners"), "listener.security.protocol.map is not set")
           .consequence("Kafka uses PLAINTEXT for the controller listener only as long as no other"
               + " listener needs the map")
           .help("set listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT, "

@@ -46,9 +46,9 @@ public final class InvalidOptionValue implements LintRule {
         Optional<String> problem = findValueProblem(setting, node);
         // Report each source line only once, even if the line produces a different invalid value in
         // each pod.
-        if (problem.isPresent() && reported.add(setting.name() + setting.valuePlace())) {
+        if (problem.isPresent() && reported.add(setting.name() + setting.valueLocation())) {
           reporter
-              .at(setting.valuePlace(), setting.name() + ": " + problem.get())
+              .at(setting.valueLocation(), setting.name() + ": " + problem.get())
               .about(setting.name())
               .consequence("Kafka exits at startup")
               .help(helpText(setting, node));

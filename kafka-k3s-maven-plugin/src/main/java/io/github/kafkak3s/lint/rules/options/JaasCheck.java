@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.options;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ParsedJaasConfig.SyntaxError;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.JaasSource;
@@ -79,13 +79,13 @@ record JaasCheck(KafkaNode node, Reporter reporter) {
   private boolean reportMissingJaas(NodeListener listener, String mechanism) {
     String needed = JaasSource.jaasPropertyName(listener, mechanism);
     Optional<NodeProperty> other = unreadJaasOption();
-    Place place = other
-        .map(NodeProperty::definitionPlace)
+    SourceLocation location = other
+        .map(NodeProperty::definitionLocation)
         .orElseGet(
-            () -> node.declaredConfig().findOrDefault(LISTENERS).orElseThrow().keyPlace());
+            () -> node.declaredConfig().findOrDefault(LISTENERS).orElseThrow().keyLocation());
     reporter
         .at(
-            place,
+            location,
             "the listener %s of %s uses %s, but %s is not set%s, and KAFKA_OPTS has no %s"
                 .formatted(
                     listener.name(),

@@ -52,7 +52,7 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
     }
     reporter
         .at(
-            location.get().definitionPlace(),
+            location.get().definitionLocation(),
             isPem
                 ? "the key store of the listener %s is a PEM file, but %s is %s"
                     .formatted(listener.name(), TYPE, type.get().trim())
@@ -78,7 +78,7 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
     if (isOfCertificate) {
       reporter
           .at(
-              location.definitionPlace(),
+              location.definitionLocation(),
               "the key store of the listener %s is tls.crt, which contains no private key"
                   .formatted(listener.name()))
           .consequence("Kafka exits at startup: No matching PRIVATE KEY entries in PEM file")

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.options;
 import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -59,7 +59,7 @@ public final class LiteralPlaceholder implements NodeRule {
               || cannotBeSubstitutedBeforeApply(
                   literal.get(), setting.name(), setting.rawValue(), node, reporter);
           reportPlaceholderInFile(
-              reporter, setting.name(), setting.keyPlace(), literal.get(), isCertain, node);
+              reporter, setting.name(), setting.keyLocation(), literal.get(), isCertain, node);
         }
       }
     }
@@ -70,7 +70,7 @@ public final class LiteralPlaceholder implements NodeRule {
             .ifPresent(each -> reportPlaceholderInFile(
                 reporter,
                 entry.name(),
-                entry.place(),
+                entry.location(),
                 each,
                 cannotBeSubstitutedBeforeApply(each, entry.name(), entry.value(), node, reporter),
                 node));
@@ -134,13 +134,13 @@ public final class LiteralPlaceholder implements NodeRule {
   private static void reportPlaceholderInFile(
       Reporter reporter,
       String option,
-      Place place,
+      SourceLocation location,
       Reference reference,
       boolean isCertain,
       KafkaNode node) {
     String name = reference.isPlainVariableName() ? reference.name() : "NAME";
     reporter
-        .at(place, reference.text() + " is not expanded in " + option)
+        .at(location, reference.text() + " is not expanded in " + option)
         .about(option)
         .severity(isCertain ? ERROR : WARNING)
         .consequence((isCertain ? "" : "unless a tool fills it in before kubectl apply, ")
@@ -159,7 +159,7 @@ public final class LiteralPlaceholder implements NodeRule {
     EnvVariable variable = setting.variable().orElseThrow();
     reporter
         .at(
-            variable.valuePlace(),
+            variable.valueLocation(),
             reference.text() + " is not expanded in " + variable.name() + " (" + setting.name()
                 + ")")
         .about(setting.name())

@@ -26,7 +26,7 @@ public final class MissingNodeId implements NodeRule {
     if (hasNone && !node.roles().isEmpty()) {
       reporter
           .at(
-              node.declaredConfig().placeForMissingProperty(),
+              node.declaredConfig().locationForMissingProperty(),
               "neither node.id nor broker.id is set")
           .severity(ERROR)
           .impact(Impact.CANNOT_RUN)
@@ -44,7 +44,7 @@ public final class MissingNodeId implements NodeRule {
         .flatMap(file -> file.entries().stream())
         .filter(entry -> entry.name().equals("broker.id"))
         .forEach(entry -> reporter
-            .at(entry.place(), "broker.id is set instead of node.id")
+            .at(entry.location(), "broker.id is set instead of node.id")
             .consequence(
                 "Kafka still accepts the deprecated name, but exits if node.id has another value")
             .help("rename it to node.id"));

@@ -25,9 +25,9 @@ public final class MissingProcessRoles implements NodeRule {
           .findFirstExplicit(KRAFT_PROPERTIES)
           .ifPresent(option -> reporter
               .at(
-                  options.placeForMissingProperty(),
+                  options.locationForMissingProperty(),
                   option.name() + " is set, but process.roles is not")
-              .related(option.keyPlace(), option.name() + " is set here")
+              .related(option.keyLocation(), option.name() + " is set here")
               .consequence(
                   node.release().isAtLeast(Threshold.KRAFT_ONLY)
                       ? "Kafka exits with \"Missing required configuration process.roles\""

@@ -21,7 +21,7 @@ public final class NoTopics implements ClusterRule {
         .findFirst()
         .ifPresent(option -> reporter
             .at(
-                option.keyPlace(),
+                option.keyLocation(),
                 "auto.create.topics.enable is false, and no manifest creates topics")
             .consequence(
                 "clients fail with UnknownTopicOrPartitionException until the topics are created"

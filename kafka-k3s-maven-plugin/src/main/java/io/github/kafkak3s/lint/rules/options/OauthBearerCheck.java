@@ -79,7 +79,7 @@ record OauthBearerCheck(KafkaNode node, Reporter reporter) {
     }
     reporter
         .at(
-            option.definitionPlace(),
+            option.definitionLocation(),
             allowed.get().isEmpty()
                 ? "%s is %s, but the JVM of %s has no -D%s"
                     .formatted(option.name(), url, node.podName(), ALLOWED_URLS_PROPERTY)
@@ -130,7 +130,9 @@ record OauthBearerCheck(KafkaNode node, Reporter reporter) {
               each.isExplicit() && each.name().endsWith(PROPERTY_PREFIX + "jwks.endpoint.url"))
           .findFirst()
           .ifPresent(keys -> reporter
-              .at(keys.definitionPlace(), "%s of %s is not set".formatted(option, node.podName()))
+              .at(
+                  keys.definitionLocation(),
+                  "%s of %s is not set".formatted(option, node.podName()))
               .consequence("since Kafka 4.4 it exits at startup")
               .help("set %s to the claim %s of your tokens".formatted(option, claim))
               .about(option));

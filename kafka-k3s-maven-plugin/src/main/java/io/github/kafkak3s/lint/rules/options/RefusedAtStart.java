@@ -31,7 +31,7 @@ public final class RefusedAtStart implements TemplateRule {
     NodeProperty setting = options.findFirstExplicit(rejection.options()).orElseThrow();
     reporter
         .at(
-            setting.keyPlace(),
+            setting.keyLocation(),
             rejection.options().stream()
                 .map(option -> option + " is " + options.value(option).orElse("not set"))
                 .collect(Collectors.joining(", and ")))

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.options;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
@@ -67,7 +67,7 @@ public final class StorageNeverFormatted implements NodeRule {
       long stored = target.nodeId().get();
       reporter
           .at(
-              node.formatCommand().place(),
+              node.formatCommand().location(),
               "the disk of %s is formatted with node.id %s from %s, but Kafka starts with node.id %s"
                   .formatted(node.podName(), stored, target.file(), own.get()))
           .consequence("Kafka exits with \"Stored node id %s doesn't match\"".formatted(stored))
@@ -78,12 +78,12 @@ public final class StorageNeverFormatted implements NodeRule {
 
   private static void report(
       KafkaNode node, String problem, String consequence, Reporter reporter) {
-    Place place = node.declaredConfig()
+    SourceLocation location = node.declaredConfig()
         .findFirstExplicit(List.of("log.dirs", "log.dir"))
-        .map(NodeProperty::keyPlace)
-        .orElse(node.declaredConfig().placeForMissingProperty());
+        .map(NodeProperty::keyLocation)
+        .orElse(node.declaredConfig().locationForMissingProperty());
     reporter
-        .at(place, problem)
+        .at(location, problem)
         .consequence(consequence)
         .help("run kafka-storage format --ignore-formatted --cluster-id <id> --config "
             + "<file> before Kafka, with the same id for all pods");

@@ -75,7 +75,7 @@ final class TieredStorageCheck {
         if (factor.orElse(0L) > brokers) {
           reporter
               .at(
-                  written.orElse(enable.get()).keyPlace(),
+                  written.orElse(enable.get()).keyLocation(),
                   "the topic __remote_log_metadata has the replication factor %s%s, but there %s"
                       .formatted(
                           factor.get(),
@@ -123,7 +123,7 @@ final class TieredStorageCheck {
         && LocalRetention.exceedsTotalRetention(local.get(), total.get())) {
       reporter
           .at(
-              written.get().keyPlace(),
+              written.get().keyLocation(),
               "%s is %s, but %s is %s".formatted(option, local.get(), totalProperty, total.get()))
           .consequence("the broker exits at startup (ConfigException)")
           .help(
@@ -150,7 +150,7 @@ final class TieredStorageCheck {
     if (listener.isEmpty()) {
       reporter
           .at(
-              option.keyPlace(),
+              option.keyLocation(),
               "%s is %s, which is not a broker listener"
                   .formatted(METADATA_LISTENER_NAME, name.get()))
           .consequence("the broker exits at startup (ConfigException)")
@@ -169,7 +169,7 @@ final class TieredStorageCheck {
         && !isSet(options, "ssl.truststore.certificates")) {
       reporter
           .at(
-              option.keyPlace(),
+              option.keyLocation(),
               "the listener %s has TLS, but no %sssl.* is set"
                   .formatted(name.get(), METADATA_CLIENT_PREFIX))
           .consequence("the broker does not trust its own certificate when it connects to the topic"
@@ -185,7 +185,9 @@ final class TieredStorageCheck {
   private static Reporter.FindingBuilder reportMissingOption(
       NodeProperty enable, String option, Reporter reporter) {
     return reporter
-        .at(enable.keyPlace(), "%s is true, but %s is not set".formatted(ENABLE_PROPERTY, option))
+        .at(
+            enable.keyLocation(),
+            "%s is true, but %s is not set".formatted(ENABLE_PROPERTY, option))
         .about(ENABLE_PROPERTY);
   }
 

@@ -87,7 +87,7 @@ public final class TimeoutChain implements ClusterRule {
     NodeProperty option =
         one.findExplicit(first).or(() -> other.findExplicit(second)).orElseThrow();
     return reporter.at(
-        option.keyPlace(),
+        option.keyLocation(),
         "%s is %s, but %s is %s"
             .formatted(
                 first,

@@ -20,7 +20,7 @@ public final class UncleanLeaderElection implements ClusterRule {
         node.declaredConfig()
             .findExplicit(UNCLEAN_ELECTION_PROPERTY)
             .ifPresent(option -> reporter
-                .at(option.keyPlace(), "a replica that is out of sync may become leader")
+                .at(option.keyLocation(), "a replica that is out of sync may become leader")
                 .markLatent()
                 .consequence(
                     "when all in-sync replicas are down, acknowledged records are permanently lost")

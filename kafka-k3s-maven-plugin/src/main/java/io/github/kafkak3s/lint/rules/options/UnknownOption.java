@@ -71,7 +71,7 @@ public final class UnknownOption implements LintRule {
           String name = node.image().variableForProperty(option).orElse("");
           reporter
               .at(
-                  variable.place(),
+                  variable.location(),
                   "the image %s ignores %s: the variable lacks the prefix"
                       .formatted(node.container().image().shortRepository(), variable.name()))
               .consequence("%s keeps its current value".formatted(option))

@@ -75,8 +75,10 @@ record UnreadOption(KafkaNode node, NodeProperty setting, OptionStatus status) {
 
   /** Reports the property, using the message and help text of its status. */
   Reporter.FindingBuilder report(Reporter reporter) {
-    Reporter.FindingBuilder report =
-        reporter.at(setting.keyPlace(), status.message()).about(setting.name()).help(status.help());
+    Reporter.FindingBuilder report = reporter
+        .at(setting.keyLocation(), status.message())
+        .about(setting.name())
+        .help(status.help());
     status.fix().ifPresent(report::fix);
     return report;
   }

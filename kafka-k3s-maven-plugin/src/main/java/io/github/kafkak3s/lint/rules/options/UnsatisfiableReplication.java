@@ -65,7 +65,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
           && !hasFallback(call, bundle, brokers)) {
         reporter
             .at(
-                call.place(),
+                call.location(),
                 "%s creates a topic with replication factor %s, but the %s"
                     .formatted(
                         call.object().displayName(),
@@ -114,7 +114,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
         CONSEQUENCE_BY_OPTIONAL_TOPIC_PROPERTY.keySet().containsAll(tooMany.keySet());
     Reporter.FindingBuilder report = reporter
         .at(
-            cluster.brokers().get(0).workload().replicasPlace(),
+            cluster.brokers().get(0).workload().replicasLocation(),
             "%s, but the %s".formatted(factors, describeBrokerCount(cluster, brokers)))
         .consequence(
             isOnDemand
@@ -129,7 +129,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
             .formatted(String.join(" and ", tooMany.keySet()), brokers));
     for (NodeProperty option : tooMany.values()) {
       if (option.isExplicit()) {
-        report.related(option.keyPlace(), option.name() + " is set here");
+        report.related(option.keyLocation(), option.name() + " is set here");
       }
     }
     if (isOnDemand && tooMany.values().stream().noneMatch(NodeProperty::isExplicit)) {

@@ -31,7 +31,7 @@ public final class ZooKeeperMode implements ClusterRule {
     if (isOver || isFormatted) {
       reporter
           .at(
-              connect.keyPlace(),
+              connect.keyLocation(),
               "%s has no ZooKeeper mode, but zookeeper.connect is set"
                   .formatted(
                       isOver
@@ -48,7 +48,7 @@ public final class ZooKeeperMode implements ClusterRule {
       return;
     }
     reporter
-        .at(connect.keyPlace(), "the cluster runs in ZooKeeper mode, which ended with Kafka 3.9")
+        .at(connect.keyLocation(), "the cluster runs in ZooKeeper mode, which ended with Kafka 3.9")
         .consequence("Kafka 4 does not start with this configuration")
         .help("migrate to KRaft with Kafka 3.9 (KIP-866) before you upgrade, or create a KRaft"
             + " cluster and mirror the topics");

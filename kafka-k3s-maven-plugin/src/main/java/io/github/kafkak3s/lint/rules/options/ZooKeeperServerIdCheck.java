@@ -31,7 +31,7 @@ final class ZooKeeperServerIdCheck {
                   SERVER_ID_VARIABLES.contains(entry.name()) && holdsPodName(entry, container))
               .forEach(entry -> reporter
                   .at(
-                      entry.place(),
+                      entry.location(),
                       "%s of %s is the name of the pod, not a number"
                           .formatted(entry.name(), workload.displayName()))
                   .consequence("ZooKeeper exits, and Kafka cannot start without it")

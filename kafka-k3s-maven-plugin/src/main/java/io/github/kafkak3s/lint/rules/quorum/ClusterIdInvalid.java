@@ -30,7 +30,7 @@ public final class ClusterIdInvalid implements NodeRule {
         published.isEmpty() && ClusterIds.canonicalFormIfDifferent(id).isPresent();
     if (id.isEmpty()) {
       reporter
-          .at(format.clusterIdPlace(), "the cluster id is empty")
+          .at(format.clusterIdLocation(), "the cluster id is empty")
           .consequence(
               "an entrypoint that requires an id exits; Kafka itself starts, but cannot detect a"
                   + " disk or node of another cluster without an id")
@@ -39,13 +39,13 @@ public final class ClusterIdInvalid implements NodeRule {
         && !ClusterIds.isUuid(id)
         && Placeholders.findReferences(id).isEmpty()) {
       reporter
-          .at(format.clusterIdPlace(), "the cluster id " + id + " " + problem.orElseThrow())
+          .at(format.clusterIdLocation(), "the cluster id " + id + " " + problem.orElseThrow())
           .consequence("up to Kafka 3.6, kafka-storage format exits with \"does not appear to be a"
               + " valid UUID\", and Kafka never starts")
           .help("generate an id once with kafka-storage random-uuid, and keep it in Git");
     } else if (isOtherForm && node.runsReleaseBefore(Threshold.CLUSTER_ID_AS_TEXT)) {
       reporter
-          .at(format.clusterIdPlace(), "the cluster id " + id + " " + problem.orElseThrow())
+          .at(format.clusterIdLocation(), "the cluster id " + id + " " + problem.orElseThrow())
           .severity(WARNING)
           .consequence(
               "Kafka up to 3.6 stores the id in its own notation, and 3.7 and later compare the"
@@ -54,7 +54,7 @@ public final class ClusterIdInvalid implements NodeRule {
               + " notation for a new one");
     } else if (!isOtherForm && problem.isPresent()) {
       reporter
-          .at(format.clusterIdPlace(), "the cluster id " + id + " " + problem.get())
+          .at(format.clusterIdLocation(), "the cluster id " + id + " " + problem.get())
           .severity(WARNING)
           .impact(Impact.IN_PRODUCTION)
           .consequence(

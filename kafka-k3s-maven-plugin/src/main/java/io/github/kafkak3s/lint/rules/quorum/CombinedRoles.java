@@ -21,7 +21,7 @@ public final class CombinedRoles implements ClusterRule {
       if (isCombined) {
         reporter
             .at(
-                workload.replicasPlace(),
+                workload.replicasLocation(),
                 "the pods of " + workload.displayName() + " are both brokers and controllers")
             .consequence(
                 "each broker restart also restarts a controller, and a broker that is OOMKilled"

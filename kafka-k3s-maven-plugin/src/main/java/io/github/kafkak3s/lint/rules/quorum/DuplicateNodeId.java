@@ -38,7 +38,7 @@ public final class DuplicateNodeId implements WorkloadRule {
         boolean starts = isOnlyVoter || !node.isController();
         reporter
             .at(
-                node.nodeIdProperty().get().definitionPlace(),
+                node.nodeIdProperty().get().definitionLocation(),
                 (workload.object().hasKind("StatefulSet")
                         ? "the pods %s and %s both".formatted(first.podName(), node.podName())
                         : "all pods of " + workload.displayName())

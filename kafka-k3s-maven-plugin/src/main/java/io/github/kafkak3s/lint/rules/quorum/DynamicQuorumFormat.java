@@ -52,7 +52,7 @@ public final class DynamicQuorumFormat implements LintRule {
                 node.declaredConfig()
                     .findExplicit(BOOTSTRAP_SERVERS)
                     .orElseThrow()
-                    .keyPlace(),
+                    .keyLocation(),
                 "the quorum is dynamic, and the image "
                     + Texts.shortenForDisplay(node.container().image().text())
                     + " formats a controller's disk without naming the initial voters")
@@ -69,7 +69,7 @@ public final class DynamicQuorumFormat implements LintRule {
       if (usesStaticQuorum(node) && flag.isPresent()) {
         reporter
             .at(
-                format.place(),
+                format.location(),
                 "controller.quorum.voters is set, and the disk is formatted with " + flag.get())
             .consequence(
                 "kafka-storage format rejects the flag, which is for dynamic quorums, and the disk"
@@ -81,7 +81,7 @@ public final class DynamicQuorumFormat implements LintRule {
           && findFlag(format.displayArguments(), OBSERVER_FLAGS).isEmpty()) {
         reporter
             .at(
-                format.place(),
+                format.location(),
                 "the quorum is dynamic, and a controller's disk is formatted without "
                     + "naming the initial voters")
             .consequence(
@@ -155,7 +155,7 @@ public final class DynamicQuorumFormat implements LintRule {
       KafkaNode second = alone.get(1);
       reporter
           .at(
-              second.formatCommand().place(),
+              second.formatCommand().location(),
               "%s and %s are both formatted with --standalone"
                   .formatted(alone.get(0).podName(), second.podName()))
           .impact(Impact.CANNOT_REPLICATE)
@@ -171,7 +171,7 @@ public final class DynamicQuorumFormat implements LintRule {
   private static void reportOnlyVoter(KafkaNode voter, KafkaNode observer, Reporter reporter) {
     reporter
         .at(
-            observer.formatCommand().place(),
+            observer.formatCommand().location(),
             "%s is the only voter in the quorum: %s is formatted with --no-initial-controllers, and never joins"
                 .formatted(voter.podName(), observer.podName()))
         .markLatent()
@@ -230,7 +230,7 @@ public final class DynamicQuorumFormat implements LintRule {
       int count = cluster.controllers().size();
       reporter
           .at(
-              cluster.controllers().get(0).formatCommand().place(),
+              cluster.controllers().get(0).formatCommand().location(),
               (count == 1 ? "the only controller is" : "all %s controllers are".formatted(count))
                   + " formatted with --no-initial-controllers")
           .consequence("the quorum has no voters and elects no leader: no node ever becomes ready")

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.quorum;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
@@ -13,21 +13,22 @@ public final class EvenVoters implements ClusterRule {
   public void check(KafkaCluster cluster, Reporter reporter) {
     if (cluster.voters().isPresent()) {
       Voters voters = cluster.voters().get();
-      report(reporter, voters.property().valuePlace(), voters.ids().size());
+      report(reporter, voters.property().valueLocation(), voters.ids().size());
     } else if (cluster.isFullyAnalyzed() && !cluster.controllers().isEmpty()) {
       KafkaNode first = cluster.controllers().get(0);
-      report(reporter, first.workload().replicasPlace(), cluster.controllers().size());
+      report(
+          reporter, first.workload().replicasLocation(), cluster.controllers().size());
     }
   }
 
-  private static void report(Reporter reporter, Place place, int voters) {
+  private static void report(Reporter reporter, SourceLocation location, int voters) {
     if (voters == 0 || voters % 2 == 1) {
       return;
     }
     int tolerated = (voters - 1) / 2;
     Reporter.FindingBuilder report = reporter
         .at(
-            place,
+            location,
             "a quorum of %s voters tolerates %s, like a quorum of %s"
                 .formatted(
                     voters,

@@ -49,7 +49,7 @@ public final class MissingRole implements ClusterRule {
 
     reporter
         .at(
-            cluster.nodes().get(0).declaredConfig().placeOf("process.roles"),
+            cluster.nodes().get(0).declaredConfig().locationOf("process.roles"),
             "no node of the cluster has the role " + missing.configValue())
         .consequence(consequence)
         .help("add nodes with this role, or set process.roles=broker,controller on the existing"

@@ -24,7 +24,7 @@ public final class NodeIdOverlap implements ClusterRule {
   private static void report(Reporter reporter, KafkaNode first, KafkaNode node) {
     Reporter.FindingBuilder report = reporter
         .at(
-            node.nodeIdProperty().orElseThrow().definitionPlace(),
+            node.nodeIdProperty().orElseThrow().definitionLocation(),
             "%s and %s both have the node id %s"
                 .formatted(first.podName(), node.podName(), node.nodeId().orElseThrow()))
         .consequence(
@@ -33,6 +33,7 @@ public final class NodeIdOverlap implements ClusterRule {
         .help("use separate ranges of node ids: 0, 1, 2 for controllers, 100, 101, … for brokers");
     first
         .nodeIdProperty()
-        .ifPresent(option -> report.related(option.definitionPlace(), "the same id is set here"));
+        .ifPresent(
+            option -> report.related(option.definitionLocation(), "the same id is set here"));
   }
 }

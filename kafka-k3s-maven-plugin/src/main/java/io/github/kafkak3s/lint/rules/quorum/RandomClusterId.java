@@ -32,7 +32,7 @@ public final class RandomClusterId implements ClusterRule {
       }
       reporter
           .at(
-              format.clusterIdPlace(),
+              format.clusterIdLocation(),
               format.hasRandomClusterId()
                   ? "each format generates a new cluster id"
                   : "each pod of " + workload.displayName() + " has a cluster id of its own")

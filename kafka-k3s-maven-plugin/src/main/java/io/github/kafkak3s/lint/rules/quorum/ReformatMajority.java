@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.quorum;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.EmptyDiskGuard;
@@ -22,13 +22,13 @@ public final class ReformatMajority implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     List<KafkaNode> controllers = cluster.controllers();
-    Map<String, Place> empty = new LinkedHashMap<>();
+    Map<String, SourceLocation> empty = new LinkedHashMap<>();
     for (KafkaNode node : controllers) {
-      Optional<Place> place = node.formatCommand().guard() != EmptyDiskGuard.NONE
+      Optional<SourceLocation> location = node.formatCommand().guard() != EmptyDiskGuard.NONE
           ? findReformatPolicyLine(node)
           : Optional.empty();
-      if (place.isPresent()) {
-        empty.put(node.podName(), place.get());
+      if (location.isPresent()) {
+        empty.put(node.podName(), location.get());
       }
     }
     if (controllers.size() > 1 && empty.size() > controllers.size() / 2) {
@@ -48,13 +48,13 @@ public final class ReformatMajority implements ClusterRule {
    * Returns the source location of the line in {@code format.policy} that allows a Kafka node's
    * disk to be reformatted.
    */
-  private static Optional<Place> findReformatPolicyLine(KafkaNode node) {
+  private static Optional<SourceLocation> findReformatPolicyLine(KafkaNode node) {
     for (ConfigFile file : node.files()) {
       if (file.key().equals(FORMAT_POLICY_FILE)) {
         String[] lines = file.text().text().renderWithPlaceholder("").split("\n", -1);
         for (int i = 0; i < lines.length; i++) {
           if (lines[i].equals(REFORMAT_LINE_PREFIX + node.podName())) {
-            return Optional.of(file.text().placeOfLine(i + 1));
+            return Optional.of(file.text().locationOfLine(i + 1));
           }
         }
       }

@@ -23,7 +23,7 @@ public final class RelativeVoterHost implements ClusterRule {
       if (isRelative(resolved)) {
         reporter
             .at(
-                voters.get().property().valuePlace(),
+                voters.get().property().valueLocation(),
                 "the voter host " + host + " is a relative name")
             .consequence("it resolves only with the search domains of the pod's namespace: not from"
                 + " another namespace, not with dnsPolicy Default or None; each lookup tries several"

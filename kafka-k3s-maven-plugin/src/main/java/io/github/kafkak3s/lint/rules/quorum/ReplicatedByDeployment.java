@@ -40,7 +40,7 @@ public final class ReplicatedByDeployment implements WorkloadRule {
         isSinglePodWithEphemeralStorage(workload, reporter.bundle().nodesOf(workload));
     reporter
         .at(
-            object.keyPlaceOf("spec", "strategy"),
+            object.keyLocationOf("spec", "strategy"),
             object.displayName() + " runs a Kafka node"
                 + (stopsOldFirst ? "" : " by rolling updates"))
         .severity(stopsOldFirst || startsEmpty ? WARNING : ERROR)

@@ -16,7 +16,7 @@ public final class SingleController implements ClusterRule {
       KafkaNode controller = cluster.controllers().get(0);
       reporter
           .at(
-              controller.workload().replicasPlace(),
+              controller.workload().replicasLocation(),
               "%s brokers depend on a single controller, %s"
                   .formatted(brokers, controller.podName()))
           .consequence("while the controller is down, Kafka elects no leader, creates no topic and"

@@ -16,7 +16,7 @@ public final class StaticQuorum implements ClusterRule {
         .filter(voters -> voters.property().isExplicit() && !cluster.hasDynamicQuorum())
         .ifPresent(voters -> reporter
             .at(
-                voters.property().valuePlace(),
+                voters.property().valueLocation(),
                 "the controller quorum is a fixed list: " + formatVoterIds(voters))
             .consequence(
                 "adding a controller changes the list in every pod, and new controllers with"

@@ -25,7 +25,7 @@ public final class UnguardedFormat implements ClusterRule {
               && format.clusterId().filter(String::isEmpty).isEmpty();
       if (formats && format.guard() == EmptyDiskGuard.NONE && usesStaticQuorum(node)) {
         reporter
-            .at(format.place(), "a controller whose disk is empty is formatted at every start")
+            .at(format.location(), "a controller whose disk is empty is formatted at every start")
             .consequence(
                 "if a majority of voters loses its disks, the empty voters elect a leader with"
                     + " an empty log, and the other nodes delete their partitions as stray: all"

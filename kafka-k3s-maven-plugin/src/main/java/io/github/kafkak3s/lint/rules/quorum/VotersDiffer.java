@@ -31,14 +31,14 @@ public final class VotersDiffer implements ClusterRule {
       } else if (!haveSameVoters(first, node)) {
         reporter
             .at(
-                node.voters().get().property().valuePlace(),
+                node.voters().get().property().valueLocation(),
                 "%s has the voters %s, but %s has %s"
                     .formatted(
                         node.podName(),
                         formatVoterList(node),
                         first.podName(),
                         formatVoterList(first)))
-            .related(first.voters().get().property().valuePlace(), "the other list")
+            .related(first.voters().get().property().valueLocation(), "the other list")
             .consequence(
                 "a node with a different list elects itself or only observes: the cluster looks"
                     + " healthy until a node fails, and can then have two active controllers")
@@ -92,13 +92,13 @@ public final class VotersDiffer implements ClusterRule {
       } else if (!first.clusterId().equals(format.clusterId())) {
         reporter
             .at(
-                format.clusterIdPlace(),
+                format.clusterIdLocation(),
                 "the cluster id of %s is %s, but the other nodes have %s"
                     .formatted(
                         node.podName(),
                         format.clusterId().get(),
                         first.clusterId().get()))
-            .related(first.clusterIdPlace(), "the other id")
+            .related(first.clusterIdLocation(), "the other id")
             .impact(Impact.CANNOT_RUN)
             .consequence(
                 "the other nodes reject it with INCONSISTENT_CLUSTER_ID, and the quorum has one"

@@ -67,7 +67,7 @@ public final class VotersMismatch implements ClusterRule {
       if (voter.host().equals("0.0.0.0") && !node.runsReleaseBefore(Threshold.ROUTABLE_VOTERS)) {
         reporter
             .at(
-                node.voters().orElseThrow().property().valuePlace(),
+                node.voters().orElseThrow().property().valueLocation(),
                 "controller.quorum.voters contains %s, but 0.0.0.0 is only valid as a bind address"
                     .formatted(voter))
             .consequence("Kafka exits at startup: Host string (0.0.0.0) is not routeable")
@@ -84,7 +84,7 @@ public final class VotersMismatch implements ClusterRule {
       if (HostSyntax.isLoopback(voter.host())) {
         reporter
             .at(
-                broker.voters().orElseThrow().property().valuePlace(),
+                broker.voters().orElseThrow().property().valueLocation(),
                 "the voter %s points to localhost, but %s is not a controller"
                     .formatted(voter, broker.podName()))
             .consequence("the broker finds no controller and exits")
@@ -112,7 +112,7 @@ public final class VotersMismatch implements ClusterRule {
     if (option.isPresent() && !servers.isEmpty()) {
       reporter
           .at(
-              option.get().valuePlace(),
+              option.get().valueLocation(),
               "%s of %s names no Service or pod that exists: %s"
                   .formatted(
                       QUORUM_BOOTSTRAP_SERVERS, broker.podName(), String.join(", ", servers)))
@@ -125,7 +125,7 @@ public final class VotersMismatch implements ClusterRule {
     Optional<String> problem = findVoterProblem(voters, cluster, reporter.bundle());
     if (problem.isPresent()) {
       Reporter.FindingBuilder report = reporter
-          .at(voters.property().valuePlace(), problem.get())
+          .at(voters.property().valueLocation(), problem.get())
           .consequence(
               "a controller that is not in the list exits at startup, and a voter that does"
                   + " not exist counts as down")
@@ -265,7 +265,7 @@ public final class VotersMismatch implements ClusterRule {
         Service service = host.service().orElseThrow();
         reporter
             .at(
-                voters.property().valuePlace(),
+                voters.property().valueLocation(),
                 "the voter %s names the Service %s, which has no port %s"
                     .formatted(voter, service.name(), voter.port()))
             .consequence(

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.references;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlMap;
@@ -35,16 +35,16 @@ public final class ApiValidation implements LintRule {
       K8sObject object = validated.object();
       for (ConstraintError error : validated.constraintErrors()) {
         String help = error.help().isEmpty() ? DEFAULT_HELP : error.help();
-        report(error.place(), error.message(), help, object, reporter);
+        report(error.location(), error.message(), help, object, reporter);
       }
       if (object.hasKind("ConfigMap") && ApiGroups.isBuiltIn(object.group())) {
         checkConfigMap(
-            object, (place, fault) -> report(place, fault, DEFAULT_HELP, object, reporter));
+            object, (location, fault) -> report(location, fault, DEFAULT_HELP, object, reporter));
       }
     }
     for (Workload workload : bundle.workloads()) {
-      BiConsumer<Place, String> faults =
-          (place, fault) -> report(place, fault, DEFAULT_HELP, workload.object(), reporter);
+      BiConsumer<SourceLocation, String> faults =
+          (location, fault) -> report(location, fault, DEFAULT_HELP, workload.object(), reporter);
       workload.podSpec().mapsAt("volumes").forEach(volume -> checkVolumeSources(volume, faults));
       for (Container container : workload.allContainers()) {
         checkResourceRequests(container.node(), faults);
@@ -53,19 +53,20 @@ public final class ApiValidation implements LintRule {
     }
   }
 
-  private static void checkConfigMap(K8sObject object, BiConsumer<Place, String> faults) {
+  private static void checkConfigMap(K8sObject object, BiConsumer<SourceLocation, String> faults) {
     long characters = 0;
     for (YamlMap.Entry entry : object.node().entriesAt("data")) {
       String key = entry.name();
       characters += entry.value().textAt().length();
       if (!CONFIG_MAP_KEY.matcher(key).matches()) {
-        faults.accept(entry.keyPlace(), "the key %s is not a valid file name".formatted(key));
+        faults.accept(entry.keyLocation(), "the key %s is not a valid file name".formatted(key));
       } else if (object.node().at("binaryData", key) != null) {
-        faults.accept(entry.keyPlace(), "the key %s is in data and in binaryData".formatted(key));
+        faults.accept(
+            entry.keyLocation(), "the key %s is in data and in binaryData".formatted(key));
       }
     }
     if (characters > MAX_CONFIG_MAP_CHARACTERS) {
-      faults.accept(object.keyPlaceOf("data"), "the data is larger than 1 MiB");
+      faults.accept(object.keyLocationOf("data"), "the data is larger than 1 MiB");
     }
   }
 
@@ -73,13 +74,14 @@ public final class ApiValidation implements LintRule {
    * Reports a volume with more than one source. Null sources do not count, because patches use null
    * to remove a source.
    */
-  private static void checkVolumeSources(YamlMap volume, BiConsumer<Place, String> faults) {
+  private static void checkVolumeSources(
+      YamlMap volume, BiConsumer<SourceLocation, String> faults) {
     List<String> sources = volume.byName().keySet().stream()
         .filter(key -> volume.at(key) instanceof YamlMap)
         .toList();
     if (sources.size() > 1) {
       faults.accept(
-          volume.place(),
+          volume.location(),
           "the volume %s has several sources: %s"
               .formatted(volume.textAt("name"), String.join(", ", sources)));
     }
@@ -90,7 +92,7 @@ public final class ApiValidation implements LintRule {
    * {@code items}, such a volume has one file per key and no directories.
    */
   private static void checkSubPath(
-      Workload workload, YamlMap mount, BiConsumer<Place, String> faults) {
+      Workload workload, YamlMap mount, BiConsumer<SourceLocation, String> faults) {
     String path = mount.textAt("subPath");
     String source = workload.volumeSourceType(mount.textAt("name"));
     if (path.indexOf('/') > 0
@@ -102,19 +104,20 @@ public final class ApiValidation implements LintRule {
             .itemsAt(source, "items")
             .isEmpty()) {
       faults.accept(
-          mount.placeOf("subPath"),
+          mount.locationOf("subPath"),
           "the subPath %s is below a key, which is a file".formatted(path));
     }
   }
 
-  private static void checkResourceRequests(YamlNode container, BiConsumer<Place, String> faults) {
+  private static void checkResourceRequests(
+      YamlNode container, BiConsumer<SourceLocation, String> faults) {
     for (YamlMap.Entry request : container.entriesAt("resources", "requests")) {
       Optional<Quantity> asked = Quantity.parse(request.value().textAt());
       Optional<Quantity> limit =
           Quantity.parse(container.textAt("resources", "limits", request.name()));
       if (asked.isPresent() && limit.isPresent() && asked.get().compareTo(limit.get()) > 0) {
         faults.accept(
-            request.keyPlace(),
+            request.keyLocation(),
             "the %s request, %s, is above the limit, %s"
                 .formatted(
                     request.name(), asked.get().toCanonicalForm(), limit.get().toCanonicalForm()));
@@ -123,9 +126,9 @@ public final class ApiValidation implements LintRule {
   }
 
   private static void report(
-      Place place, String problem, String help, K8sObject object, Reporter reporter) {
+      SourceLocation location, String problem, String help, K8sObject object, Reporter reporter) {
     reporter
-        .at(place, "%s: %s".formatted(object.displayName(), problem))
+        .at(location, "%s: %s".formatted(object.displayName(), problem))
         .consequence("the API server rejects the object")
         .affectsKafka()
         .help(help);

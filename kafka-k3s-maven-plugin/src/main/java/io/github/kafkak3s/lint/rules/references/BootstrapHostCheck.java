@@ -90,7 +90,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
         .findFirst()
         .ifPresent(mistake -> reporter
             .at(
-                address.place(),
+                address.location(),
                 "the bootstrap servers of %s contain %s"
                     .formatted(client.displayName(), mistake.what))
             .severity(WARNING)
@@ -118,7 +118,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
       BrokerAddress first = servers.get(0);
       reporter
           .at(
-              first.place(),
+              first.location(),
               "%s connects to the brokers at %s://%s, but %2$s is not a security protocol of Kafka"
                   .formatted(client.object().displayName(), first.scheme(), first.displayName()))
           .consequence(
@@ -154,7 +154,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
                   || faults.get(0).severity() == WARNING))) {
         reporter
             .at(
-                first.place(),
+                first.location(),
                 "%s connects to the brokers at %s, but %s"
                     .formatted(
                         client.displayName(), first.displayName(), faults.get(0).description()))

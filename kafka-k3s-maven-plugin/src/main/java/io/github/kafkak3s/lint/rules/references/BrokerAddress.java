@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.references;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -159,15 +159,15 @@ public record BrokerAddress(
    * Groups addresses by source location. A client needs only one working address from each group.
    */
   static Collection<List<BrokerAddress>> groupBySourceLocation(List<BrokerAddress> addresses) {
-    Map<Place, List<BrokerAddress>> lists = new LinkedHashMap<>();
+    Map<SourceLocation, List<BrokerAddress>> lists = new LinkedHashMap<>();
     for (BrokerAddress address : addresses) {
-      lists.computeIfAbsent(address.place(), place -> new ArrayList<>()).add(address);
+      lists.computeIfAbsent(address.location(), location -> new ArrayList<>()).add(address);
     }
     return lists.values();
   }
 
-  Place place() {
-    return node.placeOfLine(line);
+  SourceLocation location() {
+    return node.locationOfLine(line);
   }
 
   /** Returns {@code host:port}, for use in messages. */

@@ -56,7 +56,7 @@ public final class DanglingReference implements LintRule {
       for (Mount mount : UndeclaredMounts.findUndeclaredMounts(workload)) {
         reporter
             .at(
-                mount.place(),
+                mount.location(),
                 "a container mounts the volume %s, which %s does not declare"
                     .formatted(mount.volume(), workload.displayName()))
             .impact(Impact.REJECTED)
@@ -114,7 +114,7 @@ public final class DanglingReference implements LintRule {
           EXTERNALLY_CREATED_KINDS.contains(reference.kind()) && (!isMisspelt || isOfCluster);
       reporter
           .at(
-              reference.place(),
+              reference.location(),
               "%s of %s refers to the %s %s, which is not in the bundle"
                   .formatted(
                       reference.referrer(),
@@ -140,17 +140,17 @@ public final class DanglingReference implements LintRule {
       SecretNotBase64.firstInvalidEntry(object)
           .ifPresent(fault -> reporter
               .at(
-                  reference.place(),
+                  reference.location(),
                   "%s of %s refers to the Secret %s, which the API server rejects"
                       .formatted(reference.referrer(), workload.displayName(), reference.name()))
               .consequence(describeConsequence(reference))
               .help("correct the Secret, and apply it before the pods")
-              .related(fault.keyPlace(), "not base64")
+              .related(fault.keyLocation(), "not base64")
               .causedBy("KK1001"));
     } else if (reference.kind().equals("ConfigMap") && lacksReferencedKey(object, reference)) {
       reporter
           .at(
-              reference.place(),
+              reference.location(),
               "%s of %s refers to the key %s, which the ConfigMap %s does not have"
                   .formatted(
                       reference.referrer(),
@@ -159,7 +159,7 @@ public final class DanglingReference implements LintRule {
                       reference.name()))
           .consequence(describeConsequence(reference))
           .help("add the key, or correct its name")
-          .related(object.place(), "the ConfigMap");
+          .related(object.location(), "the ConfigMap");
     }
   }
 

@@ -100,11 +100,11 @@ public final class DuplicateListKey implements LintRule {
       YamlNode other = key.isBlank() ? null : first.putIfAbsent(key, item);
       if (other != null) {
         Reporter.FindingBuilder report = reporter
-            .at(item.place(), "the %s %s is defined twice".formatted(description, key))
+            .at(item.location(), "the %s %s is defined twice".formatted(description, key))
             .consequence(effect.consequence)
             .affectsKafka()
             .help((item.at("image") != null ? "rename or " : "") + "remove one of them")
-            .related(other.place(), "the first one");
+            .related(other.location(), "the first one");
         if (effect.isAccepted()
             && reporter.bundle().set().objects().stream().noneMatch(K8sObject::usesFlux)) {
           report.markLatent();

@@ -25,13 +25,13 @@ public final class DuplicateObject implements LintRule {
       K8sObject other = first.putIfAbsent(object.id(), object);
       if (other != null) {
         Reporter.FindingBuilder report = reporter
-            .at(object.place(), "%s is defined twice".formatted(object.displayName()))
+            .at(object.location(), "%s is defined twice".formatted(object.displayName()))
             .consequence(
                 "Kustomize, Argo CD and Flux reject the whole directory (already registered id);"
                     + " kubectl apply uses the last one")
             .help("remove or rename one of them")
             .affectsKafka()
-            .related(other.place(), "the first one");
+            .related(other.location(), "the first one");
         if (!isBuilt) {
           report.markLatent();
         }

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.references;
 import static io.github.kafkak3s.core.kubernetes.FieldValidationRules.isMissingOrEmpty;
 
 import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.kubernetes.FieldConflict;
@@ -38,7 +38,7 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
    * suggestion.
    */
   interface ErrorHandler {
-    void add(Place place, String message, String help);
+    void add(SourceLocation location, String message, String help);
   }
 
   /**
@@ -54,7 +54,8 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
         checkTypeConstraints(value, map, FieldValidationRules.constraintsFor(value.type()));
       } else if (value.isEmptyItem()
           && FieldValidationRules.constraintsFor(value.type()).requiresAnyField()) {
-        errors.add(value.place(), value.path() + " is empty", "remove the dash, or add the fields");
+        errors.add(
+            value.location(), value.path() + " is empty", "remove the dash, or add the fields");
       }
     }
     if (ApiGroups.isBuiltIn(object.group())) {
@@ -69,17 +70,18 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
         checkValue(field, demand);
       } else if (demand.isRequired()) {
         errors.add(
-            value.place(), "%s has no %s".formatted(describePath(value), demand.field()), "");
+            value.location(), "%s has no %s".formatted(describePath(value), demand.field()), "");
       }
     }
     for (FieldConflict conflict : demands.conflicts()) {
-      conflict.reportIfPresent(map, value.place(), (place, fault) -> errors.add(place, fault, ""));
+      conflict.reportIfPresent(
+          map, value.location(), (location, fault) -> errors.add(location, fault, ""));
     }
     long count =
         demands.exactlyOneOf().stream().filter(each -> isSet(map, each)).count();
     if (!demands.exactlyOneOf().isEmpty() && count != 1) {
       errors.add(
-          value.place(),
+          value.location(),
           "%s must have one of %s, not %s"
               .formatted(
                   describePath(value),
@@ -90,7 +92,7 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
     if (!demands.atLeastOneOf().isEmpty()
         && demands.atLeastOneOf().stream().noneMatch(each -> isSet(map, each))) {
       errors.add(
-          value.place(),
+          value.location(),
           "%s has none of %s"
               .formatted(describePath(value), String.join(", ", demands.atLeastOneOf())),
           "");
@@ -108,7 +110,7 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
       Optional<String> fault = demand.validationError(scalar.text());
       if (fault.isPresent()) {
         errors.add(
-            scalar.place(),
+            scalar.location(),
             "%s: %s %s"
                 .formatted(
                     TypedValue.path(scalar), Texts.shortenForDisplay(scalar.text()), fault.get()),
@@ -145,7 +147,7 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
     YamlNode name = object.node().at("metadata", "name");
     if (isMissingOrEmpty(name)) {
       if (isMissingOrEmpty(object.node().at("metadata", "generateName"))) {
-        errors.add(object.place(), "metadata has no name", "");
+        errors.add(object.location(), "metadata has no name", "");
       }
     } else if (name instanceof YamlScalar scalar) {
       switch (object.kind()) {

@@ -22,7 +22,7 @@ final class HostPathSubPathCheck {
         .filter(volume -> NON_DIRECTORY_TYPES.contains(volume.textAt("hostPath", "type")))
         .ifPresent(volume -> reporter
             .at(
-                mount.place(),
+                mount.location(),
                 "the subPath %s is below %s, which is a file (hostPath type %s)"
                     .formatted(
                         mount.subPath(),
@@ -31,6 +31,6 @@ final class HostPathSubPathCheck {
             .consequence("the kubelet cannot create the path (not a directory): the pod stays in"
                 + " CreateContainerConfigError")
             .help("remove the subPath, or mount the directory of the file")
-            .related(volume.place(), "the volume"));
+            .related(volume.location(), "the volume"));
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.references;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -35,7 +35,7 @@ record ImagePathCheck(Container container, Reporter reporter) {
       for (Map.Entry<String, KafkaImage> each : IMAGE_BY_PATH_PREFIX.entrySet()) {
         int at = indexOfPathPrefix(word.text(), each.getKey());
         if (at >= 0) {
-          reportIfPathOfOtherImage(each, extractPathAt(word.text(), at), word.place());
+          reportIfPathOfOtherImage(each, extractPathAt(word.text(), at), word.location());
         }
       }
     }
@@ -60,7 +60,7 @@ record ImagePathCheck(Container container, Reporter reporter) {
           String path = command.words().get(0).text().valueIfKnown().orElse("");
           for (Map.Entry<String, KafkaImage> each : IMAGE_BY_PATH_PREFIX.entrySet()) {
             if (command.alwaysRuns() && path.startsWith(each.getKey())) {
-              reportIfPathOfOtherImage(each, path, command.place());
+              reportIfPathOfOtherImage(each, path, command.location());
             }
           }
         }
@@ -71,7 +71,7 @@ record ImagePathCheck(Container container, Reporter reporter) {
   private void reportUnknownTool(UnknownToolCall tool) {
     reporter
         .at(
-            tool.place(),
+            tool.location(),
             "%s does not exist in the image %s"
                 .formatted(
                     Texts.shortenForDisplay(tool.name()), container.image().text()))
@@ -83,14 +83,14 @@ record ImagePathCheck(Container container, Reporter reporter) {
   }
 
   private void reportIfPathOfOtherImage(
-      Map.Entry<String, KafkaImage> owner, String path, Place place) {
+      Map.Entry<String, KafkaImage> owner, String path, SourceLocation location) {
     KafkaImage image = container.image().kafkaImageFamily();
     if (image.hasKnownEntrypoint()
         && !image.imageSpecificPaths().contains(owner.getKey())
         && container.mountOf(owner.getKey() + "x").isEmpty()) {
       reporter
           .at(
-              place,
+              location,
               "%s does not exist in the image %s"
                   .formatted(path, container.image().text()))
           .consequence(

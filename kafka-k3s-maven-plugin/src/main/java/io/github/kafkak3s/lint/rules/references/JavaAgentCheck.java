@@ -31,7 +31,7 @@ record JavaAgentCheck(KafkaNode node, Reporter reporter) {
         if (path.startsWith("/") && isJarMissing(path)) {
           reporter
               .at(
-                  variable.get().valuePlace(),
+                  variable.get().valueLocation(),
                   "%s does not exist in %s: neither the image %s nor a mount provides it"
                       .formatted(path, node.podName(), node.container().image().text()))
               .consequence(

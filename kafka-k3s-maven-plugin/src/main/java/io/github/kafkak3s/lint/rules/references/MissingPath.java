@@ -1,8 +1,8 @@
 package io.github.kafkak3s.lint.rules.references;
 
 import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -57,7 +57,7 @@ public final class MissingPath implements LintRule {
         Optional<YamlScalar> program =
             ContainerScript.findProgram(node.container().commandLine());
         if (program.isPresent()) {
-          checkFileExists(node, program.get().text(), program.get().place(), reporter);
+          checkFileExists(node, program.get().text(), program.get().location(), reporter);
         }
         for (String path : node.formatCommand().filesWrittenLater()) {
           reportWrittenTooLate(node, path, reporter);
@@ -67,7 +67,7 @@ public final class MissingPath implements LintRule {
             .ifPresent(path -> reportMissingFormatConfig(node, path, reporter));
         for (YamlScalar word : node.container().commandLine()) {
           if (isPath(word.text())) {
-            checkMountedFile(node, word.text(), word.place(), reporter);
+            checkMountedFile(node, word.text(), word.location(), reporter);
           }
         }
       }
@@ -102,14 +102,14 @@ public final class MissingPath implements LintRule {
     if (map.isPresent() && !hasFiles(node, mount)) {
       reporter
           .at(
-              mount.place(),
+              mount.location(),
               "%s has no key %s, which %s mounts at %s"
                   .formatted(
                       map.get().displayName(), mount.subPath(), node.podName(), mount.path()))
           .consequence(
               "the container has an empty directory instead of the file, or does not start")
           .help("add the key to the ConfigMap, or correct the subPath")
-          .related(map.get().place(), "the ConfigMap");
+          .related(map.get().location(), "the ConfigMap");
     }
   }
 
@@ -132,7 +132,7 @@ public final class MissingPath implements LintRule {
     if (isOfBindMount && !node.isDataMount(mount)) {
       reporter
           .at(
-              mount.place(),
+              mount.location(),
               "the files of %s are missing: kompose turned a bind mount into the empty PVC %s"
                   .formatted(mount.path(), claim))
           .severity(Severity.WARNING)
@@ -151,7 +151,7 @@ public final class MissingPath implements LintRule {
     }
     reporter
         .at(
-            node.formatCommand().place(),
+            node.formatCommand().location(),
             "kafka-storage format reads %s, which the script of %s writes only afterwards"
                 .formatted(path, node.workload().object().displayName()))
         .consequence(
@@ -166,7 +166,7 @@ public final class MissingPath implements LintRule {
     String hint = NearestName.didYouMeanHint(path, mountedFilePaths(node));
     reporter
         .at(
-            node.formatCommand().place(),
+            node.formatCommand().location(),
             "kafka-storage format reads %s, which does not exist in the container %s"
                 .formatted(path, container.name()))
         .consequence("kafka-storage format fails with NoSuchFileException, and the pod is in %s"
@@ -178,7 +178,8 @@ public final class MissingPath implements LintRule {
   }
 
   /** Reports a file that is not provided by a mount, a script or a supported image. */
-  private static void checkFileExists(KafkaNode node, String path, Place place, Reporter reporter) {
+  private static void checkFileExists(
+      KafkaNode node, String path, SourceLocation location, Reporter reporter) {
     if (!node.image().hasKnownEntrypoint()
         || !isPath(path)
         || isSystemPath(path)
@@ -189,7 +190,7 @@ public final class MissingPath implements LintRule {
     String hint = NearestName.didYouMeanHint(path, mountedFilePaths(node));
     reporter
         .at(
-            place,
+            location,
             "%s does not exist in %s: neither the image %s nor a mount provides it"
                 .formatted(path, node.podName(), node.container().image().text()))
         .consequence(
@@ -243,13 +244,13 @@ public final class MissingPath implements LintRule {
    * Returns the source location of a path in the container's command, or the location of the start
    * command if the path is inside a script.
    */
-  private static Place findPathLocation(KafkaNode node, String path) {
+  private static SourceLocation findPathLocation(KafkaNode node, String path) {
     for (YamlScalar word : node.container().commandLine()) {
       if (word.text().equals(path)) {
-        return word.place();
+        return word.location();
       }
     }
-    return node.startMethod().place();
+    return node.startMethod().location();
   }
 
   private static boolean isPath(String word) {
@@ -262,7 +263,7 @@ public final class MissingPath implements LintRule {
 
   /** Reports a path under a mounted ConfigMap or Secret that has no matching key. */
   private static void checkMountedFile(
-      KafkaNode node, String path, Place place, Reporter reporter) {
+      KafkaNode node, String path, SourceLocation location, Reporter reporter) {
     Optional<Mount> mount = node.container().mountOf(path);
     if (mount.isEmpty()
         || mount.get().path().equals(path)
@@ -274,13 +275,13 @@ public final class MissingPath implements LintRule {
       String hint = NearestName.didYouMeanHint(path, files);
       reporter
           .at(
-              place,
+              location,
               "%s does not exist in %s: the volume %s has no such file"
                   .formatted(path, node.podName(), mount.get().volume()))
           .consequence(
               "the container exits (no such file or directory), and the pod is in CrashLoopBackOff")
           .help(hint.isEmpty() ? "add the key to the ConfigMap, or correct the path" : hint)
-          .related(mount.get().place(), "the mount");
+          .related(mount.get().location(), "the mount");
     }
   }
 

@@ -46,14 +46,14 @@ public final class NamespaceMismatch implements LintRule {
       String other = only.isPresent() ? only.get().name() : others.iterator().next();
       Reporter.FindingBuilder report = report(workload.object(), own, other, reporter);
       for (K8sObject part : only.isPresent() ? List.of(only.get()) : parts) {
-        report.related(part.place(), part.displayName());
+        report.related(part.location(), part.displayName());
       }
       return;
     }
     for (K8sObject part : parts) {
       if (!K8sObject.mayBeSameNamespace(part.namespace(), own)) {
         Reporter.FindingBuilder report = report(part, part.namespace(), own, reporter)
-            .related(workload.object().place(), workload.displayName());
+            .related(workload.object().location(), workload.displayName());
         if (part.hasKind("PodDisruptionBudget") || part.hasKind("NetworkPolicy")) {
           report.markLatent();
         }
@@ -65,7 +65,7 @@ public final class NamespaceMismatch implements LintRule {
       K8sObject object, String namespace, String other, Reporter reporter) {
     return reporter
         .at(
-            object.keyPlaceOf("metadata", "namespace"),
+            object.keyLocationOf("metadata", "namespace"),
             "%s is in the namespace %s, but the other objects of this Kafka deployment are in %s"
                 .formatted(object.displayName(), namespace, other))
         .consequence(

@@ -36,7 +36,7 @@ public final class NotAManifest implements LintRule {
             || stray.at("metadata") != null
             || stray.at("spec") != null;
         reporter
-            .at(stray.place(), "not a Kubernetes object: the document has no " + fields)
+            .at(stray.location(), "not a Kubernetes object: the document has no " + fields)
             .severity(isMeant ? Severity.ERROR : Severity.INFO)
             .impact(isListed ? Impact.NOT_APPLIED : Impact.REJECTED)
             .consequence(

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint.rules.references;
 
-import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
@@ -38,10 +38,10 @@ public final class NotUnderstood implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     Map<String, Map<String, K8sObject>> unseen = new LinkedHashMap<>();
-    Set<Place> reported = new HashSet<>();
+    Set<SourceLocation> reported = new HashSet<>();
     for (K8sObject object : bundle.set().objects()) {
       if (mayCreateUncheckedPods(object)) {
-        reported.add(object.place());
+        reported.add(object.location());
         unseen
             .computeIfAbsent(object.group(), group -> new LinkedHashMap<>())
             .putIfAbsent(object.kind(), object);
@@ -49,12 +49,12 @@ public final class NotUnderstood implements LintRule {
     }
     reported.addAll(reportUncheckedBrokers(bundle, reporter));
     for (UnresolvedConstruct unknown : bundle.unresolvedConstructs()) {
-      if (reported.add(unknown.place())) {
+      if (reported.add(unknown.location())) {
         reportUnresolved(unknown, reporter);
       }
     }
     for (UnresolvedConstruct unknown : Proof.findUnresolvedValues(bundle)) {
-      if (!reported.contains(unknown.place())) {
+      if (!reported.contains(unknown.location())) {
         reportUnresolved(unknown, reporter);
       }
     }
@@ -62,12 +62,12 @@ public final class NotUnderstood implements LintRule {
     for (YamlNode stray : bundle.set().otherDocuments()) {
       if (NotAManifest.isHelmChartFile(stray)) {
         reporter
-            .at(stray.place(), "values of a Helm chart, not a manifest")
+            .at(stray.location(), "values of a Helm chart, not a manifest")
             .consequence("the output of the chart is not checked")
             .help("run lint on the output of helm template");
       } else if (SopsDetector.isFullyEncrypted(stray)) {
         reporter
-            .at(stray.place(), "SOPS has encrypted the whole object, its kind and name included")
+            .at(stray.location(), "SOPS has encrypted the whole object, its kind and name included")
             .consequence("lint does not report missing objects, because this could be any of them")
             .help("encrypt only the data: encrypted_regex: ^(data|stringData)$");
       }
@@ -82,7 +82,7 @@ public final class NotUnderstood implements LintRule {
       String group, Map<String, K8sObject> kinds, Reporter reporter) {
     Reporter.FindingBuilder report = reporter
         .at(
-            kinds.values().iterator().next().place(),
+            kinds.values().iterator().next().location(),
             "unsupported custom resource%s: %s of %s"
                 .formatted(kinds.size() == 1 ? "" : "s", String.join(", ", kinds.keySet()), group))
         .consequence("the objects that an operator creates from them are not checked");
@@ -102,12 +102,13 @@ public final class NotUnderstood implements LintRule {
    * because lint cannot check the resulting manifests. Returns the source locations that were
    * reported.
    */
-  private static Set<Place> reportUncheckedBrokers(ManifestModel bundle, Reporter reporter) {
-    Set<Place> reported = new HashSet<>();
+  private static Set<SourceLocation> reportUncheckedBrokers(
+      ManifestModel bundle, Reporter reporter) {
+    Set<SourceLocation> reported = new HashSet<>();
     for (Workload workload : bundle.kafkaWorkloads()) {
       UnresolvedConstruct change =
           bundle.set().kustomizeOutcome().unresolvedChanges().get(workload.object());
-      if (change != null && reported.add(change.place())) {
+      if (change != null && reported.add(change.location())) {
         reportUnresolvedAsWarning(
             change,
             workload.object().displayName() + " is checked as it is written",
@@ -121,7 +122,7 @@ public final class NotUnderstood implements LintRule {
     for (var external : bundle.set().kustomizeOutcome().externalSources().entrySet()) {
       UnresolvedConstruct absent = external.getKey();
       if ((!lost.isEmpty() || external.getValue().name().contains(KAFKA))
-          && reported.add(absent.place())) {
+          && reported.add(absent.location())) {
         String what = lost.isEmpty() ? "Kafka" : lost.get(0).displayName();
         reportUnresolvedAsWarning(
             absent, what + " is not checked", "lint reports no errors of these brokers", reporter);
@@ -134,7 +135,7 @@ public final class NotUnderstood implements LintRule {
       UnresolvedConstruct unknown, String description, String consequence, Reporter reporter) {
     reporter
         .at(
-            unknown.place(),
+            unknown.location(),
             "%s: lint cannot follow %s".formatted(description, unknown.description()))
         .severity(Severity.WARNING)
         .consequence(consequence)
@@ -147,9 +148,9 @@ public final class NotUnderstood implements LintRule {
 
   private static void reportUnresolved(UnresolvedConstruct unknown, Reporter reporter) {
     Reporter.FindingBuilder report = reporter
-        .at(unknown.place(), "lint cannot follow " + unknown.description())
+        .at(unknown.location(), "lint cannot follow " + unknown.description())
         .consequence("rules that depend on it report nothing");
-    if (FileNames.isKustomization(unknown.place().file())) {
+    if (FileNames.isKustomization(unknown.location().file())) {
       report.help(LINT_BUILD_OUTPUT_HELP);
     }
   }

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint.rules.references;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.LintRule;
@@ -91,7 +91,7 @@ public final class PortMismatch implements LintRule {
       if (!port.targetPort().isEmpty()
           && isPortClosedInAllPods(bundle, workloads, port.targetPort())) {
         Reporter.FindingBuilder report = report(
-            port.node().placeOf("targetPort"),
+            port.node().locationOf("targetPort"),
             service.object().displayName(),
             port.targetPort(),
             workloads.get(0),
@@ -122,7 +122,7 @@ public final class PortMismatch implements LintRule {
           && expected.filter(listener -> !listener.isController()).isPresent()) {
         reporter
             .at(
-                port.node().at("targetPort").place(),
+                port.node().at("targetPort").location(),
                 "port %s of %s forwards to the controller listener %s, but the listener %s has the port %s"
                     .formatted(
                         port.port(),
@@ -168,20 +168,20 @@ public final class PortMismatch implements LintRule {
       if (closed.size() == list.size()) {
         report = reporter
             .at(
-                first.place(),
+                first.location(),
                 connects + ", but Kafka listens on "
                     + OpenPorts.describeListenerPorts(closed.get(0)))
             .consequence("it cannot connect to Kafka")
             .help(CLIENT_PORT_HELP);
       } else if (isKnown && listeners.stream().allMatch(NodeListener::isController)) {
         report = reporter
-            .at(first.place(), connects + ", which is the controller listener")
+            .at(first.location(), connects + ", which is the controller listener")
             .consequence("controllers do not serve clients, and it times out")
             .help(CLIENT_PORT_HELP);
       } else if (isKnown && isPlain && listeners.stream().allMatch(PortMismatch::isSecured)) {
         report = reporter
             .at(
-                first.place(),
+                first.location(),
                 "%s has no security settings for %s, which the listener at %s requires"
                     .formatted(
                         client.displayName(),
@@ -239,7 +239,7 @@ public final class PortMismatch implements LintRule {
     if (service.isPresent()) {
       reporter
           .at(
-              address.place(),
+              address.location(),
               "%s connects to port %s of %s, which has only %s"
                   .formatted(
                       client.displayName(),
@@ -251,7 +251,7 @@ public final class PortMismatch implements LintRule {
           .consequence("it cannot connect to Kafka")
           .affectsKafka()
           .help("use a port of the Service, or add the port to the Service")
-          .related(service.get().object().place(), "the Service");
+          .related(service.get().object().location(), "the Service");
     }
     return service.isPresent();
   }
@@ -264,7 +264,7 @@ public final class PortMismatch implements LintRule {
             && isPortName(port.text())
             && Ports.resolve(container, port.text()).isEmpty()) {
           report(
-                  port.place(),
+                  port.location(),
                   probe.field(),
                   port.text(),
                   workload,
@@ -288,7 +288,7 @@ public final class PortMismatch implements LintRule {
             && port.at("endPort") == null
             && isPortClosedInAllPods(bundle, workloads, target)) {
           report(
-              port.at("port").place(),
+              port.at("port").location(),
               policy.object().displayName(),
               target,
               workloads.get(0),
@@ -322,7 +322,7 @@ public final class PortMismatch implements LintRule {
   }
 
   private static Reporter.FindingBuilder report(
-      Place place,
+      SourceLocation location,
       String subject,
       String target,
       Workload workload,
@@ -330,11 +330,11 @@ public final class PortMismatch implements LintRule {
       Reporter reporter) {
     return reporter
         .at(
-            place,
+            location,
             "%s uses the port %s, which no container of %s opens"
                 .formatted(subject, target, workload.displayName()))
         .consequence(consequence)
         .help("use a port of the container")
-        .related(workload.podSpecPlace(), "the pods");
+        .related(workload.podSpecLocation(), "the pods");
   }
 }

@@ -27,7 +27,7 @@ public final class RemovedApi implements LintRule {
       if (removed.isPresent()) {
         reporter
             .at(
-                object.keyPlaceOf("apiVersion"),
+                object.keyLocationOf("apiVersion"),
                 "%s was removed in Kubernetes 1.%s; the target is %s"
                     .formatted(version, removed.get().minor(), formatTargetVersion(target)))
             .consequence(
@@ -50,7 +50,7 @@ public final class RemovedApi implements LintRule {
       boolean isKind = served.get().kind().equals(object.kind());
       reporter
           .at(
-              object.placeOf(isKind ? "apiVersion" : "kind"),
+              object.locationOf(isKind ? "apiVersion" : "kind"),
               "%s has no kind %s"
                   .formatted(
                       Texts.shortenForDisplay(version), Texts.shortenForDisplay(object.kind())))
@@ -70,7 +70,7 @@ public final class RemovedApi implements LintRule {
       if (object.node().at(path) != null) {
         reporter
             .at(
-                object.keyPlaceOf(path),
+                object.keyLocationOf(path),
                 "%s is supported since Kubernetes 1.%s, but the target is 1.%s"
                     .formatted(field.field(), field.minor(), minor))
             .impact(Impact.OTHER)

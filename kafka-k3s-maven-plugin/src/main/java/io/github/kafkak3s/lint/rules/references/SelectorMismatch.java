@@ -61,7 +61,7 @@ public final class SelectorMismatch implements LintRule {
     if (!selector.isEmpty() && !selector.matches(workload.podLabels())) {
       reporter
           .at(
-              workload.object().keyPlaceOf("spec", "selector"),
+              workload.object().keyLocationOf("spec", "selector"),
               "the selector %s of %s does not match its own pods, which have the labels %s"
                   .formatted(
                       formatLabels(selector),
@@ -71,7 +71,7 @@ public final class SelectorMismatch implements LintRule {
               "the API server rejects the object (`selector` does not match template `labels`)")
           .help("add every label of the selector to the pod template")
           .affectsKafka()
-          .related(workload.template().place(), "the pod template");
+          .related(workload.template().location(), "the pod template");
     }
   }
 
@@ -86,13 +86,13 @@ public final class SelectorMismatch implements LintRule {
       Workload workload = near.get();
       Reporter.FindingBuilder report = reporter
           .at(
-              object.keyPlaceOf(
+              object.keyLocationOf(
                   "spec", object.hasKind("NetworkPolicy") ? "podSelector" : "selector"),
               "%s selects %s, which no pod of the bundle has"
                   .formatted(object.displayName(), formatLabels(selector)))
           .consequence(NO_MATCH_CONSEQUENCES.get(object.kind()))
           .help("select by labels of the pods: " + formatLabels(workload.podLabels()))
-          .related(workload.template().place(), "the pods of " + workload.displayName());
+          .related(workload.template().location(), "the pods of " + workload.displayName());
       if (!object.hasKind("Service")) {
         report.markLatent();
       } else if (bundle.hasOnlySingleNodeClusters() || !Service.of(object).isHeadless()) {
@@ -114,8 +114,7 @@ public final class SelectorMismatch implements LintRule {
     List<Workload> near = inReach.stream()
         .filter(each -> hasRelatedName(each, object, selector) || hasSimilarLabel(each, selector))
         .toList();
-    // Workloads of one Helm release share labels, so use the Service's port and the workload's name
-    // to choose between them.
+    // Workloads of one Helm release share labels, so choose a workload by its name and its ports.
     return near.isEmpty()
         ? Optional.empty()
         : inReach.stream()
@@ -179,7 +178,7 @@ public final class SelectorMismatch implements LintRule {
     if (broker != null && other != null) {
       reporter
           .at(
-              service.object().keyPlaceOf("spec", "selector"),
+              service.object().keyLocationOf("spec", "selector"),
               "%s selects the brokers of %s, but also the controllers of %s"
                   .formatted(
                       service.object().displayName(),
@@ -188,7 +187,8 @@ public final class SelectorMismatch implements LintRule {
           .impact(Impact.CANNOT_SERVE)
           .consequence("controllers do not open the client port: some connections are refused")
           .help("select by a label that only brokers have")
-          .related(other.workload().template().place(), "the controllers, which it also selects");
+          .related(
+              other.workload().template().location(), "the controllers, which it also selects");
     }
   }
 

@@ -135,7 +135,7 @@ record SyncWaveCheck(ManifestModel bundle, Reporter reporter) {
     }
     reporter
         .at(
-            dependency.keyPlaceOf("metadata", "annotations", SYNC_WAVE_ANNOTATION),
+            dependency.keyLocationOf("metadata", "annotations", SYNC_WAVE_ANNOTATION),
             "%s is in %s, but %s needs it earlier, in %s"
                 .formatted(
                     dependency.displayName(),
@@ -155,6 +155,6 @@ record SyncWaveCheck(ManifestModel bundle, Reporter reporter) {
                         early.get().wave())
                 : "change the annotation %s so that %s comes first"
                     .formatted(HOOK, dependency.displayName()))
-        .related(dependent.place(), "the object that needs it");
+        .related(dependent.location(), "the object that needs it");
   }
 }

@@ -68,7 +68,7 @@ record TlsStoreFileCheck(KafkaNode node, Reporter reporter) {
   private void reportMissingKeyStore(NodeListener listener) {
     reporter
         .at(
-            node.declaredConfig().findOrDefault("listeners").orElseThrow().keyPlace(),
+            node.declaredConfig().findOrDefault("listeners").orElseThrow().keyLocation(),
             "the listener %s of %s uses %s, but no key store is set"
                 .formatted(listener.name(), node.podName(), listener.protocol().orElseThrow()))
         .impact(node.isInterNodeListener(listener) ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)
@@ -83,7 +83,7 @@ record TlsStoreFileCheck(KafkaNode node, Reporter reporter) {
   private void reportMissingFile(NodeListener listener, NodeProperty setting, String path) {
     reporter
         .at(
-            setting.definitionPlace(),
+            setting.definitionLocation(),
             "%s of the listener %s is %s, which does not exist in %s"
                 .formatted(setting.name(), listener.name(), path, node.podName()))
         .consequence("Kafka exits at startup: Failed to load SSL "

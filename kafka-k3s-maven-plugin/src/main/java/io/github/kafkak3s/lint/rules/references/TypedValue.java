@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.references;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kubernetes.ApiFields;
 import io.github.kafkak3s.core.kubernetes.ApiFields.Shape;
 import io.github.kafkak3s.core.kubernetes.ApiFields.Type;
@@ -18,10 +18,10 @@ import java.util.Optional;
  * @param name the name of the field or enclosing list, or an empty string for the object itself
  * @param node the YAML value
  * @param type the type that the schema declares
- * @param place the source location of the value's key, or of the leading dash if the value is a
+ * @param location the source location of the value's key, or of the leading dash if the value is a
  *     list item
  */
-record TypedValue(String name, YamlNode node, Type type, Place place) {
+record TypedValue(String name, YamlNode node, Type type, SourceLocation location) {
   private static final String METADATA = "metadata";
 
   /**
@@ -33,11 +33,11 @@ record TypedValue(String name, YamlNode node, Type type, Place place) {
         ApiFields.instance().findSchema(object.node().textAt("apiVersion"), object.kind());
     List<TypedValue> values = new ArrayList<>();
     if (type.isPresent()) {
-      addRecursively(new TypedValue("", object.node(), type.get(), object.place()), values);
+      addRecursively(new TypedValue("", object.node(), type.get(), object.location()), values);
     } else if (object.node().at(METADATA) instanceof YamlMap metadata) {
       Type any = ApiFields.instance().findSchema("v1", "ConfigMap").orElseThrow();
-      Place place = object.keyPlaceOf(METADATA);
-      addRecursively(new TypedValue(METADATA, metadata, any.fieldType(METADATA), place), values);
+      SourceLocation location = object.keyLocationOf(METADATA);
+      addRecursively(new TypedValue(METADATA, metadata, any.fieldType(METADATA), location), values);
     }
     return values;
   }
@@ -49,13 +49,13 @@ record TypedValue(String name, YamlNode node, Type type, Place place) {
       Type field = type.fieldType(entry.name());
       if (field != null) {
         addRecursively(
-            new TypedValue(entry.name(), entry.value(), field, entry.keyPlace()), values);
+            new TypedValue(entry.name(), entry.value(), field, entry.keyLocation()), values);
       }
     }
     if (type.shape() == Shape.LIST) {
       for (YamlNode item : value.node.itemsAt()) {
         addRecursively(
-            new TypedValue(value.name, item, type.item().orElseThrow(), item.place()), values);
+            new TypedValue(value.name, item, type.item().orElseThrow(), item.location()), values);
       }
     }
   }
@@ -65,7 +65,7 @@ record TypedValue(String name, YamlNode node, Type type, Place place) {
     return type.shape() == Shape.OBJECT
         && node instanceof YamlScalar scalar
         && scalar.isNull()
-        && place.equals(node.place());
+        && location.equals(node.location());
   }
 
   /** Returns the dotted field path, such as {@code spec.template.spec.containers.0.image}. */

@@ -42,7 +42,7 @@ public final class UnknownManifestField implements LintRule {
     String hint = NearestName.didYouMeanHint(entry.name(), type.fields().keySet());
     reporter
         .at(
-            entry.keyPlace(),
+            entry.keyLocation(),
             "unknown field %s in %s"
                 .formatted(
                     Texts.shortenForDisplay(TypedValue.path(entry.value())), object.displayName()))

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.references;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.KafkaTool;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -23,9 +23,9 @@ import java.util.regex.Pattern;
  * @param name the name used in the call
  * @param nameInImage the tool's name in the image, or an empty string if the image has no Kafka
  *     tools
- * @param place the source location of the call
+ * @param location the source location of the call
  */
-record UnknownToolCall(String name, String nameInImage, Place place) {
+record UnknownToolCall(String name, String nameInImage, SourceLocation location) {
   static final String NO_KAFKA_TOOLS_HELP =
       "use apache/kafka for it: this image has neither Java nor Kafka's scripts";
 
@@ -61,8 +61,8 @@ record UnknownToolCall(String name, String nameInImage, Place place) {
     }
     return ContainerScript.findProgram(arguments)
         .filter(program -> hasKnownImageAndPath(container))
-        .flatMap(
-            program -> of(container.image().kafkaImageFamily(), program.text(), program.place()));
+        .flatMap(program ->
+            of(container.image().kafkaImageFamily(), program.text(), program.location()));
   }
 
   /** Returns the first call to an unknown tool in a script. */
@@ -75,7 +75,7 @@ record UnknownToolCall(String name, String nameInImage, Place place) {
     return commands.stream()
         .filter(Command::alwaysRuns)
         .flatMap(command -> command.words().get(0).text().valueIfKnown().stream()
-            .flatMap(name -> of(image, name, command.place()).stream()))
+            .flatMap(name -> of(image, name, command.location()).stream()))
         .findFirst();
   }
 
@@ -85,7 +85,8 @@ record UnknownToolCall(String name, String nameInImage, Place place) {
         && container.node().itemsAt("envFrom").isEmpty();
   }
 
-  private static Optional<UnknownToolCall> of(KafkaImage image, String name, Place place) {
+  private static Optional<UnknownToolCall> of(
+      KafkaImage image, String name, SourceLocation location) {
     String file = name;
     for (KafkaImage each : KafkaImage.all()) {
       if (!each.toolDirectory().isEmpty() && name.startsWith(each.toolDirectory())) {
@@ -95,7 +96,7 @@ record UnknownToolCall(String name, String nameInImage, Place place) {
     Optional<KafkaTool> tool = KafkaTool.of(file);
     if (!image.hasJava()) {
       boolean isOfJvm = tool.isPresent() || file.equals("java");
-      return isOfJvm ? Optional.of(new UnknownToolCall(name, "", place)) : Optional.empty();
+      return isOfJvm ? Optional.of(new UnknownToolCall(name, "", location)) : Optional.empty();
     }
     if (tool.isEmpty()) {
       return Optional.empty();
@@ -104,6 +105,6 @@ record UnknownToolCall(String name, String nameInImage, Place place) {
     String known = image.hasToolsOnPath() ? path.substring(image.toolDirectory().length()) : path;
     return name.equals(path) || name.equals(known)
         ? Optional.empty()
-        : Optional.of(new UnknownToolCall(name, known, place));
+        : Optional.of(new UnknownToolCall(name, known, location));
   }
 }

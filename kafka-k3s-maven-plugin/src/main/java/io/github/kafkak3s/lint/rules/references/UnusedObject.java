@@ -46,7 +46,7 @@ public final class UnusedObject implements LintRule {
       if (!named.contains(configMap.name())) {
         reporter
             .at(
-                configMap.keyPlaceOf("metadata", "name"),
+                configMap.keyLocationOf("metadata", "name"),
                 "no pod of the bundle mounts or reads %s".formatted(configMap.displayName()))
             .consequence("the ConfigMap has no effect")
             .help("mount it, or remove it");
@@ -81,7 +81,7 @@ public final class UnusedObject implements LintRule {
       YamlNode node, String name, String description, Set<String> mounted, Reporter reporter) {
     if (!name.isEmpty() && !mounted.contains(name)) {
       reporter
-          .at(node.place(), "no container mounts the %s %s".formatted(description, name))
+          .at(node.location(), "no container mounts the %s %s".formatted(description, name))
           .consequence("the pod starts only when the volume is available, but does not use it")
           .help("mount it, or remove it");
     }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.references;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -21,7 +21,7 @@ record ValidatedObjects(List<ValidatedObject> objects) {
   record SyntaxError(YamlNode node, String message) {}
 
   /** A violation of any other constraint. The help text is empty if there is no suggestion. */
-  record ConstraintError(Place place, String message, String help) {}
+  record ConstraintError(SourceLocation location, String message, String help) {}
 
   /** Returns the validated objects of the bundle that the reporter belongs to. */
   static List<ValidatedObject> of(Reporter reporter) {
@@ -39,8 +39,8 @@ record ValidatedObjects(List<ValidatedObject> objects) {
       new FieldValidator(
               object,
               (node, message) -> syntaxErrors.add(new SyntaxError(node, message)),
-              (place, message, help) ->
-                  constraintErrors.add(new ConstraintError(place, message, help)))
+              (location, message, help) ->
+                  constraintErrors.add(new ConstraintError(location, message, help)))
           .validate(values);
       objects.add(new ValidatedObject(object, values, syntaxErrors, constraintErrors));
     }

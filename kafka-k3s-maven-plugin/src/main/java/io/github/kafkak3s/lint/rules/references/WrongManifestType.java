@@ -63,7 +63,7 @@ public final class WrongManifestType implements LintRule {
         : node.describeKind() + ", ";
     return reporter
         .at(
-            node.place(),
+            node.location(),
             "%s of %s is invalid: %s%s"
                 .formatted(
                     Texts.shortenForDisplay(TypedValue.path(node)),

@@ -8,9 +8,9 @@ import io.github.kafkak3s.lint.proof.AffectedComponent;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.manifests.Guarantee;
-import io.github.kafkak3s.manifests.Guarantee.Capability;
-import io.github.kafkak3s.manifests.Guarantee.FailureDomain;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.FailureDomain;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.List;
 import java.util.Optional;
@@ -22,18 +22,19 @@ import java.util.Optional;
 public final class GuaranteeBroken implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    List<Guarantee> guarantees = bundle.context().guarantees();
+    List<AvailabilityGuarantee> guarantees = bundle.context().guarantees();
     if (guarantees.isEmpty()) {
       return;
     }
     for (Proof proof : Proof.of(bundle)) {
-      for (Guarantee guarantee : guarantees) {
+      for (AvailabilityGuarantee guarantee : guarantees) {
         checkGuarantee(guarantee, proof, reporter);
       }
     }
   }
 
-  private static void checkGuarantee(Guarantee guarantee, Proof proof, Reporter reporter) {
+  private static void checkGuarantee(
+      AvailabilityGuarantee guarantee, Proof proof, Reporter reporter) {
     // If the guarantee requires tolerating zero failures, the failure domain is irrelevant, so use
     // pod failures.
     FailureType failure = guarantee.toleratedFailures() == 0
@@ -43,7 +44,7 @@ public final class GuaranteeBroken implements LintRule {
     if (smallest.isEmpty()) {
       reporter
           .at(
-              guarantee.place(),
+              guarantee.location(),
               fieldPathOf(guarantee) + " cannot be proved: "
                   + describeWhyUnprovable(guarantee, proof))
           .severity(WARNING)
@@ -59,7 +60,7 @@ public final class GuaranteeBroken implements LintRule {
     } else if (smallest.get().toleratedFailures() < guarantee.toleratedFailures()) {
       reporter
           .at(
-              guarantee.place(),
+              guarantee.location(),
               "%s is %s, but ".formatted(fieldPathOf(guarantee), guarantee.toleratedFailures())
                   + proof.describeFailure(guarantee.capability(), failure))
           .consequence(
@@ -68,12 +69,12 @@ public final class GuaranteeBroken implements LintRule {
     }
   }
 
-  private static String fieldPathOf(Guarantee guarantee) {
+  private static String fieldPathOf(AvailabilityGuarantee guarantee) {
     return "guarantees.%s.%sFailures"
         .formatted(guarantee.capability().displayName(), guarantee.domain().displayName());
   }
 
-  private static String describeWhyUnprovable(Guarantee guarantee, Proof proof) {
+  private static String describeWhyUnprovable(AvailabilityGuarantee guarantee, Proof proof) {
     return proof.unprovableReason().isEmpty()
         ? "pods may share a " + guarantee.domain().displayName()
         : proof.unprovableReason();
@@ -94,7 +95,8 @@ public final class GuaranteeBroken implements LintRule {
                 cause.replicas() == 1 ? "one replica" : cause.replicas() + " replicas");
   }
 
-  private static String helpText(Guarantee guarantee, AffectedComponent cause, Proof proof) {
+  private static String helpText(
+      AvailabilityGuarantee guarantee, AffectedComponent cause, Proof proof) {
     int failures = guarantee.toleratedFailures();
     String domain = guarantee.domain().displayName();
     if (cause.isQuorum() && guarantee.capability() == Capability.DURABILITY) {

@@ -49,7 +49,7 @@ public final class InternalTopicMinIsr implements ClusterRule {
     boolean isShort = counts.replicas() == 1 && brokers > 1;
     Reporter.FindingBuilder report = reporter
         .at(
-            isOffsets || isShort ? counts.factor().keyPlace() : counts.place(),
+            isOffsets || isShort ? counts.factor().keyLocation() : counts.location(),
             "%s, but %s"
                 .formatted(
                     ReplicaCounts.describeSetting(counts.factor()),

@@ -35,14 +35,14 @@ public final class MinIsrAboveFactor implements ClusterRule {
         && !reporter.bundle().usesDefaultReplicationFactor(broker);
     reporter
         .at(
-            counts.minIsr().keyPlace(),
+            counts.minIsr().keyLocation(),
             "%s, but %s"
                 .formatted(
                     ReplicaCounts.describeSetting(counts.minIsr()),
                     ReplicaCounts.describeSetting(counts.factor())))
         .about(ReplicaCounts.MIN_ISR)
         .severity(isUnused ? Severity.WARNING : Severity.ERROR)
-        .related(counts.factor().keyPlace(), "the replication factor")
+        .related(counts.factor().keyLocation(), "the replication factor")
         .consequence("Kafka caps the minimum at the replication factor: writes are acknowledged "
             + (counts.replicas() == 1
                 ? "by one replica"

@@ -25,7 +25,7 @@ public final class MinIsrFrozen implements LintRule {
           .findFirst()
           .ifPresent(fact -> reporter
               .at(
-                  fact.keyPlace(),
+                  fact.keyLocation(),
                   "min.insync.replicas is set only in the startup configuration, where Kafka "
                       + "ignores later edits")
               .consequence(

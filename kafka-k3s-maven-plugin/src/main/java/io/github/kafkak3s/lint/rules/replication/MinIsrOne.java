@@ -17,7 +17,7 @@ public final class MinIsrOne implements ClusterRule {
           .filter(counts -> counts.replicas() > 1 && counts.minInSync() == 1)
           .ifPresent(counts -> reporter
               .at(
-                  counts.minIsr().keyPlace(),
+                  counts.minIsr().keyLocation(),
                   "%s, with %s replicas per topic"
                       .formatted(ReplicaCounts.describeSetting(counts.minIsr()), counts.replicas()))
               .consequence("while the followers are out of sync, the leader alone acknowledges "

@@ -54,12 +54,12 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
     NodeProperty fact = differing.get();
     Reporter.FindingBuilder report = reporter
         .at(
-            controller.placeOf(option),
+            controller.locationOf(option),
             "%s is %s on the controllers, but %s on the brokers"
                 .formatted(
                     option, applied.orElseThrow(), fact.value().orElse("?").trim()))
         .about(option)
-        .related(fact.keyPlace(), "the brokers' value")
+        .related(fact.keyLocation(), "the brokers' value")
         .consequence(describeConsequence(option))
         .help("set " + option + " to the same value on controllers and brokers");
     // A differing replication factor is not a latent problem, because topics may already be created

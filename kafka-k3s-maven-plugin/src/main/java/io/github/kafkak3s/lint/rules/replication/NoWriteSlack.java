@@ -43,7 +43,7 @@ public final class NoWriteSlack implements LintRule {
     boolean isOwn = call.minIsr().isPresent();
     Reporter.FindingBuilder report = reporter
         .at(
-            call.place(),
+            call.location(),
             isOwn
                 ? "a topic is created with min.insync.replicas=%s and %s replicas"
                     .formatted(minIsr, replicas)
@@ -56,7 +56,7 @@ public final class NoWriteSlack implements LintRule {
                 : "create it with more replicas than min.insync.replicas, or set"
                     + " --config min.insync.replicas=%s".formatted(replicas - 1));
     if (!isOwn) {
-      report.related(inherited.get().minIsr().keyPlace(), "min.insync.replicas");
+      report.related(inherited.get().minIsr().keyLocation(), "min.insync.replicas");
     }
   }
 
@@ -94,14 +94,14 @@ public final class NoWriteSlack implements LintRule {
         && !reporter.bundle().usesDefaultReplicationFactor(broker);
     reporter
         .at(
-            counts.place(),
+            counts.location(),
             "%s, equal to the replication factor: %s"
                 .formatted(
                     ReplicaCounts.describeSetting(counts.minIsr()),
                     ReplicaCounts.describeSetting(counts.factor())))
         .about(ReplicaCounts.MIN_ISR)
         .severity(isUnused ? Severity.WARNING : Severity.ERROR)
-        .related(counts.factor().keyPlace(), "the replication factor")
+        .related(counts.factor().keyLocation(), "the replication factor")
         .consequence(
             "every broker restart blocks acks=all writes (23 s in a measured rolling restart)")
         .help("set min.insync.replicas to one less than the replication factor")

@@ -57,7 +57,7 @@ public final class RackUnaware implements ClusterRule {
 
   private static void report(Reporter reporter, KafkaNode broker, String message) {
     reporter
-        .at(broker.declaredConfig().placeForMissingProperty(), message)
+        .at(broker.declaredConfig().locationForMissingProperty(), message)
         .consequence(
             "Kafka may place all replicas of a partition in one zone: if the zone fails, the "
                 + "partition goes offline")

@@ -30,7 +30,7 @@ public final class RacksFewerThanFactor implements ClusterRule {
     long left = counts.replicas() - together;
     reporter
         .at(
-            first.findOrDefault(RACK).orElseThrow().keyPlace(),
+            first.findOrDefault(RACK).orElseThrow().keyLocation(),
             "topics have %s replicas, but the brokers have only %s %s"
                 .formatted(counts.replicas(), racks, racks == 1 ? "rack" : "racks"))
         .consequence("one zone has %s of %s replicas of some partitions: when it fails, %s"

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.replication;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.List;
@@ -75,8 +75,10 @@ public record ReplicaCounts(String topics, NodeProperty factor, NodeProperty min
    * Returns the source location of the minimum ISR, or of the replication factor if only the factor
    * is set.
    */
-  Place place() {
-    return minIsr.isExplicit() || !factor.isExplicit() ? minIsr.keyPlace() : factor.keyPlace();
+  SourceLocation location() {
+    return minIsr.isExplicit() || !factor.isExplicit()
+        ? minIsr.keyLocation()
+        : factor.keyLocation();
   }
 
   /** Formats a property and its value for a message, such as {@code min.insync.replicas is 2}. */

@@ -25,13 +25,13 @@ public final class ReplicasOnOneDisk implements LintRule {
           .filter(counts -> Math.min(counts.minInSync(), counts.replicas()) > nodes)
           .ifPresent(counts -> reporter
               .at(
-                  cluster.brokers().get(0).workload().replicasPlace(),
+                  cluster.brokers().get(0).workload().replicasLocation(),
                   "%s, but the Kubernetes cluster has only %s"
                       .formatted(
                           ReplicaCounts.describeSetting(counts.minIsr()),
                           nodes == 1 ? "one node" : nodes + " nodes"))
               .markLatent()
-              .related(counts.minIsr().keyPlace(), "min.insync.replicas")
+              .related(counts.minIsr().keyLocation(), "min.insync.replicas")
               .consequence(
                   "several replicas of an acknowledged record are on one node: if its disk "
                       + "fails, they are lost together")

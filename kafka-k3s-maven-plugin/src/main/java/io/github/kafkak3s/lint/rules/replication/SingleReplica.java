@@ -40,7 +40,7 @@ public final class SingleReplica implements ClusterRule {
             && !reporter.bundle().usesDefaultReplicationFactor(broker);
         reporter
             .at(
-                option.keyPlace(),
+                option.keyLocation(),
                 "%s in a cluster of %s brokers"
                     .formatted(ReplicaCounts.describeSetting(option), brokers))
             .about(factor)

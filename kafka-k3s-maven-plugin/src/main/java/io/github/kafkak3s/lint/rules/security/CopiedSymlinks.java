@@ -49,11 +49,11 @@ public final class CopiedSymlinks implements TemplateRule {
     String source = node.workload().volumeSourceType(mount.volume());
     reporter
         .at(
-            call.command().place(),
+            call.command().location(),
             "\"%s\" copies the symbolic links of a %s volume, not its files"
                 .formatted(Texts.shortenForDisplay(call.command().text()), source))
         .consequence("the command succeeds, but Kafka exits with NoSuchFileException")
         .help("use cp -rL, or mount the volume where Kafka reads the files")
-        .related(mount.place(), "the mount of the volume");
+        .related(mount.location(), "the mount of the volume");
   }
 }

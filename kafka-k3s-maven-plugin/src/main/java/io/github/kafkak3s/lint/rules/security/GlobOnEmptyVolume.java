@@ -41,7 +41,7 @@ public final class GlobOnEmptyVolume implements TemplateRule {
   private static void report(Reporter reporter, ProgramCall call, Command.Word word, Mount mount) {
     reporter
         .at(
-            call.command().place(),
+            call.command().location(),
             "\"%s\" fails if %s matches nothing"
                 .formatted(
                     Texts.shortenForDisplay(call.command().text()),
@@ -50,6 +50,6 @@ public final class GlobOnEmptyVolume implements TemplateRule {
             "with an empty volume, the container exits with 1, and the pod is in CrashLoopBackOff")
         .help("copy the directory with cp -rL " + Texts.shortenForDisplay(mount.path())
             + "/. …, or remove the command")
-        .related(mount.place(), "the mount of the volume");
+        .related(mount.location(), "the mount of the volume");
   }
 }

@@ -21,7 +21,7 @@ public final class HostnameCheckOff implements NodeRule {
           .filter(fact -> fact.value().filter(String::isBlank).isPresent())
           .forEach(fact -> reporter
               .at(
-                  fact.definitionPlace(),
+                  fact.definitionLocation(),
                   fact.name() + " is empty, which disables host name verification")
               .consequence("Kafka accepts any certificate of the same CA for any broker")
               .help("remove the option (the default is https), and add every advertised host "

@@ -36,7 +36,7 @@ public final class KeyInConfigMap implements LintRule {
                   Texts.shortenForDisplay(entry.key()),
                   map.displayName(),
                   isStore ? store : "private key");
-          addSeverityAndAdvice(reporter.at(entry.keyPlace(), message), isForTrust);
+          addSeverityAndAdvice(reporter.at(entry.keyLocation(), message), isForTrust);
         }
       }
     }
@@ -53,7 +53,7 @@ public final class KeyInConfigMap implements LintRule {
               .ifPresent(name -> addSeverityAndAdvice(
                   reporter
                       .at(
-                          fact.definitionPlace(),
+                          fact.definitionLocation(),
                           "%s is a file in the ConfigMap %s".formatted(fact.name(), name))
                       .about(fact.name()),
                   !isKeys));

@@ -88,7 +88,7 @@ public final class Lockout implements LintRule {
                   .declaredConfig()
                   .findExplicit(AuthorizerSettings.SUPER_USERS_PROPERTY)
                   .orElse(authorizer)
-                  .definitionPlace(),
+                  .definitionLocation(),
               ("super.users of %2$s does not contain %1$s, the principal of brokers or "
                       + "controllers on the listener %3$s (%4$s)")
                   .formatted(
@@ -104,7 +104,7 @@ public final class Lockout implements LintRule {
                       + " User:CN=<commonName> to super.users"
                   : "add the principals of brokers and controllers to super.users, separated by "
                       + "semicolons")
-          .related(authorizer.keyPlace(), "the authorizer");
+          .related(authorizer.keyLocation(), "the authorizer");
     }
   }
 }

@@ -23,7 +23,7 @@ public final class MisnamedSecretKeys implements LintRule {
         if (isNamedLikePem(entry.key(), keys) && !looksLikePemOrDer(entry)) {
           reporter
               .at(
-                  entry.place(),
+                  entry.location(),
                   "%s of %s has the name of a PEM file, but no -----BEGIN line"
                       .formatted(Texts.shortenForDisplay(entry.key()), secret.displayName()))
               .consequence("Kafka exits if it reads a certificate or key from it")

@@ -45,7 +45,7 @@ public final class NoSecurityContext implements LintRule {
                   namespace.get().displayName() + " enforces Pod Security " + level + ", which")
               .severity(ERROR)
               .consequence("the pods are never created: FailedCreate, violates PodSecurity")
-              .related(namespace.get().place(), "the label of the Namespace");
+              .related(namespace.get().location(), "the label of the Namespace");
           continue;
         }
       }
@@ -104,7 +104,7 @@ public final class NoSecurityContext implements LintRule {
     String shown = workload.displayName();
     return reporter
         .at(
-            first.place(),
+            first.location(),
             "%s rejects %s: %s"
                 .formatted(
                     level,

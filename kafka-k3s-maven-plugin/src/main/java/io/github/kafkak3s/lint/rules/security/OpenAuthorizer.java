@@ -16,7 +16,7 @@ public final class OpenAuthorizer implements NodeRule {
             .orElse(false))
         .ifPresent(fact -> reporter
             .at(
-                fact.definitionPlace(),
+                fact.definitionLocation(),
                 AuthorizerSettings.ALLOW_EVERYONE_PROPERTY
                     + "=true allows every client on resources without an ACL")
             .consequence(
@@ -31,7 +31,7 @@ public final class OpenAuthorizer implements NodeRule {
             .isPresent())
         .ifPresent(fact -> reporter
             .at(
-                fact.definitionPlace(),
+                fact.definitionLocation(),
                 "super.users contains User:ANONYMOUS, the principal of every unauthenticated client")
             .consequence("clients of a PLAINTEXT listener bypass every ACL")
             .help("replace it by the principals of brokers and controllers"));

@@ -67,7 +67,7 @@ public final class OpenListener implements LintRule {
     }
     Reporter.FindingBuilder report = reporter
         .at(
-            node.declaredConfig().findOrDefault("listeners").orElseThrow().definitionPlace(),
+            node.declaredConfig().findOrDefault("listeners").orElseThrow().definitionLocation(),
             "the listener %s of %s is PLAINTEXT, but the listener %s is %s"
                 .formatted(
                     plaintextListener.name(),
@@ -78,6 +78,6 @@ public final class OpenListener implements LintRule {
         .consequence("clients of port %s need no authentication, and bypass the listener %s"
             .formatted(plaintextListener.bindAddress().port(), securedListener.name()))
         .help("remove the listener, bind it to localhost, or use SASL_SSL or SSL for it");
-    access.ifPresent(way -> report.severity(ERROR).related(way.place(), "the external access"));
+    access.ifPresent(way -> report.severity(ERROR).related(way.location(), "the external access"));
   }
 }

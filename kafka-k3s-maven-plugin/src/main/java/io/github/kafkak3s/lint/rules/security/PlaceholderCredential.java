@@ -27,7 +27,7 @@ public final class PlaceholderCredential implements LintRule {
         if (mayBeCredential(entry.key()) && holdsPlaceholder(entry)) {
           FindingBuilder report = reporter
               .at(
-                  entry.place(),
+                  entry.location(),
                   "%s of %s is a placeholder, not a credential"
                       .formatted(Texts.shortenForDisplay(entry.key()), secret.displayName()))
               .consequence("the placeholder is deployed, and attackers try such passwords first")

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.security;
 import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 import static io.github.kafkak3s.core.diagnostics.Severity.INFO;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -47,13 +47,14 @@ public final class PlaintextEverywhere implements ClusterRule {
         node = access.isPresent() ? each : node;
       }
     }
-    Place place = node.declaredConfig().findOrDefault("listeners").orElseThrow().definitionPlace();
+    SourceLocation location =
+        node.declaredConfig().findOrDefault("listeners").orElseThrow().definitionLocation();
     if (access.isEmpty() && bundle.context().isGenerated()) {
       // In a generated bundle without external access, disabling authentication is a legitimate
       // choice, so the severity is only INFO.
       reporter
           .at(
-              place,
+              location,
               "any pod of the Kubernetes cluster can connect without authentication; "
                   + "spec.networkPolicy.clients restricts that")
           .severity(INFO)
@@ -64,7 +65,7 @@ public final class PlaintextEverywhere implements ClusterRule {
     List<String> names = node.listeners().stream().map(NodeListener::name).toList();
     Reporter.FindingBuilder report = reporter
         .at(
-            place,
+            location,
             "every listener of %s is PLAINTEXT (%s), and no authorizer is set"
                 .formatted(node.podName(), Texts.shortenForDisplay(String.join(", ", names))))
         .consequence(
@@ -74,7 +75,7 @@ public final class PlaintextEverywhere implements ClusterRule {
         .help("use SSL or SASL_SSL for clients and set authorizer.class.name; until then, restrict "
             + "access with a NetworkPolicy");
     if (access.isPresent()) {
-      report.severity(ERROR).related(access.get().place(), "the external access");
+      report.severity(ERROR).related(access.get().location(), "the external access");
     }
   }
 }

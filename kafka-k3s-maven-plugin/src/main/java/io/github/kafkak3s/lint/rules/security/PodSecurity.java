@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.security;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -64,14 +64,15 @@ final class PodSecurity {
    *
    * @param container the container's name, or an empty string for a pod-level field
    * @param description the field and its value, as shown in messages
-   * @param place the source location of the field; for a container's field, the location of the
+   * @param location the source location of the field; for a container's field, the location of the
    *     container list
    * @param isHostPort whether the field is a {@code hostPort}, which cannot be fixed by changing
    *     the security context
    */
-  record Violation(String container, String description, Place place, boolean isHostPort) {
-    Violation(String container, String what, Place place) {
-      this(container, what, place, false);
+  record Violation(
+      String container, String description, SourceLocation location, boolean isHostPort) {
+    Violation(String container, String what, SourceLocation location) {
+      this(container, what, location, false);
     }
   }
 
@@ -99,15 +100,15 @@ final class PodSecurity {
       }
     }
     YamlNode context = securityContextOf(spec);
-    Place place = spec.keyPlaceOf("securityContext");
+    SourceLocation location = spec.keyLocationOf("securityContext");
     checkSharedContextFields(
-        context, what -> violations.add(new Violation("", what + " of the pod", place)));
+        context, what -> violations.add(new Violation("", what + " of the pod", location)));
     if (isRestricted && !hasUserNamespace()) {
       if (context.textAt("runAsUser").equals("0")) {
-        violations.add(new Violation("", "runAsUser of the pod is 0", place));
+        violations.add(new Violation("", "runAsUser of the pod is 0", location));
       }
       if (context.textAt("runAsNonRoot").equals("false")) {
-        violations.add(new Violation("", "runAsNonRoot of the pod is false", place));
+        violations.add(new Violation("", "runAsNonRoot of the pod is false", location));
       }
     }
     for (YamlNode sysctl : context.itemsAt("sysctls")) {
@@ -134,13 +135,13 @@ final class PodSecurity {
   }
 
   private void addPodViolation(YamlNode node, String description) {
-    violations.add(new Violation("", description, node.place()));
+    violations.add(new Violation("", description, node.location()));
   }
 
   private void checkContainer(Container container, String listField) {
     YamlNode context = securityContextOf(container.node());
-    Place place = workload.placeOfPodSpecField(listField);
-    Consumer<String> own = what -> violations.add(new Violation(container.name(), what, place));
+    SourceLocation location = workload.locationOfPodSpecField(listField);
+    Consumer<String> own = what -> violations.add(new Violation(container.name(), what, location));
     if (isRestricted && !context.textAt("allowPrivilegeEscalation").equals("false")) {
       own.accept("allowPrivilegeEscalation is not false");
     }
@@ -159,7 +160,7 @@ final class PodSecurity {
     for (YamlNode port : container.node().itemsAt("ports")) {
       String number = port.textAt("hostPort");
       if (!number.isEmpty() && !number.equals("0")) {
-        violations.add(new Violation(container.name(), "hostPort " + number, place, true));
+        violations.add(new Violation(container.name(), "hostPort " + number, location, true));
       }
     }
     if (version >= PROBE_HOST_FORBIDDEN_SINCE) {

@@ -22,7 +22,7 @@ record ProgramCall(Container container, Command command) {
         List<ShellText> words =
             line.stream().map(word -> ShellText.of(word.text())).toList();
         calls.add(new ProgramCall(
-            run.container(), Command.ofContainer(words, line.get(0).place())));
+            run.container(), Command.ofContainer(words, line.get(0).location())));
       }
       for (ScriptRun script : run.runs()) {
         for (Command command : script.commands()) {

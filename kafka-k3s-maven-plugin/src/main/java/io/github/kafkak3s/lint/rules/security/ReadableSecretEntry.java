@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.security;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.objects.ConfigKey;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.start.SecretPlaceholders;
@@ -9,11 +9,11 @@ import java.util.List;
 /**
  * An entry of a Secret manifest whose value is readable. The value must never appear in a message.
  *
- * @param place the source location of the key
+ * @param location the source location of the key
  * @param rawValue the value as written in the manifest
  * @param text the decoded value, or the value as written if it is not base64
  */
-record ReadableSecretEntry(String key, Place place, String rawValue, String text) {
+record ReadableSecretEntry(String key, SourceLocation location, String rawValue, String text) {
   /**
    * Returns the readable entries of a Secret. Skips values that are empty, encrypted by SOPS, or
    * replaced by another tool before the manifest is applied.
@@ -25,7 +25,7 @@ record ReadableSecretEntry(String key, Place place, String rawValue, String text
     return ConfigKey.of(secret).values().stream()
         .map(entry -> new ReadableSecretEntry(
             entry.key(),
-            entry.keyPlace(),
+            entry.keyLocation(),
             entry.scalar().text(),
             entry.text().orElse(secret.expandVaultPlaceholders(entry.scalar().text()))))
         .filter(entry -> !entry.text().isBlank() && !isTemplatedOrUnreadable(entry.text()))

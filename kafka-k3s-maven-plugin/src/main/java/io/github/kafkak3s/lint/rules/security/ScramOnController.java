@@ -78,7 +78,7 @@ public final class ScramOnController implements LintRule {
     if (cluster.controllers().size() > 1) {
       reporter
           .at(
-              scram.definitionPlace(),
+              scram.definitionLocation(),
               ("controllers authenticate to each other with %s, whose credentials exist only "
                       + "after the quorum has formed")
                   .formatted(scram.value().get().trim()))
@@ -96,7 +96,7 @@ public final class ScramOnController implements LintRule {
     if (cluster.brokers().size() > 1 && controller.isPresent()) {
       reporter
           .at(
-              scram.definitionPlace(),
+              scram.definitionLocation(),
               "brokers authenticate to each other with %s, but the disk of %s is formatted without"
                       .formatted(scram.value().get().trim(), controller.get().podName())
                   + " credentials (no --add-scram)")
@@ -105,7 +105,7 @@ public final class ScramOnController implements LintRule {
           .help("format every controller with --add-scram for the user of the listener "
               + peer.listener().name()
               + ", or use SSL or PLAIN between brokers")
-          .related(controller.get().formatCommand().place(), "the format command");
+          .related(controller.get().formatCommand().location(), "the format command");
     }
   }
 

@@ -56,13 +56,14 @@ public final class SealedScope implements LintRule {
       if (!text.isEmpty() && !outer.isEmpty() && !text.equals(outer) && !isFree) {
         reporter
             .at(
-                object.placeOf("spec", "template", "metadata", field),
+                object.locationOf("spec", "template", "metadata", field),
                 "the %s of %s is %s, but its Secret was sealed for %s"
                     .formatted(field, object.displayName(), outer, text))
             .consequence(
                 "the controller cannot decrypt it: no Secret is created, and the pods do not start")
             .help("run kubeseal again for the right " + field)
-            .related(object.keyPlaceOf("metadata", field), "the " + field + " of the SealedSecret");
+            .related(
+                object.keyLocationOf("metadata", field), "the " + field + " of the SealedSecret");
       }
     }
   }
@@ -93,8 +94,8 @@ public final class SealedScope implements LintRule {
       reporter
           .at(
               isElsewhere
-                  ? source.object().keyPlaceOf("metadata", "namespace")
-                  : source.object().keyPlaceOf("spec", "target", "name"),
+                  ? source.object().keyLocationOf("metadata", "namespace")
+                  : source.object().keyLocationOf("spec", "target", "name"),
               "%s creates its Secret %s, but %s needs it %s"
                   .formatted(
                       source.object().displayName(), created, workload.displayName(), needed))
@@ -103,7 +104,7 @@ public final class SealedScope implements LintRule {
               isElsewhere
                   ? "set metadata.namespace to the pods' namespace"
                   : "set spec.target.name to the name that the pods use")
-          .related(reference.place(), reference.referrer());
+          .related(reference.location(), reference.referrer());
     }
   }
 }

@@ -23,7 +23,7 @@ public final class SecretInGit implements LintRule {
           entries.stream().filter(ReadableSecretEntry::isPrivateKeyOrKeyStore).findFirst();
       Reporter.FindingBuilder report = reporter
           .at(
-              secret.place(),
+              secret.location(),
               secret.displayName() + " is a plain manifest: base64 is not encryption")
           .consequence(
               "everyone with read access to the repository or its history has the credentials")
@@ -32,7 +32,7 @@ public final class SecretInGit implements LintRule {
       key.ifPresent(entry -> report
           .severity(ERROR)
           .related(
-              entry.place(), Texts.shortenForDisplay(entry.key()) + " contains a private key"));
+              entry.location(), Texts.shortenForDisplay(entry.key()) + " contains a private key"));
     }
   }
 }

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.security;
 import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -48,8 +48,8 @@ public final class SecretInPlainSight implements LintRule {
             object.displayName(),
             entry.key(),
             entry.text().orElse(""),
-            entry.keyPlace(),
-            entry::placeOfLine);
+            entry.keyLocation(),
+            entry::locationOfLine);
       }
     }
     for (Workload workload : bundle.workloads()) {
@@ -65,8 +65,8 @@ public final class SecretInPlainSight implements LintRule {
               "an annotation",
               entry.name(),
               scalar.text(),
-              entry.keyPlace(),
-              scalar::placeOfLine);
+              entry.keyLocation(),
+              scalar::locationOfLine);
         }
       }
     }
@@ -80,12 +80,12 @@ public final class SecretInPlainSight implements LintRule {
           "the environment",
           entry.name(),
           value,
-          entry.place(),
-          line -> entry.valuePlace());
+          entry.location(),
+          line -> entry.valueLocation());
     }
     for (YamlScalar word : container.commandLine()) {
       checkTextForPasswords(
-          reporter, "the command line", "", word.text(), word.place(), word::placeOfLine);
+          reporter, "the command line", "", word.text(), word.location(), word::locationOfLine);
     }
   }
 
@@ -98,15 +98,15 @@ public final class SecretInPlainSight implements LintRule {
       String locationDescription,
       String name,
       String text,
-      Place place,
-      IntFunction<Place> lineLocations) {
+      SourceLocation location,
+      IntFunction<SourceLocation> lineLocations) {
     String lower = name.toLowerCase(Locale.ROOT);
     for (String ending : PASSWORD_NAME_SUFFIXES) {
       if (lower.endsWith(ending)) {
         if (isPassword(text)) {
           reportPlainTextPassword(
                   reporter,
-                  place,
+                  location,
                   Texts.shortenForDisplay(name),
                   locationDescription,
                   KAFKA_OR_SASL_MENTION.matcher(name).find())
@@ -159,12 +159,12 @@ public final class SecretInPlainSight implements LintRule {
 
   private static Reporter.FindingBuilder reportPlainTextPassword(
       Reporter reporter,
-      Place place,
+      SourceLocation location,
       String description,
       String locationDescription,
       boolean isForKafka) {
     Reporter.FindingBuilder report = reporter
-        .at(place, description + " is in plain text in " + locationDescription)
+        .at(location, description + " is in plain text in " + locationDescription)
         .consequence("everyone with read access to this object or the repository has the password")
         .help("change the password, and refer to a Secret: by secretKeyRef, or by "
             + "${file:/path:key} in Kafka's options");

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint.rules.security;
 
 import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.lint.LintRule;
@@ -34,7 +34,7 @@ public final class SecretKeyMissing implements LintRule {
             && reference.key().isPresent()
             && !reference.isOptional()) {
           KeyReference needed = new KeyReference(
-              reference.name(), reference.key().get(), reference.referrer(), reference.place());
+              reference.name(), reference.key().get(), reference.referrer(), reference.location());
           reportIfKeyMissing(workload, needed, sources, reporter)
               .ifPresent(report -> report.consequence(
                   reference.purpose() == ObjectReference.ReferencePurpose.FILES
@@ -48,7 +48,7 @@ public final class SecretKeyMissing implements LintRule {
         for (String path : fact.isExplicit()
             ? ReferencedFiles.pathsReferencedBy(node.declaredConfig(), fact)
             : List.<String>of()) {
-          findKeyMountedAt(node, path, fact.name(), fact.definitionPlace())
+          findKeyMountedAt(node, path, fact.name(), fact.definitionLocation())
               .flatMap(needed -> reportIfKeyMissing(node.workload(), needed, sources, reporter))
               .ifPresent(report -> report
                   .about(fact.name())
@@ -57,7 +57,7 @@ public final class SecretKeyMissing implements LintRule {
       }
       for (RequiredFile file : RequiredFile.findAllFor(node)) {
         findKeyMountedAt(
-                node, file.path(), file.variable().name(), file.variable().valuePlace())
+                node, file.path(), file.variable().name(), file.variable().valueLocation())
             .flatMap(needed -> reportIfKeyMissing(node.workload(), needed, sources, reporter))
             .ifPresent(report -> report
                 .about(file.variable().name())
@@ -71,9 +71,10 @@ public final class SecretKeyMissing implements LintRule {
    *
    * @param secret the Secret's name
    * @param referrer the referring field or property, as shown in messages
-   * @param place the source location of the reference
+   * @param location the source location of the reference
    */
-  private record KeyReference(String secret, String key, String referrer, Place place) {}
+  private record KeyReference(
+      String secret, String key, String referrer, SourceLocation location) {}
 
   private static Optional<Reporter.FindingBuilder> reportIfKeyMissing(
       Workload workload, KeyReference keyReference, List<SecretSource> sources, Reporter reporter) {
@@ -89,7 +90,7 @@ public final class SecretKeyMissing implements LintRule {
     Optional<String> near = NearestName.findAmong(keyReference.key(), keys);
     return Optional.of(reporter
         .at(
-            keyReference.place(),
+            keyReference.location(),
             "%s of %s refers to the key %s, which %s does not have"
                 .formatted(
                     keyReference.referrer(),
@@ -98,7 +99,7 @@ public final class SecretKeyMissing implements LintRule {
                     found.get(0).object().displayName()))
         .help(near.map(key -> "use the key " + Texts.shortenForDisplay(key))
             .orElse("add the key to the Secret, or correct its name"))
-        .related(found.get(0).object().place(), "has " + String.join(", ", keys)));
+        .related(found.get(0).object().location(), "has " + String.join(", ", keys)));
   }
 
   /**
@@ -106,7 +107,7 @@ public final class SecretKeyMissing implements LintRule {
    * {@code items} are considered.
    */
   private static Optional<KeyReference> findKeyMountedAt(
-      KafkaNode node, String path, String referrer, Place place) {
+      KafkaNode node, String path, String referrer, SourceLocation location) {
     Optional<Mount> mount = node.container().mountOf(path);
     Optional<YamlMap> volume = mount.flatMap(each -> node.workload().volume(each.volume()));
     boolean isWhole = volume
@@ -123,6 +124,6 @@ public final class SecretKeyMissing implements LintRule {
         mount.get().subPath().isEmpty() ? below : below.isEmpty() ? mount.get().subPath() : "";
     return key.isEmpty()
         ? Optional.empty()
-        : Optional.of(new KeyReference(secret, key, referrer, place));
+        : Optional.of(new KeyReference(secret, key, referrer, location));
   }
 }

@@ -43,7 +43,7 @@ public final class SecretOnDisk implements TemplateRule {
     String field = isInit ? "initContainers" : "containers";
     reporter
         .at(
-            workload.placeOfPodSpecField(field),
+            workload.locationOfPodSpecField(field),
             "container %s copies a Secret to the emptyDir %s, which is on the node's disk"
                 .formatted(
                     Texts.shortenForDisplay(call.container().name()),
@@ -53,6 +53,6 @@ public final class SecretOnDisk implements TemplateRule {
                 + "effect on the copy")
         .help("mount the Secret in the Kafka container with defaultMode: 0440 and fsGroup, or use "
             + "emptyDir: {medium: Memory}")
-        .related(call.command().place(), "the copy command");
+        .related(call.command().location(), "the copy command");
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.security;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -25,12 +25,12 @@ public final class UnusedSecret implements LintRule {
           || new SecretUsageDetector(bundle, secret).isUsed()) {
         continue;
       }
-      Place place = ConfigKey.of(secret).values().stream()
+      SourceLocation location = ConfigKey.of(secret).values().stream()
           .findFirst()
-          .map(ConfigKey::keyPlace)
-          .orElse(secret.place());
+          .map(ConfigKey::keyLocation)
+          .orElse(secret.location());
       reporter
-          .at(place, "no option or program reads " + secret.displayName())
+          .at(location, "no option or program reads " + secret.displayName())
           .consequence("the Secret protects nothing, but can leak")
           .help("use its files in Kafka's ssl.* or sasl.* options, or delete the Secret");
     }

@@ -30,7 +30,7 @@ public final class WrongAuthorizer implements NodeRule {
     boolean isGone = node.release().isAtLeast(Threshold.KRAFT_ONLY);
     reporter
         .at(
-            property.definitionPlace(),
+            property.definitionLocation(),
             "authorizer.class.name is %s, which needs ZooKeeper, but %s runs in KRaft mode"
                 .formatted(property.value().orElseThrow().trim(), node.podName()))
         .consequence(

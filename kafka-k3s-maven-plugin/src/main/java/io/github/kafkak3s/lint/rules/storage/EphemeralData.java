@@ -65,7 +65,7 @@ public final class EphemeralData implements ClusterRule {
       KafkaNode node, LogDirectoryDeletion deletion, Reporter reporter) {
     return reporter
         .at(
-            deletion.place(),
+            deletion.location(),
             "the container %s deletes the log directory of %s, %s, at every start"
                 .formatted(
                     deletion.container().name(),
@@ -112,7 +112,7 @@ public final class EphemeralData implements ClusterRule {
     if (claim.isEmpty()) {
       return reporter
           .at(
-              directory.volumePlace(),
+              directory.volumeLocation(),
               "%s, %s, is on %s".formatted(description, directory.path(), volume))
           .help((node.workload().object().hasKind("Deployment") ? "use a StatefulSet, and " : "")
               + helpText(node, directory));
@@ -121,14 +121,14 @@ public final class EphemeralData implements ClusterRule {
     String path = claim.get().mount().path();
     return reporter
         .at(
-            directory.volumePlace(),
+            directory.volumeLocation(),
             "%s is mounted at %s, but Kafka writes to %s, which is on %s"
                 .formatted(name, path, directory.path(), volume))
         .help((claim.get().mount().readOnly() ? "remove readOnly from the mount, and " : "")
             + (directory.path().startsWith(BITNAMI_DATA_DIRECTORY + "/")
                 ? "mount %s at %s".formatted(name, BITNAMI_DATA_DIRECTORY)
                 : "set %s to a subdirectory of %s".formatted(propertyNameOf(directory), path)))
-        .related(claim.get().mount().place(), "the mount");
+        .related(claim.get().mount().location(), "the mount");
   }
 
   private static String helpText(KafkaNode node, LogDirectory directory) {

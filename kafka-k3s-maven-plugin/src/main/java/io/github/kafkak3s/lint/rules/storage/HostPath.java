@@ -2,7 +2,7 @@ package io.github.kafkak3s.lint.rules.storage;
 
 import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -48,10 +48,11 @@ public final class HostPath implements LintRule {
 
   private static void reportHostPathLogDirectory(
       Reporter reporter, KafkaNode node, SharedDirectory directory, boolean isShared, int nodes) {
-    Place place = directory.findVolumeLocation(node).orElse(node.workload().podSpecPlace());
+    SourceLocation location =
+        directory.findVolumeLocation(node).orElse(node.workload().podSpecLocation());
     Reporter.FindingBuilder report = reporter
         .at(
-            place,
+            location,
             "the log directory of %s is %s, and %s"
                 .formatted(
                     node.podName(),

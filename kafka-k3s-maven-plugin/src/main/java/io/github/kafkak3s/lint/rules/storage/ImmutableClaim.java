@@ -17,7 +17,7 @@ public final class ImmutableClaim implements WorkloadRule {
     if (!workload.claimTemplates().isEmpty()) {
       reporter
           .at(
-              object.keyPlaceOf("spec", "volumeClaimTemplates"),
+              object.keyLocationOf("spec", "volumeClaimTemplates"),
               "volumeClaimTemplates of " + object.displayName() + " are immutable")
           .consequence("the API server rejects a new size, class or label, and the sync fails")
           .help("set a size that lasts as long as the cluster");

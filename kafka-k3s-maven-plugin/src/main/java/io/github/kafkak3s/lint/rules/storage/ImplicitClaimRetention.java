@@ -20,7 +20,7 @@ public final class ImplicitClaimRetention implements WorkloadRule {
     if (object.node().at("spec", RETENTION_POLICY_FIELD) == null) {
       reporter
           .at(
-              object.keyPlaceOf("spec", "volumeClaimTemplates"),
+              object.keyLocationOf("spec", "volumeClaimTemplates"),
               object.displayName() + " has no " + RETENTION_POLICY_FIELD)
           .consequence("the default is Retain, which keeps the data")
           .help("set " + RETENTION_POLICY_FIELD + ": {whenDeleted: Retain, whenScaled: Retain}");
@@ -30,7 +30,7 @@ public final class ImplicitClaimRetention implements WorkloadRule {
       if (object.node().textAt("spec", RETENTION_POLICY_FIELD, when).equals("Delete")) {
         reporter
             .at(
-                object.keyPlaceOf("spec", RETENTION_POLICY_FIELD, when),
+                object.keyLocationOf("spec", RETENTION_POLICY_FIELD, when),
                 object.displayName() + " deletes its PersistentVolumeClaims: " + when
                     + " is Delete")
             .markLatent()

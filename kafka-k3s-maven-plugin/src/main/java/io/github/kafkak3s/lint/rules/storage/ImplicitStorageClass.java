@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.storage;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.WorkloadRule;
@@ -26,7 +26,7 @@ public final class ImplicitStorageClass implements WorkloadRule {
       if (claim.at("spec", "storageClassName") == null) {
         reportMissingStorageClass(
             reporter,
-            object.keyPlaceOf("spec", "volumeClaimTemplates"),
+            object.keyLocationOf("spec", "volumeClaimTemplates"),
             claim.textAt("metadata", "name"),
             object);
       }
@@ -40,14 +40,14 @@ public final class ImplicitStorageClass implements WorkloadRule {
         .filter(claim -> claim.at("spec", "volumeName") == null)
         .findFirst()
         .ifPresent(claim -> reportMissingStorageClass(
-            reporter, claim.keyPlaceOf("spec"), claim.textAt("metadata", "name"), object));
+            reporter, claim.keyLocationOf("spec"), claim.textAt("metadata", "name"), object));
   }
 
   private static void reportMissingStorageClass(
-      Reporter reporter, Place place, String claim, K8sObject object) {
+      Reporter reporter, SourceLocation location, String claim, K8sObject object) {
     reporter
         .at(
-            place,
+            location,
             "the claim %s of %s has no storageClassName".formatted(claim, object.displayName()))
         .consequence(
             "on K3s the default is local-path: a directory on one node without a size limit, "

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.storage;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -62,7 +62,7 @@ public final class LocalPathDelete implements LintRule {
                             + "reclaimPolicy: Retain");
             factor
                 .filter(fact -> isSingle && fact.isExplicit())
-                .ifPresent(fact -> report.related(fact.keyPlace(), "the replication factor"));
+                .ifPresent(fact -> report.related(fact.keyLocation(), "the replication factor"));
           }
         }
       }
@@ -73,13 +73,13 @@ public final class LocalPathDelete implements LintRule {
    * Returns the source location of {@code storageClassName}, or of the PVC if that field is not
    * set.
    */
-  private static Place storageClassLocation(KafkaNode broker, LogDirectory directory) {
+  private static SourceLocation storageClassLocation(KafkaNode broker, LogDirectory directory) {
     YamlNode written = findStorageClassNameField(directory);
     return written != null
-        ? written.place()
+        ? written.location()
         : directory.kind() == Kind.CLAIM_TEMPLATE
-            ? broker.workload().object().keyPlaceOf("spec", "volumeClaimTemplates")
-            : directory.volume().orElseThrow().keyPlaceOf("spec");
+            ? broker.workload().object().keyLocationOf("spec", "volumeClaimTemplates")
+            : directory.volume().orElseThrow().keyLocationOf("spec");
   }
 
   private static YamlNode findStorageClassNameField(LogDirectory directory) {

@@ -25,7 +25,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   /** Matches {@code lost+found}, written literally or as a glob. */
   private static final Pattern LOST_AND_FOUND = Pattern.compile("lost.?(?:found|[*])");
 
-  /** Matches commands that may read the names of the files to remove from a pipe. */
+  /** Matches commands that may delete the files whose names are piped into them. */
   private static final Pattern PIPE_CONSUMER = Pattern.compile("xargs .*\\brm.*|(ba)?sh");
 
   /**
@@ -68,11 +68,11 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
                 .allMatch(each -> each.object().node().at("spec", "csi") != null);
         reporter
             .at(
-                directory.property().keyPlace(),
+                directory.property().keyLocation(),
                 "the log directory %s is the root of a volume".formatted(directory.path()))
             .severity(isDisk ? Severity.ERROR : WARNING)
             .impact(directory.usesDefaultStorageClass() ? Impact.IN_PRODUCTION : Impact.CANNOT_RUN)
-            .related(directory.volumePlace(), "the volume")
+            .related(directory.volumeLocation(), "the volume")
             .consequence("on a block device the directory contains lost+found, and Kafka exits: "
                 + "'lost+found' is not in the form of topic-partition")
             .help(

@@ -40,11 +40,11 @@ public final class LogDirOutsideVolume implements ClusterRule {
         .replaceFirst("^/", "");
     reporter
         .at(
-            mount.node().placeOf("mountPath"),
+            mount.node().locationOf("mountPath"),
             ("the claim is mounted at %s, but the image has a VOLUME %s, which hides the log "
                     + "directory %s")
                 .formatted(mount.path(), volume, directory.path()))
-        .related(directory.property().keyPlace(), "the log directory")
+        .related(directory.property().keyLocation(), "the log directory")
         .consequence(
             "the container runtime mounts an empty directory at the VOLUME and deletes it with "
                 + "the container: every restart loses all records")
@@ -63,8 +63,8 @@ public final class LogDirOutsideVolume implements ClusterRule {
     reporter
         .at(
             directory.mount().isPresent()
-                ? directory.volumePlace()
-                : directory.property().keyPlace(),
+                ? directory.volumeLocation()
+                : directory.property().keyLocation(),
             "metadata.log.dir of %s, %s, is not on a persistent volume, unlike log.dirs"
                 .formatted(node.workload().object().displayName(), directory.path()))
         .consequence(

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.storage;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
@@ -25,10 +25,10 @@ public final class NetworkFilesystem implements TemplateRule {
       findNetworkVolume(reporter.bundle().set(), node, directory)
           .ifPresent(found -> reporter
               .at(
-                  found.place(),
+                  found.location(),
                   "the log directory %s is on a network filesystem: %s"
                       .formatted(directory.path(), found.description()))
-              .related(directory.property().keyPlace(), "the log directory")
+              .related(directory.property().keyLocation(), "the log directory")
               .consequence(
                   "a stale file handle takes the log directory offline, and the broker exits "
                       + "when it has no other")
@@ -41,7 +41,7 @@ public final class NetworkFilesystem implements TemplateRule {
    * A network filesystem found in the bundle, with its source location and a description for
    * messages.
    */
-  record NetworkVolume(Place place, String description) {}
+  record NetworkVolume(SourceLocation location, String description) {}
 
   static Optional<NetworkVolume> findNetworkVolume(
       ManifestSet set, KafkaNode node, LogDirectory directory) {
@@ -55,7 +55,7 @@ public final class NetworkFilesystem implements TemplateRule {
     YamlMap volume = directory.volume().orElse(null);
     return name.isPresent() && StorageClass.of(set.objects(), name).isNetworkFileSystem()
         ? Optional.of(new NetworkVolume(
-            volume.at("spec", "storageClassName").place(), "storage class " + name.get()))
+            volume.at("spec", "storageClassName").location(), "storage class " + name.get()))
         : findInVolumeSource(volume);
   }
 
@@ -67,12 +67,12 @@ public final class NetworkFilesystem implements TemplateRule {
     for (YamlMap.Entry source :
         volume instanceof YamlMap map ? map.entries() : List.<YamlMap.Entry>of()) {
       if (StorageClass.isNetworkFileSystem(source.name())) {
-        return Optional.of(new NetworkVolume(source.keyPlace(), source.name()));
+        return Optional.of(new NetworkVolume(source.keyLocation(), source.name()));
       }
     }
     String driver = volume == null ? "" : volume.textAt("csi", "driver");
     return StorageClass.isNetworkFileSystem(driver)
-        ? Optional.of(new NetworkVolume(volume.at("csi", "driver").place(), driver))
+        ? Optional.of(new NetworkVolume(volume.at("csi", "driver").location(), driver))
         : Optional.empty();
   }
 }

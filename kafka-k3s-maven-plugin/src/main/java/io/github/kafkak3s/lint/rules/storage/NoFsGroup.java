@@ -41,7 +41,7 @@ public final class NoFsGroup implements TemplateRule {
       }
       reporter
           .at(
-              node.workload().podSpecPlace(),
+              node.workload().podSpecLocation(),
               "the pods of %s run as non-root without securityContext.fsGroup"
                   .formatted(node.workload().displayName()))
           .consequence("a volume on a block device belongs to root: Kafka cannot write to its log "
@@ -61,7 +61,7 @@ public final class NoFsGroup implements TemplateRule {
   private static void checkHostPath(LogDirectory directory, String user, Reporter reporter) {
     reporter
         .at(
-            directory.volumePlace(),
+            directory.volumeLocation(),
             "Kafka runs as user %s, but a new hostPath directory belongs to root".formatted(user))
         .consequence("Kafka cannot write to it, and exits (AccessDeniedException); fsGroup does not"
             + " change that")
@@ -84,7 +84,7 @@ public final class NoFsGroup implements TemplateRule {
     if (!owner.equals(user)) {
       reporter
           .at(
-              change.place(),
+              change.location(),
               ("container %s changes the owner of the log directory to user %s, but Kafka runs as "
                       + "user %s in %s")
                   .formatted(change.container(), owner, user, node.podName()))

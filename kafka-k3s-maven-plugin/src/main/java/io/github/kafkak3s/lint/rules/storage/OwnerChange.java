@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint.rules.storage;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
@@ -19,9 +19,9 @@ import java.util.Set;
  * @param container the name of the init container
  * @param user the UID of the new owner; empty if the UID is unknown or if the command also grants
  *     access to other users
- * @param place the source location of the command
+ * @param location the source location of the command
  */
-record OwnerChange(String container, Optional<String> user, Place place) {
+record OwnerChange(String container, Optional<String> user, SourceLocation location) {
   private static final Set<String> PERMISSION_CHANGING_PROGRAMS =
       Set.of("chown", "chmod", "setfacl");
 
@@ -37,7 +37,7 @@ record OwnerChange(String container, Optional<String> user, Place place) {
             Optional<String> user = program.equals("chown") && command.alwaysRuns()
                 ? parseOwnerUid(command)
                 : Optional.empty();
-            last = Optional.of(new OwnerChange(run.container().name(), user, command.place()));
+            last = Optional.of(new OwnerChange(run.container().name(), user, command.location()));
           }
         }
       }

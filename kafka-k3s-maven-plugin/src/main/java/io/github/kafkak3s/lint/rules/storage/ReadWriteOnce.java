@@ -19,7 +19,7 @@ public final class ReadWriteOnce implements WorkloadRule {
           && claim.textsAt("spec", "accessModes").contains("ReadWriteOnce")) {
         reporter
             .at(
-                claim.keyPlaceOf("spec", "accessModes"),
+                claim.keyLocationOf("spec", "accessModes"),
                 "the claim %s of %s is ReadWriteOnce"
                     .formatted(claim.textAt("metadata", "name"), workload.displayName()))
             .consequence("two pods on the same node can mount it; only Kafka's lock file prevents "

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.storage;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -33,10 +33,11 @@ public final class SharedClaim implements LintRule {
 
   private static void reportSharedLogDirectory(
       Reporter reporter, KafkaNode node, KafkaNode otherNode, SharedDirectory directory) {
-    Place place = directory.findVolumeLocation(node).orElse(node.workload().podSpecPlace());
+    SourceLocation location =
+        directory.findVolumeLocation(node).orElse(node.workload().podSpecLocation());
     Reporter.FindingBuilder report = reporter
         .at(
-            place,
+            location,
             "%s and %s have the same log directory: %s"
                 .formatted(otherNode.podName(), node.podName(), directory.displayName()))
         .consequence("the second pod exits with \"Stored node id doesn't match previous node id\", "

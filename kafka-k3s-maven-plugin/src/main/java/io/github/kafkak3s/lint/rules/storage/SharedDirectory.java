@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.storage;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -58,11 +58,11 @@ record SharedDirectory(String volumeType, String namespace, String name, String 
   }
 
   /** Returns the source location of this directory's volume in a node's pod template. */
-  Optional<Place> findVolumeLocation(KafkaNode node) {
+  Optional<SourceLocation> findVolumeLocation(KafkaNode node) {
     for (YamlMap volume : node.workload().volumes()) {
       if (volume.at(volumeType, isHostPath() ? "path" : "claimName") instanceof YamlScalar value
           && value.text().equals(name)) {
-        return Optional.of(value.place());
+        return Optional.of(value.location());
       }
     }
     return Optional.empty();

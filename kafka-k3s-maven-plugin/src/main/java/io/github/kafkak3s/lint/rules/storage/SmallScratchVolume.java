@@ -45,7 +45,7 @@ public final class SmallScratchVolume implements TemplateRule {
       long size = Math.min(16, quantity.get().mebibytes() / 5);
       reporter
           .at(
-              limit.place(),
+              limit.location(),
               "%s is %s, but the GC log in %s grows to %s MiB"
                   .formatted(description, limit.textAt(), log.directory(), log.maxSizeMebibytes()))
           .consequence("the kubelet evicts the pod after some weeks"

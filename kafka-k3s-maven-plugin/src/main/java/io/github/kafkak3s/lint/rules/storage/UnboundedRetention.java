@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.storage;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.RetentionLimits;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -36,7 +36,7 @@ public final class UnboundedRetention implements LintRule {
       if (node.isBroker() && isUnbounded && !isCompacted) {
         reporter
             .at(
-                options.placeOf(RETENTION_BYTES),
+                options.locationOf(RETENTION_BYTES),
                 "log.retention.bytes is -1: partitions have no size limit")
             .consequence("a topic that grows faster than expected fills the disk before "
                 + "log.retention.ms deletes old records: the broker exits, and on local-path the "
@@ -69,7 +69,7 @@ public final class UnboundedRetention implements LintRule {
     long segment = options.toBrokerConfigWithDefaults().longValue("log.segment.bytes");
     long partitions = options.toBrokerConfigWithDefaults().longValue("num.partitions");
     long factor = options.toBrokerConfigWithDefaults().longValue("default.replication.factor");
-    Place place = options.placeOf(RETENTION_BYTES);
+    SourceLocation location = options.locationOf(RETENTION_BYTES);
     boolean hasOwn = false;
     long replicas = 0;
     double needed = 0;
@@ -90,12 +90,12 @@ public final class UnboundedRetention implements LintRule {
         needed += (double) count
             * (own.orElse(bytes)
                 + (double) call.numericConfigValue("segment.bytes").orElse(segment));
-        place = own.isPresent() && !hasOwn ? call.place() : place;
+        location = own.isPresent() && !hasOwn ? call.location() : location;
         hasOwn |= own.isPresent();
       } else if (own.isPresent() && bytes >= 0) {
         reporter
             .at(
-                call.place(),
+                call.location(),
                 "retention.bytes of %s is -1: its partitions have no size limit"
                     .formatted(call.topic().orElse("a topic")))
             .consequence(
@@ -124,7 +124,7 @@ public final class UnboundedRetention implements LintRule {
 
       reporter
           .at(
-              place,
+              location,
               "%s up to %s MiB with active segments and metadata, but the disk has %s MiB"
                   .formatted(
                       onBroker == 1
@@ -155,7 +155,7 @@ public final class UnboundedRetention implements LintRule {
     if (disk.isPresent() && disk.get().compareTo(needed) < 0) {
       reporter
           .at(
-              node.logDirectories().get(0).volumePlace(),
+              node.logDirectories().get(0).volumeLocation(),
               "the metadata log needs up to %s bytes, but the disk of %s has %s"
                   .formatted(needed.toPlainString(), node.podName(), disk.get().toPlainString()))
           .consequence("the log grows by 12 MB a day in an idle cluster: the disk is full after "

@@ -117,7 +117,7 @@ public final class UnusableVolume implements LintRule {
       if (directory.mount().filter(Container.Mount::readOnly).isPresent()
           && directory.isPersistent()) {
         reporter
-            .at(directory.mount().get().place(), directory.path() + " is mounted read-only")
+            .at(directory.mount().get().location(), directory.path() + " is mounted read-only")
             .severity(Severity.ERROR)
             .consequence("Kafka cannot write to its log directory, and exits at startup")
             .help("remove readOnly from the mount");
@@ -135,7 +135,7 @@ public final class UnusableVolume implements LintRule {
     if (storageClass.isNodeLocal() && (mode.isEmpty() || mode.equals("Immediate"))) {
       reporter
           .at(
-              object.keyPlaceOf("volumeBindingMode"),
+              object.keyLocationOf("volumeBindingMode"),
               ("%s provisions volumes on a single node (%s), but its volumeBindingMode is "
                       + "Immediate%s")
                   .formatted(
@@ -168,7 +168,7 @@ public final class UnusableVolume implements LintRule {
       if (mode.textAt().startsWith("Read") && !SINGLE_NODE_ACCESS_MODES.contains(mode.textAt())) {
         reporter
             .at(
-                mode.place(),
+                mode.location(),
                 "%s requests %s, but storage class %s provisions volumes on a single node"
                     .formatted(claim.displayName(), mode.textAt(), name))
             .consequence("the provisioner rejects the claim: claim and pod stay Pending")
@@ -178,7 +178,7 @@ public final class UnusableVolume implements LintRule {
     if (claim.spec().at("selector") != null) {
       reporter
           .at(
-              claim.spec().keyPlaceOf("selector"),
+              claim.spec().keyLocationOf("selector"),
               "%s has a selector, but storage class %s provisions only new volumes"
                   .formatted(claim.displayName(), name))
           .consequence("the provisioner rejects the claim: claim and pod stay Pending")
@@ -190,7 +190,7 @@ public final class UnusableVolume implements LintRule {
           .filter(UnusableVolume::toleratesCustomNoExecuteTaint)
           .forEach(toleration -> reporter
               .at(
-                  toleration.at("effect").place(),
+                  toleration.at("effect").location(),
                   "storage class %s cannot create volumes on nodes with the NoExecute taint %s"
                       .formatted(name, toleration.textAt("key")))
               .consequence("the kubelet rejects the provisioner's helper pod, which lacks the"
@@ -248,8 +248,8 @@ public final class UnusableVolume implements LintRule {
       return;
     }
     reporter
-        .at(at.place(), claim.displayName() + " " + fault)
-        .related(volume.place(), "the volume")
+        .at(at.location(), claim.displayName() + " " + fault)
+        .related(volume.location(), "the volume")
         .consequence("the claim does not bind: claim and pod stay Pending")
         .help(
             isShared
@@ -278,7 +278,7 @@ public final class UnusableVolume implements LintRule {
       if (!isUsed && !claim.name().isEmpty()) {
         reporter
             .at(
-                claim.object().keyPlaceOf("metadata", "name"),
+                claim.object().keyLocationOf("metadata", "name"),
                 "no pod mounts " + claim.displayName())
             .consequence("the claim occupies unused disk space, or stays Pending")
             .help("mount the claim, or remove it");
@@ -287,7 +287,9 @@ public final class UnusableVolume implements LintRule {
     for (K8sObject volume : volumes) {
       if (claims.stream().noneMatch(claim -> mayBind(claim, volume))) {
         reporter
-            .at(volume.keyPlaceOf("metadata", "name"), "no claim can bind " + volume.displayName())
+            .at(
+                volume.keyLocationOf("metadata", "name"),
+                "no claim can bind " + volume.displayName())
             .consequence("the volume stays unused, and the claim gets another one")
             .help("set the same storageClassName in both, and a capacity of at least the claim's "
                 + "request");

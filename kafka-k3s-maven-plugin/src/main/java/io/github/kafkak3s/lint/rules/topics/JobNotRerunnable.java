@@ -54,7 +54,7 @@ public final class JobNotRerunnable implements LintRule {
           TopicCommandValidator.findProblem(command, reporter.bundle().nodes());
       if (error.isPresent()) {
         reporter
-            .at(command.place(), error.get().message())
+            .at(command.location(), error.get().message())
             .consequence("kafka-topics always fails, and no topic is created")
             .help(error.get().help());
         return;
@@ -72,7 +72,7 @@ public final class JobNotRerunnable implements LintRule {
     boolean needsKafka = script.mayWaitInLoop() || script.failsWithoutKafka();
     Reporter.FindingBuilder report = reporter
         .at(
-            ignoredFailure.place(),
+            ignoredFailure.location(),
             "the script ignores a failure of " + ignoredFailure.program() + ": "
                 + ignoredFailure.reason())
         .consequence(
@@ -95,7 +95,7 @@ public final class JobNotRerunnable implements LintRule {
     if (isOnce && asks && scripts.stream().noneMatch(JobScript::mayWaitInLoop)) {
       reporter
           .at(
-              job.keyPlaceOf("spec", "backoffLimit"),
+              job.keyLocationOf("spec", "backoffLimit"),
               "%s is never retried (backoffLimit: 0), and its script does not wait for Kafka"
                   .formatted(job.displayName()))
           .consequence("the Job starts together with the brokers, cannot connect, and stays Failed")
@@ -120,7 +120,7 @@ public final class JobNotRerunnable implements LintRule {
     if (job.node().at("spec", "ttlSecondsAfterFinished") != null && !isRestore) {
       reporter
           .at(
-              job.keyPlaceOf("spec", "ttlSecondsAfterFinished"),
+              job.keyLocationOf("spec", "ttlSecondsAfterFinished"),
               job.displayName()
                   + " has ttlSecondsAfterFinished: Kubernetes deletes it, but it is still in Git")
           .markLatent()
@@ -136,7 +136,7 @@ public final class JobNotRerunnable implements LintRule {
     if (holdsWork && !NAME_WITH_HASH.matcher(job.name()).matches()) {
       reporter
           .at(
-              job.keyPlaceOf("metadata", "name"),
+              job.keyLocationOf("metadata", "name"),
               job.displayName()
                   + " has its commands in its pod template, which is immutable, and a fixed name")
           .severity(WARNING)

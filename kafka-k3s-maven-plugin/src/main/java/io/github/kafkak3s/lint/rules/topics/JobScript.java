@@ -1,6 +1,6 @@
 package io.github.kafkak3s.lint.rules.topics;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaTool;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.shell.Command;
@@ -33,10 +33,10 @@ record JobScript(String text, ScriptRun run) {
    * A command whose failure the script ignores.
    *
    * @param program the program's name
-   * @param place the source location of the call
+   * @param location the source location of the call
    * @param reason the reason that the failure is ignored, as shown in messages
    */
-  record IgnoredFailure(String program, Place place, String reason) {}
+  record IgnoredFailure(String program, SourceLocation location, String reason) {}
 
   /** Returns the {@code sh -c} scripts of a workload's containers. */
   static List<JobScript> findAllIn(Workload workload) {
@@ -77,11 +77,11 @@ record JobScript(String text, ScriptRun run) {
         if (command.launchMode() == Command.LaunchMode.BACKGROUND) {
           if (isBare) {
             return Optional.of(new IgnoredFailure(
-                program, command.place(), "wait without a process id always succeeds"));
+                program, command.location(), "wait without a process id always succeeds"));
           }
         } else if (command.failureHandling() == Command.FailureHandling.IGNORED
             && !isTopicVerifiedLater(command)) {
-          return Optional.of(new IgnoredFailure(program, command.place(), "there is no set -e"));
+          return Optional.of(new IgnoredFailure(program, command.location(), "there is no set -e"));
         }
       }
     }

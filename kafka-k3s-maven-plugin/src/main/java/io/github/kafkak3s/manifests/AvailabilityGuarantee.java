@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests;
 
-import io.github.kafkak3s.core.diagnostics.Place;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.Locale;
 
 /**
@@ -9,10 +9,10 @@ import java.util.Locale;
  * @param capability the capability that must keep working
  * @param domain the unit that fails: a Kubernetes node or a zone
  * @param toleratedFailures the number of simultaneous failures to tolerate, 0 or more
- * @param place the location of the guarantee in kafka.yaml
+ * @param location the location of the guarantee in kafka.yaml
  */
-public record Guarantee(
-    Capability capability, FailureDomain domain, int toleratedFailures, Place place) {
+public record AvailabilityGuarantee(
+    Capability capability, FailureDomain domain, int toleratedFailures, SourceLocation location) {
   /** A capability of the cluster that a guarantee can cover. */
   public enum Capability {
     /** Writes with acks=all are acknowledged. */

@@ -8,23 +8,23 @@ package io.github.kafkak3s.core.diagnostics;
  * @param column the 1-based column in code points; 0 for the whole file
  * @param pointer the value's JSON pointer (RFC 6901) in its document; empty for the document itself
  */
-public record Place(String file, int line, int column, String pointer)
-    implements Comparable<Place> {
+public record SourceLocation(String file, int line, int column, String pointer)
+    implements Comparable<SourceLocation> {
   /** Returns the location of a whole file. */
-  public static Place ofFile(String file) {
-    return new Place(file, 0, 0, "");
+  public static SourceLocation ofFile(String file) {
+    return new SourceLocation(file, 0, 0, "");
   }
 
   /** Returns the location just after the given prefix of a file's content. */
-  public static Place afterPrefix(String file, String prefix) {
+  public static SourceLocation afterPrefix(String file, String prefix) {
     int line = 1 + (int) prefix.chars().filter(c -> c == '\n').count();
     int column = 1 + prefix.codePointCount(prefix.lastIndexOf('\n') + 1, prefix.length());
-    return new Place(file, line, column, "");
+    return new SourceLocation(file, line, column, "");
   }
 
   /** Orders by file, line, column and pointer. */
   @Override
-  public int compareTo(Place other) {
+  public int compareTo(SourceLocation other) {
     int order = file.compareTo(other.file);
     if (order == 0) {
       order = Integer.compare(line, other.line);
