@@ -27,7 +27,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/provision: "true"
       annotations:
-        kafka-k3s/config-sha256: 31a42a2e09e4cf91e8cc0b782185292c8fadfd6b01ef3e6c59deb70b52310ff6
+        kafka-k3s/config-sha256: fe9d6f6d6340b011d92d807f53b81102bd531fe62647db0a8a5b964c4b938ddb
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
