@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -147,14 +148,22 @@ final class BackupCases {
   }
 
   private void writeHistory() throws Exception {
-    Map<String, Object> config =
-        Map.of("bootstrap.servers", cluster.bootstrapServers(), "batch.size", "2000");
+    // Send one request at a time. If a new partition rejects the first batch but accepts the
+    // second, the first can never be retried in order.
+    Map<String, Object> config = Map.of(
+        "bootstrap.servers", cluster.bootstrapServers(),
+        "batch.size", "2000",
+        "max.in.flight.requests.per.connection", "1");
+    List<Future<?>> writes = new ArrayList<>();
     try (Producer<String, String> producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       for (int n = 0; n < 1000; n++) {
-        var unused = producer.send(
-            new ProducerRecord<>(HISTORY_TOPIC, 0, historyStart + n, "", "-".repeat(200)));
+        writes.add(producer.send(
+            new ProducerRecord<>(HISTORY_TOPIC, 0, historyStart + n, "", "-".repeat(200))));
       }
+    }
+    for (Future<?> write : writes) {
+      write.get();
     }
     cluster
         .admin()
