@@ -73,6 +73,13 @@ class RestorePlanTest {
   }
 
   @Test
+  void reportsOldBackupEvenIfTheNewerOnesWerePruned() throws Exception {
+    addSnapshot(10, "shop/kafka", "id", 2);
+    addSnapshot(200_000, "shop/kafka", "id", 0, 1);
+    assertTrue(plan(200_001).describeGap("orders").orElseThrow().contains("[2] is outdated"));
+  }
+
+  @Test
   void refusesBackupOfEmptyCluster() {
     addSnapshot(10, "shop/kafka", "id", 0);
     manifests.put("10", new Manifest());

@@ -84,6 +84,7 @@ final class ProvisionMoveCases {
             dynamicTest(
                 "fills an added broker although it is killed", cases::movesReplicasToAddedBroker),
             dynamicTest("keeps a later manual placement", cases::keepsManualPlacement),
+            dynamicTest("keeps the throttles of other tools", cases::keepsThrottlesOfOtherTools),
             dynamicTest(
                 "cancels the copies of a reverted drain", cases::cancelsMovesWhenDrainIsReverted),
             dynamicTest("keeps a draining broker empty", cases::keepsDrainingBrokerEmpty),
@@ -184,6 +185,18 @@ final class ProvisionMoveCases {
         .awaitExit(0)
         .contains("move "));
     assertEquals(2, replicaCounts("orders").get(3));
+  }
+
+  private void keepsThrottlesOfOtherTools() throws Exception {
+    DynamicConfigs configs = new DynamicConfigs(admin);
+    ConfigResource topic = DynamicConfigs.topicResource("orders");
+    String name = "follower.replication.throttled.replicas";
+    for (String replicas : List.of("*", "0:1")) {
+      configs.set(topic, name, replicas);
+      startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0);
+      assertEquals(Map.of(name, replicas), configs.fetchOverrides(List.of(topic)).get(topic));
+    }
+    configs.delete(topic, name);
   }
 
   private void cancelsMovesWhenDrainIsReverted() throws Exception {

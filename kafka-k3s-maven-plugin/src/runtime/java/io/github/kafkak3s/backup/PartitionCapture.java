@@ -1,5 +1,8 @@
 package io.github.kafkak3s.backup;
 
+import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +41,8 @@ final class PartitionCapture {
    * producer's commit returns.
    */
   private static final long TRANSACTION_MARKER_DELAY_MILLIS = 1_000;
+
+  private static final Pattern SAVED_MIN_ISR = Pattern.compile(Integer.MAX_VALUE + ":([0-9]+)");
 
   private final Admin admin;
   private final Settings settings;
@@ -123,7 +128,7 @@ final class PartitionCapture {
     }
   }
 
-  private static Map<String, String> topicLevelOverrides(Config config) {
+  static Map<String, String> topicLevelOverrides(Config config) {
     Map<String, String> own = new TreeMap<>();
     for (ConfigEntry entry : config.entries()) {
       if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
@@ -131,6 +136,13 @@ final class PartitionCapture {
           && !entry.name().endsWith(".throttled.replicas")) {
         own.put(entry.name(), entry.value());
       }
+    }
+    // Undo the temporary cap that the provisioner's MinIsrCaps sets while replicas move.
+    ConfigEntry saved = config.get("leader.replication.throttled.replicas");
+    Matcher original = SAVED_MIN_ISR.matcher(saved == null ? "" : String.valueOf(saved.value()));
+    if (original.matches()) {
+      own.put(MIN_IN_SYNC_REPLICAS_CONFIG, original.group(1));
+      own.remove(MIN_IN_SYNC_REPLICAS_CONFIG, "0");
     }
     return own;
   }

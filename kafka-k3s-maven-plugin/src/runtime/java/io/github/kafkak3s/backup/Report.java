@@ -29,6 +29,9 @@ final class Report {
     this.out = out;
     this.fields = PropertyTree.parse(Files.exists(file) ? Files.readString(file) : "");
     fields.put("format", 1);
+    if (!fields.getString("restoreId").equals(restoreId)) {
+      fields.put("warnings", "");
+    }
     fields.put("restoreId", restoreId);
   }
 
@@ -57,7 +60,10 @@ final class Report {
 
   void markSucceeded(String message) {
     warnings.forEach(this::log);
-    fields.put("warnings", String.join(" ", warnings));
+    // A restore that has already run keeps the warnings of its first run.
+    if (!warnings.isEmpty()) {
+      fields.put("warnings", String.join(" ", warnings));
+    }
     writeStatus("succeeded", message);
   }
 

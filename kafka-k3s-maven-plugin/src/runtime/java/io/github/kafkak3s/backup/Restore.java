@@ -124,6 +124,7 @@ final class Restore {
     String key = restoreKey + "/" + topic.name();
     String state = progress.get(key);
     if (STATE_DONE.equals(state)) {
+      warnAboutGap(topic);
       return true;
     }
     TopicListing existing = admin.listTopics().namesToListings().get().get(topic.name());
@@ -149,14 +150,19 @@ final class Restore {
     adoption.removeMarkers();
     replicate(topic);
     Uuid id = admin.listTopics().namesToListings().get().get(topic.name()).topicId();
-    ledger.write(Map.of(key, STATE_DONE, Ledger.restoredTopicKey(id), settings.restoreId()));
-    topic.gap().ifPresent(gap -> report.addWarning("Topic " + topic.name() + ": " + gap));
+    long endOffsetSum = topic.partitions().stream().mapToLong(topic::endOffset).sum();
+    ledger.write(Map.of(key, STATE_DONE, Ledger.restoredTopicKey(id), settings.restoreId() + " " + endOffsetSum));
+    warnAboutGap(topic);
     report.log("Restored topic " + topic.name() + " from "
         + String.join(", ", topic.snapshotDescriptions())
         + (topic.snapshotDescriptions().size() > 1
             ? ". These backups differ in time, so a transaction may be missing from a partition."
             : "."));
     return true;
+  }
+
+  private void warnAboutGap(TopicToRestore topic) {
+    topic.gap().ifPresent(gap -> report.addWarning("Topic " + topic.name() + ": " + gap));
   }
 
   /**
@@ -167,12 +173,7 @@ final class Restore {
   private void skipExistingTopic(TopicListing existing, TopicToRestore topic)
       throws BackupException, ExecutionException, InterruptedException {
     boolean restoresAll = settings.topicsToRestore().isEmpty();
-    String topicKey = Ledger.restoredTopicKey(existing.topicId());
-    String earlierRestore = progress.get(topicKey);
-    if (restoresAll
-        && earlierRestore != null
-        && !progress.containsKey(Ledger.restoreKey(earlierRestore))) {
-      ledger.write(Map.of(topicKey, settings.restoreId()));
+    if (restoresAll && takeOverFromUnfinishedRestore(existing, topic)) {
       report.addWarning("Topic " + topic.name() + " keeps the records of the previous attempt.");
     } else if (restoresAll && wasNeverLost(existing, topic)) {
       report.log("Topic " + topic.name() + " still exists and is left unchanged.");
@@ -181,6 +182,29 @@ final class Restore {
           + " overwrites a topic. Delete it first, or set another name in restore.topics with"
           + " \"as\".");
     }
+  }
+
+  /**
+   * If an unfinished restore created the topic and the topic still has those records, assigns it to
+   * this restore and returns true.
+   */
+  private boolean takeOverFromUnfinishedRestore(TopicListing existing, TopicToRestore topic)
+      throws ExecutionException, InterruptedException {
+    String key = Ledger.restoredTopicKey(existing.topicId());
+    if (!progress.containsKey(key)) {
+      return false;
+    }
+    String[] entry = progress.get(key).split(" ", 2);
+    if (progress.containsKey(Ledger.restoreKey(entry[0]))) {
+      return false;
+    }
+    long endOffsetSum = PartitionCapture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest())
+        .values().stream().mapToLong(Long::longValue).sum();
+    if (endOffsetSum < Long.parseLong(entry[1])) {
+      return false;
+    }
+    ledger.write(Map.of(key, settings.restoreId() + " " + entry[1]));
+    return true;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup;
 
+import java.time.Duration;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +35,9 @@ final class RestorePlan {
   }
 
   private static final int MAX_MISSED_BACKUPS = 2;
+
+  /** Twice the longest backup interval that kafka.yaml allows. */
+  private static final Duration MAX_AGE = Duration.ofDays(2);
 
   private final List<Snapshot> candidates = new ArrayList<>();
   private final Map<String, Manifest> manifests = new HashMap<>();
@@ -134,10 +138,14 @@ final class RestorePlan {
   }
 
   /**
-   * Returns whether some broker has made several backups after the given one. All brokers use the
-   * same interval, so the backups of the snapshot's broker must have failed since then.
+   * Returns whether the backups of a snapshot's broker must have failed since that snapshot. All
+   * brokers use the same interval, so this is the case if some broker has made several newer
+   * backups. Those may have been pruned, so the snapshot's age counts too.
    */
   private boolean isOutdated(Snapshot snapshot) {
+    if (snapshot.restorePoint().plus(MAX_AGE).isBefore(candidates.get(0).restorePoint())) {
+      return true;
+    }
     return candidates.subList(0, candidates.indexOf(snapshot)).stream()
         .collect(Collectors.groupingBy(Snapshot::broker, Collectors.counting()))
         .values()

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision;
 
+import java.util.HashMap;
 import io.github.kafkak3s.provision.Obstacle.Effect;
 import java.time.Duration;
 import java.util.HashSet;
@@ -47,9 +48,9 @@ final class ReplicaMover {
   private final MinIsrCaps minIsrCaps;
   private final Reassignments reassignments;
   private final Set<Integer> unregistered = new HashSet<>();
+  private final Map<Integer, Long> stoppedSinceNanos = new HashMap<>();
   private boolean hasAdoptedTopicConfigs;
   private Map<TopicPartition, List<Integer>> previousAssignment = Map.of();
-  private long allBrokersLastSeenNanos = System.nanoTime();
   private List<String> failures = List.of();
 
   ReplicaMover(DesiredState state, PlacementGoals goals, Log log) {
@@ -82,14 +83,13 @@ final class ReplicaMover {
         configs.fetchOverrides(layout.runningBrokerIds().stream()
             .map(DynamicConfigs::brokerResource)
             .collect(Collectors.toList()));
-    adoptTopicConfigs(configs, layout);
     throttles.adoptBrokerThrottles(configs, brokerConfigs);
+    adoptTopicConfigs(configs, layout);
     unregistered.removeAll(layout.runningBrokerIds());
     underfilled.readAndSetMarkers(configs, layout, brokerConfigs);
     Set<Integer> stopped = stoppedBrokers(layout);
-    if (stopped.isEmpty()) {
-      allBrokersLastSeenNanos = System.nanoTime();
-    }
+    stoppedSinceNanos.keySet().retainAll(stopped);
+    stopped.forEach(id -> stoppedSinceNanos.putIfAbsent(id, System.nanoTime()));
     if (superviseRunningMoves(admin, layout, stopped)) {
       previousAssignment = Map.of();
       return Progress.BUSY;
@@ -114,8 +114,11 @@ final class ReplicaMover {
       reassignments.start(admin, plan, disks);
       return Progress.BUSY;
     }
-    minIsrCaps.removeCaps(configs);
-    throttles.removeAllThrottles(configs, layout.runningBrokerIds());
+    // The copy of a partition without a leader resumes later, and then needs its overrides.
+    if (layout.reassignments().isEmpty()) {
+      minIsrCaps.removeCaps(configs);
+      throttles.removeAllThrottles(configs, layout.runningBrokerIds());
+    }
     if (!plan.hasObstacleWithEffect(Effect.WAIT)) {
       underfilled.removeMarkers(configs, brokerConfigs);
     }
@@ -130,7 +133,7 @@ final class ReplicaMover {
           configs.fetchOverrides(layout.partitions().stream()
               .map(partition -> DynamicConfigs.topicResource(partition.id().topic()))
               .collect(Collectors.toSet()));
-      throttles.adoptTopicThrottles(overrides);
+      throttles.adoptTopicThrottles(overrides, layout.runningBrokerIds());
       minIsrCaps.adoptExistingCaps(overrides);
       hasAdoptedTopicConfigs = true;
     }
@@ -144,8 +147,8 @@ final class ReplicaMover {
       throws ExecutionException, InterruptedException {
     // Cancel reassignments to a broker that stays down, because they would block all other moves.
     // If the mover has set no throttles, another tool started them, so leave them alone.
-    Set<Integer> unavailable =
-        throttles.hasActiveThrottles() && !shouldWaitForBrokers(stopped) ? stopped : Set.of();
+    Set<Integer> unavailable = new HashSet<>(stopped);
+    unavailable.removeIf(id -> !throttles.hasActiveThrottles() || mayBeRestarting(id));
     reassignments.cancelObsolete(
         admin, layout, id -> goals.isLeaving(id) || unavailable.contains(id), underfilled.ids());
     return layout.partitions().stream()
@@ -174,8 +177,11 @@ final class ReplicaMover {
 
   private boolean shouldWaitForBrokers(Set<Integer> stopped) {
     stopped.forEach(id -> log.printOnce("waiting for broker " + id + " to start"));
-    return !stopped.isEmpty()
-        && System.nanoTime() - allBrokersLastSeenNanos < BROKER_TIMEOUT.toNanos();
+    return stopped.stream().anyMatch(this::mayBeRestarting);
+  }
+
+  private boolean mayBeRestarting(int stoppedBroker) {
+    return System.nanoTime() - stoppedSinceNanos.get(stoppedBroker) < BROKER_TIMEOUT.toNanos();
   }
 
   /**

@@ -63,14 +63,31 @@ final class Throttles {
   }
 
   /** Takes over the topic throttles that an interrupted mover has left behind. */
-  void adoptTopicThrottles(Map<ConfigResource, Map<String, String>> topicOverrides) {
+  void adoptTopicThrottles(Map<ConfigResource, Map<String, String>> topicOverrides, Set<Integer> runningBrokers) {
     topicOverrides.forEach((topic, overrides) -> {
-      if (overrides.containsKey(FOLLOWER_REPLICAS_CONFIG)
+      if (isMoversList(overrides.getOrDefault(FOLLOWER_REPLICAS_CONFIG, ""), runningBrokers)
           && (!overrides.containsKey(LEADER_REPLICAS) || MinIsrCaps.isCapped(overrides))
           && !declaredTopics.contains(topic.name())) {
         topics.add(topic);
       }
     });
+  }
+
+  /**
+   * Returns whether a list of throttled replicas looks like the mover's. All its entries must have
+   * the form {@code partition:broker}, and each running broker in it must have the mover's rate.
+   */
+  private boolean isMoversList(String replicas, Set<Integer> runningBrokers) {
+    for (String replica : replicas.split(",", -1)) {
+      if (!replica.matches("[0-9]+:[0-9]{1,9}")) {
+        return false;
+      }
+      int id = Integer.parseInt(replica.substring(replica.indexOf(':') + 1));
+      if (runningBrokers.contains(id) && !brokers.contains(DynamicConfigs.brokerResource(id))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns whether the mover has set any throttles, which means that a move is in progress. */
