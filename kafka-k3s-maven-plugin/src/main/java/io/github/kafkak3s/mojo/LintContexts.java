@@ -155,8 +155,7 @@ final class LintContexts {
     }
     if (spec.value(KafkaSpec.PATCHES).isEmpty()
         && spec.value(KafkaSpec.EXTRA_MANIFESTS).isEmpty()) {
-      // Ignore KK9002, because without patches or extra manifests the only other image is the
-      // metrics exporter, which is pinned by version like the Kafka image.
+      // Ignore KK9002 (unpinned image). Without patches or extra manifests, every image is pinned by version.
       ignoredInfos.add("KK9002");
     }
     return ignoredInfos;

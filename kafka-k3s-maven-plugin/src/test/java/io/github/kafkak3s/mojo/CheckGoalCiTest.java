@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @MojoTest
 @Basedir("src/test/resources/goals")
-class CheckInCiTest {
+class CheckGoalCiTest {
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster

@@ -107,7 +107,7 @@ final class AvailabilityPredictor {
    * @param topics the topics that receive traffic, by name
    * @param assignments the replica assignment of each partition when the pods went down
    */
-  Optional<Boolean> predictHolds(
+  Optional<Boolean> predictIsAvailable(
       Capability promise,
       Collection<String> downPods,
       Map<String, RehearsalContext.Topic> topics,

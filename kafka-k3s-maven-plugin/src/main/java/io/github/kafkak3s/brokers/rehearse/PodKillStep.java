@@ -125,7 +125,7 @@ final class PodKillStep implements StepRunner {
     List<String> away = Stream.concat(before.stream(), names.stream()).sorted().toList();
     Map<String, Replicas> replicas = context.recorder().replicasByPartition();
     Function<Capability, Optional<Boolean>> expected =
-        promise -> model.predictHolds(promise, away, context.topics(), replicas);
+        promise -> model.predictIsAvailable(promise, away, context.topics(), replicas);
     Outage absence = new Outage(context, away, expected);
     absence.observeUntilConclusive(
         timeouts + MIN_EXTRA_WAIT_MILLIS, timeouts + MAX_EXTRA_WAIT_MILLIS);

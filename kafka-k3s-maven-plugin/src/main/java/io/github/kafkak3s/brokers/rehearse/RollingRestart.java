@@ -95,7 +95,7 @@ final class RollingRestart implements StepRunner {
     this.isPromised = context.brokers().size() > 1 && !isTogether;
   }
 
-  private Optional<Boolean> predictHolds(Capability promise) {
+  private Optional<Boolean> predictIsAvailable(Capability promise) {
     return model.holdsDuringRollingUpdate(promise, context.brokers().size());
   }
 
@@ -194,7 +194,7 @@ final class RollingRestart implements StepRunner {
             context.supervisor().kill(List.of(replacement.pod));
           }
           replacement.outage =
-              new Outage(context, List.of(replacement.pod.name()), this::predictHolds);
+              new Outage(context, List.of(replacement.pod.name()), this::predictIsAvailable);
           replacement.enterPhase(Phase.AWAY, now);
         }
       }
@@ -245,7 +245,7 @@ final class RollingRestart implements StepRunner {
           isPromised && promise == Capability.WRITES
               ? Optional.of(Guarantees.WRITES_DURING_ROLLING_UPDATE)
               : Optional.empty(),
-          predictHolds(promise),
+          predictIsAvailable(promise),
           seen.isEmpty() ? Optional.empty() : Optional.of(worst.isEmpty()),
           seen.isEmpty() ? "no broker was left to ask" : describeMeasurement(promise, worst, gap));
       context.predictions().add(claim);

@@ -17,7 +17,7 @@ public enum Impact {
   NEVER_READY,
   /** Kafka starts, but clients fail. */
   CANNOT_SERVE,
-  /** Kafka serves its clients, but not under load or not for every topic. */
+  /** Kafka serves its clients, but fails under load or for some topics. */
   DEGRADED,
   /** Kafka works, but not for clients outside of the Kubernetes cluster. */
   NO_EXTERNAL_ACCESS,

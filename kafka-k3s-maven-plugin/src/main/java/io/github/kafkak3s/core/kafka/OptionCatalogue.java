@@ -115,7 +115,7 @@ public final class OptionCatalogue {
             parsed.get(kind).computeIfAbsent(name, unparsed -> OptionRowParser.parse(line)));
   }
 
-  /** Returns all properties of a kind, sorted by name. */
+  /** Returns all properties in the given scope, sorted by name. */
   public List<KafkaOption> options(OptionScope kind) {
     return lines.get(kind).values().stream().map(OptionRowParser::parse).toList();
   }

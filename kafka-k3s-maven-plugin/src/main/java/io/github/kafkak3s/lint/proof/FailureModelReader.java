@@ -106,7 +106,7 @@ final class FailureModelReader {
     return unknowns;
   }
 
-  /** Returns the model, or empty if the cluster has too many groups of pods or Kubernetes nodes. */
+  /** Returns the model, or empty if the cluster is too large to analyze. */
   Optional<FailureModel> read() {
     Map<List<Object>, List<KafkaNode>> alike = new LinkedHashMap<>();
     for (KafkaNode node : cluster.nodes()) {

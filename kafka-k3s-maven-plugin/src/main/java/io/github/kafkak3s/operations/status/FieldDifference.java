@@ -49,7 +49,7 @@ record FieldDifference(String kind, String name, String field, String live, Stri
   }
 
   /** Returns whether a problem's cause quotes this field's name or live value. */
-  boolean isQuotedBy(Problem problem) {
+  boolean isMentionedIn(Problem problem) {
     return problem.facts().quotedValues().stream()
         .anyMatch(text -> live.length() > 3 && text.contains(live)
             || field.contains(".") && text.contains(field));

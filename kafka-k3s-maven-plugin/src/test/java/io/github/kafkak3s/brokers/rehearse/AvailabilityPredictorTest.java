@@ -41,10 +41,10 @@ class AvailabilityPredictorTest {
       throws Exception {
     AvailabilityPredictor model = predictorFor(golden);
     assertEquals(
-        writes, model.predictHolds(Capability.WRITES, downPods, TOPICS, placement), "writes");
-    assertEquals(reads, model.predictHolds(Capability.READS, downPods, TOPICS, placement), "reads");
+        writes, model.predictIsAvailable(Capability.WRITES, downPods, TOPICS, placement), "writes");
+    assertEquals(reads, model.predictIsAvailable(Capability.READS, downPods, TOPICS, placement), "reads");
     assertEquals(
-        control, model.predictHolds(Capability.CONTROL, downPods, TOPICS, placement), "control");
+        control, model.predictIsAvailable(Capability.CONTROL, downPods, TOPICS, placement), "control");
   }
 
   @Test
@@ -151,7 +151,7 @@ class AvailabilityPredictorTest {
         new AvailabilityPredictor(Optional.empty(), bundle.clusters().get(0));
     assertEquals(
         Optional.empty(),
-        none.predictHolds(Capability.WRITES, List.of("kafka-0"), TOPICS, Map.of()));
+        none.predictIsAvailable(Capability.WRITES, List.of("kafka-0"), TOPICS, Map.of()));
     assertEquals(Optional.empty(), none.holdsDuringRollingUpdate(Capability.WRITES, 3));
   }
 
