@@ -27,7 +27,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/provision: "true"
       annotations:
-        kafka-k3s/config-sha256: fe9d6f6d6340b011d92d807f53b81102bd531fe62647db0a8a5b964c4b938ddb
+        kafka-k3s/config-sha256: fea8709044e39a08939955a44fc55a4a43663fc9cf81e8a6ee4d4de31cc97388
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false

@@ -42,7 +42,10 @@ public final class CheckMojo extends AbstractClusterMojo {
 
   private static final int MAX_LISTED_FILES = 20;
 
-  /** The kinds of difference that the {@code generate} goal can repair. The others need manual cleanup, because that goal never removes the user's files. */
+  /**
+   * The kinds of difference that the {@code generate} goal can repair. The others need manual
+   * cleanup, because that goal never removes the user's files.
+   */
   private static final Set<FileState> STATES_REPAIRED_BY_GENERATE =
       EnumSet.of(FileState.MISSING, FileState.EDITED, FileState.STALE, FileState.LEFTOVER);
 

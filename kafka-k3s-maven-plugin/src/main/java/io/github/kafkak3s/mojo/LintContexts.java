@@ -155,7 +155,8 @@ final class LintContexts {
     }
     if (spec.value(KafkaSpec.PATCHES).isEmpty()
         && spec.value(KafkaSpec.EXTRA_MANIFESTS).isEmpty()) {
-      // Ignore KK9002 (unpinned image). Without patches or extra manifests, every image is pinned by version.
+      // Ignore KK9002 (unpinned image). Without patches or extra manifests, every image is pinned
+      // by version.
       ignoredInfos.add("KK9002");
     }
     return ignoredInfos;

@@ -115,7 +115,8 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
   private void printProofs(List<Proof> proofs, String prefix, Log log) {
     Set<String> printed = new HashSet<>();
     for (Proof proof : proofs) {
-      // Prefix each availability summary with its directory, because clusters in different environments can have the same name.
+      // Prefix each availability summary with its directory, because clusters in different
+      // environments can have the same name.
       boolean isAlone = proofs.size() == 1 && !FileNames.isKustomization(proof.file());
       int end = isAlone ? -1 : proof.file().lastIndexOf('/');
       String where = end < 0 ? "" : prefix + proof.file().substring(0, end) + ": ";

@@ -55,9 +55,9 @@ public final class RehearseMojo extends AbstractLintMojo {
 
   /**
    * The directory to write the rehearsal report and the brokers' files to. If there are several
-   * clusters, each has its own subdirectory. In a multi-module build, each module has a subdirectory too, unless
-   * the directory is already inside that module. Defaults to {@code kafka-k3s/rehearsal} in the
-   * build directory, usually {@code target/kafka-k3s/rehearsal}.
+   * clusters, each has its own subdirectory. In a multi-module build, each module has a
+   * subdirectory too, unless the directory is already inside that module. Defaults to
+   * {@code kafka-k3s/rehearsal} in the build directory, usually {@code target/kafka-k3s/rehearsal}.
    */
   @Parameter(property = "kafka-k3s.rehearse.directory")
   private File rehearseDirectory;

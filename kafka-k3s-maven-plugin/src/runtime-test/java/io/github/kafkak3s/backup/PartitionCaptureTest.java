@@ -10,7 +10,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PartitionCaptureTest {
   @ParameterizedTest
-  @CsvSource({"2147483647:0, {}", "2147483647:2, {min.insync.replicas=2}", "0:1, {min.insync.replicas=1}"})
+  @CsvSource({
+    "2147483647:0, {}",
+    "2147483647:2, {min.insync.replicas=2}",
+    "0:1, {min.insync.replicas=1}"
+  })
   void savesMinInSyncReplicasWithoutTheMoversCap(String throttledReplicas, String expected) {
     Config config = new Config(List.of(
         override("min.insync.replicas", "1"),
@@ -19,6 +23,14 @@ class PartitionCaptureTest {
   }
 
   private static ConfigEntry override(String name, String value) {
-    return new ConfigEntry(name, value, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, false, false, List.of(), ConfigEntry.ConfigType.STRING, "");
+    return new ConfigEntry(
+        name,
+        value,
+        ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG,
+        false,
+        false,
+        List.of(),
+        ConfigEntry.ConfigType.STRING,
+        "");
   }
 }

@@ -194,7 +194,8 @@ final class ProvisionMoveCases {
     for (String replicas : List.of("*", "0:1")) {
       configs.set(topic, name, replicas);
       startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0);
-      assertEquals(Map.of(name, replicas), configs.fetchOverrides(List.of(topic)).get(topic));
+      assertEquals(
+          Map.of(name, replicas), configs.fetchOverrides(List.of(topic)).get(topic));
     }
     configs.delete(topic, name);
   }

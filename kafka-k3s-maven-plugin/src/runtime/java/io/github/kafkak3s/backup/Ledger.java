@@ -28,7 +28,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
  *   <li>{@code v1/topic/<name>}: the time at which the topic's newest backup expires
  *   <li>{@code v1/restore/<id>/<name>}: the progress of one topic in a restore
  *   <li>{@code v1/restore/<id>}: present once the restore is complete
- *   <li>{@code v1/restored/<topic id>}: the id of the topic's restore, and the sum of the restored end offsets
+ *   <li>{@code v1/restored/<topic id>}: the id of the topic's restore, and the sum of the restored
+ *       end offsets
  * </ul>
  */
 final class Ledger {

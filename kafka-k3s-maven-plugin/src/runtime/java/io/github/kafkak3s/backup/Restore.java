@@ -151,7 +151,8 @@ final class Restore {
     replicate(topic);
     Uuid id = admin.listTopics().namesToListings().get().get(topic.name()).topicId();
     long endOffsetSum = topic.partitions().stream().mapToLong(topic::endOffset).sum();
-    ledger.write(Map.of(key, STATE_DONE, Ledger.restoredTopicKey(id), settings.restoreId() + " " + endOffsetSum));
+    ledger.write(Map.of(
+        key, STATE_DONE, Ledger.restoredTopicKey(id), settings.restoreId() + " " + endOffsetSum));
     warnAboutGap(topic);
     report.log("Restored topic " + topic.name() + " from "
         + String.join(", ", topic.snapshotDescriptions())
@@ -198,8 +199,12 @@ final class Restore {
     if (progress.containsKey(Ledger.restoreKey(entry[0]))) {
       return false;
     }
-    long endOffsetSum = PartitionCapture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest())
-        .values().stream().mapToLong(Long::longValue).sum();
+    long endOffsetSum =
+        PartitionCapture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest())
+            .values()
+            .stream()
+            .mapToLong(Long::longValue)
+            .sum();
     if (endOffsetSum < Long.parseLong(entry[1])) {
       return false;
     }

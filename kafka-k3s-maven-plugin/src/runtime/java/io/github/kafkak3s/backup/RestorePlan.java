@@ -1,7 +1,7 @@
 package io.github.kafkak3s.backup;
 
-import java.time.Duration;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

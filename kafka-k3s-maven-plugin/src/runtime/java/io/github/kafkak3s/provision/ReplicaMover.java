@@ -1,8 +1,8 @@
 package io.github.kafkak3s.provision;
 
-import java.util.HashMap;
 import io.github.kafkak3s.provision.Obstacle.Effect;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -63,7 +63,8 @@ final class Throttles {
   }
 
   /** Takes over the topic throttles that an interrupted mover has left behind. */
-  void adoptTopicThrottles(Map<ConfigResource, Map<String, String>> topicOverrides, Set<Integer> runningBrokers) {
+  void adoptTopicThrottles(
+      Map<ConfigResource, Map<String, String>> topicOverrides, Set<Integer> runningBrokers) {
     topicOverrides.forEach((topic, overrides) -> {
       if (isMoversList(overrides.getOrDefault(FOLLOWER_REPLICAS_CONFIG, ""), runningBrokers)
           && (!overrides.containsKey(LEADER_REPLICAS) || MinIsrCaps.isCapped(overrides))

@@ -51,7 +51,8 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
                   .withEffect("cannot start with it, nor can any other pod that restarts"));
     }
     boolean isMentioned = failing.stream()
-        .anyMatch(problem -> differences.all().stream().anyMatch(each -> each.isMentionedIn(problem)));
+        .anyMatch(
+            problem -> differences.all().stream().anyMatch(each -> each.isMentionedIn(problem)));
     return isMentioned ? diagnoseRemainingDrift(List.of()) : Optional.empty();
   }
 

@@ -42,9 +42,12 @@ class AvailabilityPredictorTest {
     AvailabilityPredictor model = predictorFor(golden);
     assertEquals(
         writes, model.predictIsAvailable(Capability.WRITES, downPods, TOPICS, placement), "writes");
-    assertEquals(reads, model.predictIsAvailable(Capability.READS, downPods, TOPICS, placement), "reads");
     assertEquals(
-        control, model.predictIsAvailable(Capability.CONTROL, downPods, TOPICS, placement), "control");
+        reads, model.predictIsAvailable(Capability.READS, downPods, TOPICS, placement), "reads");
+    assertEquals(
+        control,
+        model.predictIsAvailable(Capability.CONTROL, downPods, TOPICS, placement),
+        "control");
   }
 
   @Test

@@ -33,7 +33,9 @@ record ProgramCall(Container container, Command command) {
     return List.copyOf(calls);
   }
 
-  /** Returns the volume mount that contains the path in an argument, if it is a known absolute path. */
+  /**
+   * Returns the volume mount that contains the path in an argument, if it is a known absolute path.
+   */
   Optional<Container.Mount> mountOf(Command.Word word) {
     String path = word.text().valueIfKnown().orElse("");
     return path.startsWith("/") ? container.mountOf(path) : Optional.empty();
