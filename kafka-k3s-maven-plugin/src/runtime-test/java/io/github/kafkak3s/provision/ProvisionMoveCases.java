@@ -68,7 +68,10 @@ final class ProvisionMoveCases {
 
   private ProvisionMoveCases(BareNodes nodes) {
     this.nodes = nodes;
-    Map<String, Object> client = Map.of("bootstrap.servers", address(0));
+    // Send one request at a time. If a new partition rejects the first batch but accepts the
+    // second, the first can never be retried in order.
+    Map<String, Object> client =
+        Map.of("max.in.flight.requests.per.connection", "1", "bootstrap.servers", address(0));
     this.admin = Admin.create(client);
     this.producer =
         new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer());
