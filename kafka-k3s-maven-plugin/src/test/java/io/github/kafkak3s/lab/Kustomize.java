@@ -48,7 +48,8 @@ public final class Kustomize {
       return new Output(
           process.exitValue(),
           Files.readString(out, StandardCharsets.UTF_8),
-          Files.readString(err, StandardCharsets.UTF_8));
+          // Some kubectl versions echo invalid UTF-8 from the input, which readString would reject.
+          new String(Files.readAllBytes(err), StandardCharsets.UTF_8));
     } finally {
       Files.deleteIfExists(out);
       Files.deleteIfExists(err);
