@@ -440,10 +440,32 @@
 
   <profiles>
     <profile>
-      <!-- Measures the test JVMs, not their child processes. Runs add up in target/site/jacoco. -->
+      <!-- Measures the test JVMs and the runtime programs that they start. Runs add up in target/site/jacoco. -->
       <id>coverage</id>
       <build>
         <plugins>
+          <plugin>
+            <!-- JaCoCo identifies a class by its bytes, so unit tests must load the classes of the runtime jars. -->
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>runtime-classes</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+                  <overwrite>true</overwrite>
+                  <resources>
+                    <resource>
+                      <directory>${project.build.directory}/runtime-classes</directory>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>

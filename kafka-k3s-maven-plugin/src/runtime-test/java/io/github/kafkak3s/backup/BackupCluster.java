@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Classpath;
+import io.github.kafkak3s.Coverage;
 import io.github.kafkak3s.lab.BareNode;
 import io.github.kafkak3s.lab.BareNodes;
 import io.github.kafkak3s.lab.PropertiesLines;
@@ -208,8 +209,9 @@ final class BackupCluster implements AutoCloseable {
         "-XX:TieredStopAtLevel=1",
         "-Djava.io.tmpdir=" + directory,
         "-cp",
-        String.join(File.pathSeparator, classpath),
-        mainClass));
+        String.join(File.pathSeparator, classpath)));
+    command.addAll(Coverage.jvmOptions());
+    command.add(mainClass);
     command.addAll(arguments);
     Path log = directory.resolve("output.log");
     Map<String, String> environment = Map.of(

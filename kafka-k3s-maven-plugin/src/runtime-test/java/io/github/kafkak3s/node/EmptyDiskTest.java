@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Coverage;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -98,16 +99,19 @@ class EmptyDiskTest {
             "listeners=CLIENT://:9092,CONTROLLER://127.0.0.1:" + ports.get(id),
             "listener.security.protocol.map=CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT",
             "log.dirs=" + diskDirectory(id)));
-    Process process = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx64m",
-            "-XX:TieredStopAtLevel=1",
-            "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
-            "-cp",
-            System.getProperty("java.class.path"),
-            EmptyDisk.class.getName(),
-            file.toString(),
-            directory.resolve("format.policy").toString())
+    List<String> command = new ArrayList<>(List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-Xmx64m",
+        "-XX:TieredStopAtLevel=1",
+        "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
+        "-cp",
+        System.getProperty("java.class.path")));
+    command.addAll(Coverage.jvmOptions());
+    command.addAll(List.of(
+        EmptyDisk.class.getName(),
+        file.toString(),
+        directory.resolve("format.policy").toString()));
+    Process process = new ProcessBuilder(command)
         .redirectErrorStream(true)
         .redirectOutput(logFile(id).toFile())
         .start();

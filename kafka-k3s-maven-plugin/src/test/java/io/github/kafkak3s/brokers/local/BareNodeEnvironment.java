@@ -1,5 +1,6 @@
 package io.github.kafkak3s.brokers.local;
 
+import io.github.kafkak3s.Coverage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +92,9 @@ public final class BareNodeEnvironment implements AutoCloseable {
    * @param heap the heap option, such as {@code -Xmx96m}
    */
   public List<String> buildCommandLine(String heap, String mainClass, List<String> arguments) {
-    return java.buildCommandLine(List.of(heap, logging.jvmOption()), hosts, mainClass, arguments);
+    List<String> options = new ArrayList<>(List.of(heap, logging.jvmOption()));
+    options.addAll(Coverage.jvmOptions());
+    return java.buildCommandLine(options, hosts, mainClass, arguments);
   }
 
   /** Starts a process in a directory and appends its output to a file. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Classpath;
+import io.github.kafkak3s.Coverage;
 import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.lab.GeneratedCluster;
@@ -84,7 +85,7 @@ class StatusTest {
     writeScript(
         "bin/java",
         "#!/bin/sh\necho \"$*\" >> \"$(dirname \"$0\")/started\"\nexec '" + java.get(0) + "' '"
-            + java.get(1) + "' \"$@\"\n");
+            + java.get(1) + "' " + String.join(" ", Coverage.jvmOptions()) + " \"$@\"\n");
     Path libraries = Files.createDirectories(directory.resolve("kafka/libs"));
     Files.createDirectories(directory.resolve("kafka/bin"));
     for (Path library : Classpath.of("kafka-" + LabBundles.RELEASE).jars()) {
