@@ -1,7 +1,7 @@
 package io.github.kafkak3s.compiler.legacy;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.github.kafkak3s.compiler.render.GenericObject;
 import io.github.kafkak3s.core.yaml.JsonWriter;
 
 /**
@@ -11,9 +11,8 @@ import io.github.kafkak3s.core.yaml.JsonWriter;
 record BeforeAggregatedCertificateAlert() implements Downgrade {
   @Override
   public void downgradeNonPoolObject(HasMetadata object) {
-    if (object instanceof GenericKubernetesResource rule
-        && rule.getKind().equals("PrometheusRule")) {
-      String spec = JsonWriter.write(rule.getAdditionalProperties().get("spec"));
+    if (object instanceof GenericObject rule && rule.getKind().equals("PrometheusRule")) {
+      String spec = JsonWriter.write(rule.getSpec());
       Downgrade.setSpec(
           rule,
           spec.replace("}) < 604800 < max(max_over_time(", "} < 604800 < max_over_time(")

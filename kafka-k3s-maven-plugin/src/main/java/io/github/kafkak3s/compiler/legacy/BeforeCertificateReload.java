@@ -2,12 +2,12 @@ package io.github.kafkak3s.compiler.legacy;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.render.FormatScript;
+import io.github.kafkak3s.compiler.render.GenericObject;
 import io.github.kafkak3s.compiler.render.MonitoringRenderer;
 import io.github.kafkak3s.compiler.render.Probes;
 import io.github.kafkak3s.compiler.render.Volumes;
@@ -58,12 +58,11 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
     Downgrade.editExporterConfig(
         cluster, object, config -> config.replace("      reload_interval: 1m\n", ""));
     if (object.getKind().equals("Certificate")) {
-      GenericKubernetesResource certificate = (GenericKubernetesResource) object;
-      Map<Object, Object> spec =
-          new LinkedHashMap<>((Map<?, ?>) certificate.getAdditionalProperties().get("spec"));
+      GenericObject certificate = (GenericObject) object;
+      Map<String, Object> spec = new LinkedHashMap<>(certificate.getSpec());
       spec.put("duration", "87600h0m0s");
       spec.put("renewBefore", "43800h0m0s");
-      certificate.setAdditionalProperty("spec", spec);
+      certificate.setSpec(spec);
     } else if (object.getKind().equals("PrometheusRule")) {
       String alerts = MonitoringRenderer.readTemplate("alerts.yaml")
           + Downgrade.readResource("certificate-alert-6.yaml");

@@ -3,7 +3,6 @@ package io.github.kafkak3s.compiler.legacy;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -57,8 +56,7 @@ interface Downgrade {
 
   /** Replaces the spec of an untyped object with the given YAML. */
   static void setSpec(HasMetadata object, String yaml) {
-    ((GenericKubernetesResource) object)
-        .setAdditionalProperty("spec", GenericObject.parseSpec(yaml));
+    ((GenericObject) object).setSpec(GenericObject.parseSpec(yaml));
   }
 
   static String readResource(String name) {

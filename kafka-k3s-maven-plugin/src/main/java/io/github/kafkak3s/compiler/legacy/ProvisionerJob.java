@@ -2,7 +2,6 @@ package io.github.kafkak3s.compiler.legacy;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
@@ -47,7 +46,7 @@ final class ProvisionerJob {
    * @param state the name of the ConfigMap with the desired state
    * @param program the name of the ConfigMap with the provisioner jar
    */
-  static GenericKubernetesResource renderJob(Cluster cluster, String state, String program) {
+  static GenericObject renderJob(Cluster cluster, String state, String program) {
     Map<String, Object> disruption = Json.object(
         "action",
         "Ignore",
@@ -75,7 +74,7 @@ final class ProvisionerJob {
         "template",
         PodTemplateRenderer.createPodTemplate(
             Labels.helperPodLabels(cluster, Labels.PROVISIONER_LABEL), Map.of(), pod));
-    return GenericObject.of(
+    return new GenericObject(
         "batch/v1",
         "Job",
         Labels.createMetadata(cluster, ProvisionRenderer.deploymentName(cluster)),

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
@@ -56,8 +55,8 @@ public final class AdmissionPolicyRenderer {
 
   private AdmissionPolicyRenderer() {}
 
-  static GenericKubernetesResource renderPolicy(Cluster cluster) {
-    return GenericObject.of(
+  static GenericObject renderPolicy(Cluster cluster) {
+    return new GenericObject(
         API_VERSION,
         POLICY_KIND,
         renderMetadata(cluster),
@@ -83,8 +82,8 @@ public final class AdmissionPolicyRenderer {
                 .toList()));
   }
 
-  static GenericKubernetesResource renderBinding(Cluster cluster) {
-    return GenericObject.of(
+  static GenericObject renderBinding(Cluster cluster) {
+    return new GenericObject(
         API_VERSION,
         BINDING_KIND,
         renderMetadata(cluster),

@@ -132,7 +132,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     job.put("ttlSecondsAfterFinished", RESTORE_TTL_SECONDS);
     ObjectMeta metadata = Labels.createMetadata(cluster, cluster.name() + "-restore");
     metadata.getAnnotations().put("kafka-k3s/restore-id", backup.restoreId().orElseThrow());
-    return GenericObject.of("batch/v1", "Job", metadata, job);
+    return new GenericObject("batch/v1", "Job", metadata, job);
   }
 
   private Map<String, Object> renderJobSpec(PodSpec pod, int retries) {
@@ -159,7 +159,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         1,
         "jobTemplate",
         Map.of("spec", job));
-    return GenericObject.of("batch/v1", "CronJob", Labels.createMetadata(cluster, name), spec);
+    return new GenericObject("batch/v1", "CronJob", Labels.createMetadata(cluster, name), spec);
   }
 
   private HasMetadata renderAlerts(Duration interval) {

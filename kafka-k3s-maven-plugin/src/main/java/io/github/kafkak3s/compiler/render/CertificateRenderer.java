@@ -1,6 +1,5 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.User;
@@ -18,7 +17,7 @@ public final class CertificateRenderer {
   private CertificateRenderer() {}
 
   /** Renders the certificate shared by all Kafka nodes. */
-  static GenericKubernetesResource renderNodeCertificate(Cluster cluster, Security security) {
+  static GenericObject renderNodeCertificate(Cluster cluster, Security security) {
     Map<String, Object> spec = new LinkedHashMap<>();
     spec.put("dnsNames", cluster.hostNames());
     if (!cluster.certificateIpAddresses().isEmpty()) {
@@ -30,8 +29,7 @@ public final class CertificateRenderer {
     return render(cluster, security, security.secretName(), cluster.name(), spec);
   }
 
-  static GenericKubernetesResource renderUserCertificate(
-      Cluster cluster, Security security, String user) {
+  static GenericObject renderUserCertificate(Cluster cluster, Security security, String user) {
     Map<String, Object> spec = new LinkedHashMap<>(Map.of("usages", List.of("client auth")));
     return render(cluster, security, User.secretName(cluster.name(), user), user, spec);
   }
@@ -46,7 +44,7 @@ public final class CertificateRenderer {
     Map<String, Object> spec = new LinkedHashMap<>();
     spec.put("usages", List.of("client auth"));
     spec.put("additionalOutputFormats", List.of(Map.of("type", "CombinedPEM")));
-    GenericKubernetesResource certificate = render(
+    GenericObject certificate = render(
         cluster,
         cluster.security().orElseThrow(),
         User.secretName(cluster.name(), user),
@@ -56,7 +54,7 @@ public final class CertificateRenderer {
     return CanonicalOrder.sortKeys(ObjectTree.of(certificate));
   }
 
-  private static GenericKubernetesResource render(
+  private static GenericObject render(
       Cluster cluster, Security security, String name, String subject, Map<String, Object> spec) {
     Security.Issuer issuer = security.issuer().orElseThrow();
     spec.put("secretName", name);

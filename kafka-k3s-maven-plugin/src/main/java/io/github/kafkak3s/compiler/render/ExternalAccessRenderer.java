@@ -1,6 +1,5 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
@@ -67,8 +66,7 @@ final class ExternalAccessRenderer {
   }
 
   /** Returns the Traefik TLS passthrough route, or empty for other exposure types. */
-  static Optional<GenericKubernetesResource> renderTraefikRoute(
-      Cluster cluster, Listener listener) {
+  static Optional<GenericObject> renderTraefikRoute(Cluster cluster, Listener listener) {
     Exposure exposure = listener.exposure().orElseThrow();
     if (exposure.type() != ExposureType.TRAEFIK) {
       return Optional.empty();
@@ -83,7 +81,7 @@ final class ExternalAccessRenderer {
     spec.put("entryPoints", List.of("websecure"));
     spec.put("routes", routes);
     spec.put("tls", Map.of("passthrough", true));
-    return Optional.of(GenericObject.of(
+    return Optional.of(new GenericObject(
         "traefik.io/v1alpha1",
         "IngressRouteTCP",
         Labels.createMetadata(cluster, objectNameFor(cluster.name(), listener)),

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -10,32 +10,35 @@ import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.Map;
 
 /**
- * Creates untyped Kubernetes objects, to avoid depending on and loading a model library for a
- * single object.
+ * A Kubernetes object with an untyped spec, for kinds whose model library the plugin does not
+ * depend on. Fabric8's {@code GenericKubernetesResource} is not used because it initializes
+ * Jackson, which takes about 15% of the time of {@code generate}.
  */
-public final class GenericObject {
-  private GenericObject() {}
+@SuppressWarnings("serial") // Model objects are Serializable, but the plugin never serializes them.
+public final class GenericObject implements HasMetadata {
+  private String apiVersion;
+  private final String kind;
+  private ObjectMeta metadata;
+  private Map<String, Object> spec;
 
-  public static GenericKubernetesResource of(
+  public GenericObject(
       String apiVersion, String kind, ObjectMeta metadata, Map<String, Object> spec) {
-    GenericKubernetesResource object = new GenericKubernetesResource();
-    object.setApiVersion(apiVersion);
-    object.setKind(kind);
-    object.setMetadata(metadata);
-    object.setAdditionalProperty("spec", spec);
-    return object;
+    this.apiVersion = apiVersion;
+    this.kind = kind;
+    this.metadata = metadata;
+    this.spec = spec;
   }
 
   /**
    * Creates a custom resource for an operator. An annotation makes Argo CD skip the dry run for the
    * resource, because its CRD may be installed in the same sync.
    */
-  static GenericKubernetesResource createCustomResource(
+  static GenericObject createCustomResource(
       String apiVersion, String kind, ObjectMeta metadata, Map<String, Object> spec) {
     metadata
         .getAnnotations()
         .putIfAbsent("argocd.argoproj.io/sync-options", "SkipDryRunOnMissingResource=true");
-    return of(apiVersion, kind, metadata, spec);
+    return new GenericObject(apiVersion, kind, metadata, spec);
   }
 
   /** Parses a spec from one of the plugin's YAML resources. */
@@ -44,5 +47,38 @@ public final class GenericObject {
             "spec", text, YamlLimits.KAFKA_YAML, new Findings())
         .orElseThrow();
     return Annotations.copyOf((Map<?, ?>) YamlTrees.toSortedTree(spec));
+  }
+
+  @Override
+  public String getApiVersion() {
+    return apiVersion;
+  }
+
+  @Override
+  public void setApiVersion(String apiVersion) {
+    this.apiVersion = apiVersion;
+  }
+
+  @Override
+  public String getKind() {
+    return kind;
+  }
+
+  @Override
+  public ObjectMeta getMetadata() {
+    return metadata;
+  }
+
+  @Override
+  public void setMetadata(ObjectMeta metadata) {
+    this.metadata = metadata;
+  }
+
+  public Map<String, Object> getSpec() {
+    return spec;
+  }
+
+  public void setSpec(Map<String, Object> spec) {
+    this.spec = spec;
   }
 }

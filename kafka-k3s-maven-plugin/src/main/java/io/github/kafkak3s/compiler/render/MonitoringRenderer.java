@@ -1,7 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.core.diagnostics.Resources;
@@ -16,7 +15,7 @@ public final class MonitoringRenderer {
   private MonitoringRenderer() {}
 
   /** Renders a PodMonitor for all pods of the cluster that have a metrics port. */
-  static GenericKubernetesResource renderPodMonitor(Cluster cluster) {
+  static GenericObject renderPodMonitor(Cluster cluster) {
     Map<String, Object> spec = new LinkedHashMap<>();
     spec.put("selector", Map.of("matchLabels", Labels.allPodsMatchLabels(cluster)));
     spec.put("podMetricsEndpoints", List.of(Map.of("port", Metrics.PORT_NAME)));
@@ -24,7 +23,7 @@ public final class MonitoringRenderer {
         API_VERSION, "PodMonitor", Labels.createMetadata(cluster, cluster.name()), spec);
   }
 
-  static GenericKubernetesResource renderAlerts(Cluster cluster) {
+  static GenericObject renderAlerts(Cluster cluster) {
     Map<String, Object> groups = GenericObject.parseSpec(fillPlaceholders(
         readTemplate("alerts.yaml") + readTemplate("certificate-alert.yaml"), cluster));
     return GenericObject.createCustomResource(

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.Pattern;
 
 /**
  * A Java properties file as Kafka reads it. Kafka loads it with {@code java.util.Properties} as ISO
@@ -21,7 +20,6 @@ import java.util.regex.Pattern;
  */
 public record PropertiesText(List<Entry> entries) {
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
-  private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
 
   public PropertiesText {
     entries = List.copyOf(entries);
@@ -77,7 +75,7 @@ public record PropertiesText(List<Entry> entries) {
     List<Integer> lines = new ArrayList<>();
     boolean isContinued = false;
     int number = 0;
-    for (String line : LINE_END.split(text, -1)) {
+    for (String line : text.lines().toList()) {
       number++;
       String content = line.strip();
       if (isContinued || !content.isEmpty() && "#!".indexOf(content.charAt(0)) < 0) {
@@ -91,7 +89,7 @@ public record PropertiesText(List<Entry> entries) {
         isContinued = (line.length() - end) % 2 == 1;
       }
     }
-    return lines.isEmpty() ? List.of(number) : lines;
+    return lines.isEmpty() ? List.of(1) : lines;
   }
 
   /** Returns the values by key in file order. For duplicate keys, the last value wins. */

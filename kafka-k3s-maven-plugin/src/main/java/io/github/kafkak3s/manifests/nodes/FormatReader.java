@@ -162,10 +162,12 @@ record FormatReader(
       builder.addImageDefaults(
           SampleConfig.propertiesAt(path, call.container(), launch, catalogue),
           call.program().location());
-    } else if (Properties.of(text).mayHaveUnknownProperties()) {
-      return Optional.empty();
     } else {
-      builder.addPropertiesFile(Properties.of(text), PropertyOrigin.FILE);
+      Properties properties = Properties.of(text);
+      if (properties.mayHaveUnknownProperties()) {
+        return Optional.empty();
+      }
+      builder.addPropertiesFile(properties, PropertyOrigin.FILE);
     }
     KafkaNodeConfig options = builder.build(catalogue, call.program().location());
     return Optional.of(new FormatTarget(

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.builder.Editable;
@@ -8,12 +9,15 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
-import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -26,28 +30,25 @@ import org.yaml.snakeyaml.Yaml;
  */
 class RenderingClassLoadingTest {
   @Test
-  void rendersWithoutLoadingJacksonOrBuilders() throws Exception {
+  void compilesGoldenBundlesWithoutLoadingJacksonOrBuilders() throws Exception {
     Set<String> loaded = new TreeSet<>();
-    try (ModelLoader loader = new ModelLoader(loaded)) {
-      Method minimalCluster =
-          loader.loadClass(Clusters.class.getName()).getDeclaredMethod("minimalCluster");
-      minimalCluster.setAccessible(true);
+    try (ModelLoader loader = new ModelLoader(loaded);
+        Stream<Path> files = Files.walk(Path.of("src/test/resources/bundles").toAbsolutePath())) {
       Class<?> findings = loader.loadClass(Findings.class.getName());
-      Method render = loader
-          .loadClass(Renderer.class.getName())
-          .getMethod("render", loader.loadClass(Cluster.class.getName()), List.class, findings);
-      Object objects = render.invoke(
-          null,
-          minimalCluster.invoke(null),
-          List.of(),
-          findings.getDeclaredConstructor().newInstance());
-      assertEquals(9, ((List<?>) objects).size());
+      Method compile = loader
+          .loadClass(KafkaCompiler.class.getName())
+          .getMethod("compile", Path.class, Path.class, findings);
+      for (Path file : files.filter(each -> each.endsWith("kafka.yaml")).toList()) {
+        Object compilation = compile.invoke(
+            null, file.getParent(), file, findings.getDeclaredConstructor().newInstance());
+        assertNotEquals(Optional.empty(), compilation, file::toString);
+      }
     }
     assertTrue(loaded.contains(StatefulSet.class.getName()), "the loader saw no model");
     assertEquals(
         List.of(),
         loaded.stream()
-            .filter(name -> name.matches(".*(jackson|Builder|Fluent).*"))
+            .filter(name -> name.matches(".*jackson.*|io\\.fabric8.*(Builder|Fluent).*"))
             .toList());
   }
 
@@ -59,7 +60,6 @@ class RenderingClassLoadingTest {
       super(
           Stream.of(
                   Renderer.class,
-                  Clusters.class,
                   Yaml.class,
                   Editable.class,
                   Namespace.class,
