@@ -8,6 +8,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.shell.Command;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ContainerScript;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,14 +21,14 @@ import java.util.regex.Pattern;
  * topic whose name is known.
  *
  * @param object the Kubernetes object that runs the command
- * @param text the expanded command line, with {@code <unknown>} for unresolved parts
+ * @param commandLine the expanded command line
  * @param location the location where the command starts
  * @param partitions the partition count, if given as a number
  * @param replicationFactor the replication factor, if given as a number
  */
 public record TopicCreateCommand(
     K8sObject object,
-    String text,
+    ShellText commandLine,
     SourceLocation location,
     Optional<Long> partitions,
     Optional<Long> replicationFactor) {
@@ -47,9 +48,14 @@ public record TopicCreateCommand(
   private static final Pattern DECLARED_PARTITIONS = Pattern.compile(" partitions=(\\d{1,9})\\b");
   private static final Pattern DECLARED_FACTOR = Pattern.compile(" replicas=(\\d{1,5})\\b");
 
+  /** Returns the command line, with {@code <unknown>} for each unknown part. */
+  public String text() {
+    return commandLine.toString();
+  }
+
   /** Returns the topic name, if it is a literal. */
   public Optional<String> topic() {
-    Matcher matcher = TOPIC_OPTION.matcher(text);
+    Matcher matcher = TOPIC_OPTION.matcher(text());
     return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
@@ -60,15 +66,15 @@ public record TopicCreateCommand(
 
   /** Returns the numeric value that the command sets for a topic config property, if any. */
   public Optional<Long> numericConfigValue(String name) {
-    return text.contains(name)
+    return text().contains(name)
         ? extractNumber(
-            Pattern.compile("(?<![\\w.])" + Pattern.quote(name) + "=(-?\\d{1,18})\\b"), text)
+            Pattern.compile("(?<![\\w.])" + Pattern.quote(name) + "=(-?\\d{1,18})\\b"), text())
         : Optional.empty();
   }
 
   /** Returns whether {@code --bootstrap-server} points outside the given cluster. */
   public boolean targetsOtherCluster(KafkaCluster cluster, ManifestModel bundle) {
-    Matcher server = BOOTSTRAP_SERVER_OPTION.matcher(text);
+    Matcher server = BOOTSTRAP_SERVER_OPTION.matcher(text());
     if (!server.find()) {
       return false;
     }
@@ -86,7 +92,7 @@ public record TopicCreateCommand(
         String text = command.text();
         calls.add(new TopicCreateCommand(
             workload.object(),
-            text,
+            ShellText.join(command.words()),
             command.location(),
             extractNumber(PARTITIONS_OPTION, text),
             parseReplicationFactor(text)));
@@ -116,7 +122,7 @@ public record TopicCreateCommand(
           if (lines[i].startsWith("topic ") && !lines[i].endsWith(" absent")) {
             calls.add(new TopicCreateCommand(
                 map,
-                "--" + lines[i],
+                ShellText.of("--" + lines[i]),
                 state.locationOfLine(i + 1),
                 extractNumber(DECLARED_PARTITIONS, lines[i]),
                 extractNumber(DECLARED_FACTOR, lines[i])));

@@ -106,6 +106,29 @@ class ImportOmissionsTest {
   }
 
   @Test
+  void treatsLiteralThatLooksLikeUnknownPlaceholderAsKnown() throws Exception {
+    writeManifest("kafka.yaml", oneNodeManifests() + topicJob("a", "--if-not-exists '<unknown>'"));
+    assertFalse(importAsSingleLine().contains("further arguments"));
+  }
+
+  @Test
+  void omitsScramUserWhoseNameIsUnknown() throws Exception {
+    String command = """
+        command:
+                - sh
+                - -c
+                - kafka-storage.sh format --add-scram "SCRAM-SHA-512=[name=$(whoever),password=x]"; exec /etc/kafka/docker/run
+                env:""";
+    writeManifest(
+        "kafka.yaml",
+        oneNodeManifests()
+            .replace("env:", command)
+            .replace("PLAINTEXT:PLAINTEXT", "PLAINTEXT:SASL_PLAINTEXT"));
+    assertImportContains("Not all users are here");
+    assertFalse(importAsSingleLine().contains("<unknown>"));
+  }
+
+  @Test
   void keepsFirstDefinitionOfTopicAndReportsSecond() throws Exception {
     writeManifest(
         "kafka.yaml",

@@ -90,7 +90,7 @@ record FormatStepFactory(
    */
   private List<String> localFormatArguments(KafkaNode node, Path file) throws LocalException {
     List<String> seen =
-        credentials.withTestScramUsers(node, node.formatCommand().displayArguments());
+        credentials.withTestScramUsers(node, node.formatCommand().rawArguments());
     List<String> words = new ArrayList<>();
     for (int i = 0; i < seen.size(); i++) {
       String word = seen.get(i);
@@ -121,17 +121,18 @@ record FormatStepFactory(
           }
         }
         default -> {
-          if (word.contains(ShellText.PLACEHOLDER)) {
-            throw new LocalException(
-                node.formatCommand().location() + ": an argument of kafka-storage format"
-                    + " of pod " + node.podName() + " is not in the manifests: " + word
-                    + ". Write it there.");
+          if (!ShellText.isKnown(word)) {
+            throw new LocalException(node.formatCommand().location()
+                + ": an argument of kafka-storage format"
+                + " of pod " + node.podName() + " is not in the manifests: " + ShellText.ofRaw(word)
+                + ". Write it there.");
           }
           words.add(word);
         }
       }
     }
-    return words;
+    // Some options are passed on with unknown parts, and a command line cannot contain NUL.
+    return words.stream().map(word -> ShellText.ofRaw(word).toString()).toList();
   }
 
   private void rejectInitialControllersOnSharedAddress(KafkaNode node) throws LocalException {

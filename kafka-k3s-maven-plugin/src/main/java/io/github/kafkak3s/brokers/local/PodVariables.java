@@ -70,9 +70,11 @@ final class PodVariables {
   /**
    * Replaces each listener host that is only known at runtime with the pod's address. An example is
    * a Kubernetes node name that a script computes.
+   *
+   * @param listeners the listeners in the form of {@link ShellText#raw}
    */
   String replaceUnknownHostsWithPodAddress(String listeners) {
-    return listeners.replace("://" + ShellText.PLACEHOLDER + ":", "://" + address + ":");
+    return listeners.replace("://" + ShellText.unknown().raw() + ":", "://" + address + ":");
   }
 
   /** Returns the variables that a properties file references through Kafka's config providers. */

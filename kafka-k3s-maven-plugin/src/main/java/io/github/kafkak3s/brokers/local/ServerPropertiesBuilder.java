@@ -30,9 +30,9 @@ final class ServerPropertiesBuilder {
 
   /**
    * A config value that overrides the bundle's value locally, and the reason for the override.
-   * Overrides with an empty reason are not reported.
+   * Overrides without a reason are not reported.
    */
-  private record ConfigOverride(String value, String reason) {}
+  private record ConfigOverride(String value, Optional<String> reason) {}
 
   ServerPropertiesBuilder(KafkaNode node, PodVariables variables, LocalChanges replacements) {
     this.node = node;
@@ -143,25 +143,25 @@ final class ServerPropertiesBuilder {
     if (before != null) {
       replaced.put(option, new ConfigOverride(value, before.reason()));
     } else if (bundleValue(option).filter(value::equals).isEmpty()) {
-      replaced.put(option, new ConfigOverride(value, reason));
+      replaced.put(option, new ConfigOverride(value, Optional.of(reason)));
     }
   }
 
   /** Overrides a property without reporting it; the caller reports the change. */
   void overrideWithoutReporting(String option, String value) {
-    replaced.put(option, new ConfigOverride(value, ""));
+    replaced.put(option, new ConfigOverride(value, Optional.empty()));
   }
 
   /** Records the overrides as local changes. */
   void reportOverrides() throws LocalException {
     for (Map.Entry<String, ConfigOverride> line : replaced.entrySet()) {
-      if (!line.getValue().reason().isEmpty()) {
+      if (line.getValue().reason().isPresent()) {
         replacements.add(
             node.podName(),
             line.getKey(),
             maskIfSecret(line.getKey(), bundleValue(line.getKey()).orElse("")),
             maskIfSecret(line.getKey(), line.getValue().value()),
-            line.getValue().reason());
+            line.getValue().reason().get());
       }
     }
   }
@@ -207,20 +207,17 @@ final class ServerPropertiesBuilder {
   }
 
   private String requireKnownValue(NodeProperty option) throws LocalException {
+    String written = option.writtenText().raw();
     return option
         .value()
-        .or(() -> option.origin() == PropertyOrigin.FILE
-            ? Optional.of(option.rawValue())
-            : Optional.empty())
+        .or(() -> option.origin() == PropertyOrigin.FILE ? Optional.of(written) : Optional.empty())
         .or(() -> option
             .variable()
             .filter(variable -> !variable.isSecret())
             .flatMap(variable -> variables.get(variable.name())))
-        .or(() -> option.rawValue().isEmpty()
-            ? Optional.empty()
-            : variables.expandReferences(option.rawValue()))
+        .or(() -> written.isEmpty() ? Optional.empty() : variables.expandReferences(written))
         .map(variables::replaceUnknownHostsWithPodAddress)
-        .filter(text -> !text.contains(ShellText.PLACEHOLDER))
+        .flatMap(raw -> ShellText.ofRaw(raw).valueIfKnown())
         .orElseThrow(() -> new LocalException(
             option.valueLocation() + ": the value of " + option.name() + " of pod " + node.podName()
                 + " is not in the bundle, so Kafka cannot be started with it here. Write it"

@@ -46,6 +46,11 @@ public record FormatCommand(
     return argumentTexts.stream().map(ShellText::toString).toList();
   }
 
+  /** Returns the arguments after {@code format} in the form of {@link ShellText#raw}. */
+  public List<String> rawArguments() {
+    return argumentTexts.stream().map(ShellText::raw).toList();
+  }
+
   /** Returns whether the arguments may disable Eligible Leader Replicas in a new cluster. */
   public boolean mayDisableEligibleLeaders() {
     return displayArguments().stream()

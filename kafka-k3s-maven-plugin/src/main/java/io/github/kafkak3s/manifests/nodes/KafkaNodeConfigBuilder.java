@@ -64,7 +64,7 @@ final class KafkaNodeConfigBuilder {
       put(new NodeProperty(
           entry.name(),
           resolvePlaceholders(ShellText.ofRaw(entry.value()), hasEnvProvider),
-          entry.value().replace(ConfigFile.UNKNOWN_PART, ShellText.PLACEHOLDER),
+          ShellText.ofRaw(entry.value()),
           entry.location(),
           variable.isPresent() ? variable.get().valueLocation() : entry.location(),
           origin,
@@ -112,7 +112,7 @@ final class KafkaNodeConfigBuilder {
               isMeant
                   ? Placeholders.resolveAsIntended(variable.text(), environment)
                   : variable.text(),
-              variable.rawValue(),
+              variable.writtenText(),
               variable.location(),
               variable.valueLocation(),
               variable.source() == EnvVariable.Source.SCRIPT
@@ -147,7 +147,7 @@ final class KafkaNodeConfigBuilder {
         put(new NodeProperty(
             text.substring(0, equals).trim(),
             resolvePlaceholders(ShellText.ofRaw(value), false),
-            value.replace(ConfigFile.UNKNOWN_PART, ShellText.PLACEHOLDER),
+            ShellText.ofRaw(value),
             pair.location(),
             pair.location(),
             PropertyOrigin.ARGUMENT,

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param name the property name, such as {@code min.insync.replicas}
  * @param text the value, as far as it is known; in the declared configuration, placeholders for the
  *     pod's variables are replaced by their values even if nothing expands them at run time
- * @param rawValue the value as written, with placeholders
+ * @param writtenText the value as written, with placeholders
  * @param keyLocation the location of the name, which is a line in a file or an {@code env} entry;
  *     for a default, the location where the property would be set
  * @param valueLocation the location of the value, which may be in the definition of a variable
@@ -23,7 +23,7 @@ import java.util.Optional;
 public record NodeProperty(
     String name,
     ShellText text,
-    String rawValue,
+    ShellText writtenText,
     SourceLocation keyLocation,
     SourceLocation valueLocation,
     PropertyOrigin origin,
@@ -31,17 +31,23 @@ public record NodeProperty(
 
   static NodeProperty ofDefault(
       String name, String value, SourceLocation location, PropertyOrigin origin) {
-    return new NodeProperty(
-        name, ShellText.of(value), value, location, location, origin, Optional.empty());
+    ShellText text = ShellText.of(value);
+    return new NodeProperty(name, text, text, location, location, origin, Optional.empty());
   }
 
   NodeProperty withText(ShellText newText) {
-    return new NodeProperty(name, newText, rawValue, keyLocation, valueLocation, origin, variable);
+    return new NodeProperty(
+        name, newText, writtenText, keyLocation, valueLocation, origin, variable);
   }
 
   /** Returns the value, or empty if part of it is only known at run time. */
   public Optional<String> value() {
     return text.valueIfKnown();
+  }
+
+  /** Returns the value as written, with {@code <unknown>} for each unknown part. */
+  public String rawValue() {
+    return writtenText.toString();
   }
 
   /**

@@ -10,9 +10,6 @@ import java.util.Optional;
  * part represents any number of lines.
  */
 public final class ShellText {
-  /** The placeholder for an unknown part in {@link #toString}. */
-  public static final String PLACEHOLDER = "<unknown>";
-
   /** The marker for an unknown part. Shell strings cannot contain NUL. */
   static final char UNKNOWN_MARKER = '\0';
 
@@ -49,6 +46,11 @@ public final class ShellText {
     return raw.isEmpty()
         ? EMPTY
         : raw.equals(RAW_UNKNOWN) ? UNKNOWN : new ShellText(collapseUnknownParts(raw));
+  }
+
+  /** Joins the words of a command line with spaces. */
+  public static ShellText join(List<Command.Word> words) {
+    return ofRaw(String.join(" ", words.stream().map(word -> word.text().raw).toList()));
   }
 
   public ShellText plus(ShellText other) {
@@ -91,7 +93,8 @@ public final class ShellText {
     return raw;
   }
 
-  static boolean isKnown(String raw) {
+  /** Returns whether a text in raw form has no unknown part. */
+  public static boolean isKnown(String raw) {
     return raw.indexOf(UNKNOWN_MARKER) < 0;
   }
 
@@ -137,9 +140,9 @@ public final class ShellText {
     return raw.hashCode();
   }
 
-  /** Returns the text with {@code <unknown>} for each unknown part. */
+  /** Returns the text with {@code <unknown>} for each unknown part, for display only. */
   @Override
   public String toString() {
-    return renderWithPlaceholder(PLACEHOLDER);
+    return renderWithPlaceholder("<unknown>");
   }
 }

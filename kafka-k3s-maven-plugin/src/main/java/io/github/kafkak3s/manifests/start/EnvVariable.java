@@ -8,7 +8,7 @@ import java.util.Optional;
  * An environment variable of a container.
  *
  * @param text the value in this pod with references expanded, as far as it is known
- * @param rawValue the value as written, without expansion; an empty string if it comes from an
+ * @param writtenText the value as written, without expansion; an empty string if it comes from an
  *     unknown source
  * @param location the location of the definition: the {@code env} entry, ConfigMap key or script
  *     line
@@ -17,7 +17,7 @@ import java.util.Optional;
 public record EnvVariable(
     String name,
     ShellText text,
-    String rawValue,
+    ShellText writtenText,
     SourceLocation location,
     SourceLocation valueLocation,
     Source source) {
@@ -40,6 +40,11 @@ public record EnvVariable(
   /** Returns the value in this pod, or empty if part of it is only known at run time. */
   public Optional<String> value() {
     return text.valueIfKnown();
+  }
+
+  /** Returns the value as written, with {@code <unknown>} for each unknown part. */
+  public String rawValue() {
+    return writtenText.toString();
   }
 
   /** Returns whether the value comes from a Secret and so must not appear in messages. */

@@ -64,7 +64,12 @@ final class EnvironmentReader {
     variables.putIfAbsent(
         "HOSTNAME",
         new EnvVariable(
-            "HOSTNAME", ShellText.of(host), host.orElse(""), location, location, Source.POD));
+            "HOSTNAME",
+            ShellText.of(host),
+            ShellText.of(host.orElse("")),
+            location,
+            location,
+            Source.POD));
     return new Environment(variables, complete, Set.of());
   }
 
@@ -87,7 +92,7 @@ final class EnvironmentReader {
             .forEach((key, held) -> put(new EnvVariable(
                 prefix + key,
                 SecretPlaceholders.markAsUnknown(held.text()),
-                held.text().orElse(""),
+                ShellText.of(held.text().orElse("")),
                 held.keyLocation(),
                 held.scalar().location(),
                 kind.equals("Secret") ? Source.SECRET : Source.CONFIG_MAP)));
@@ -108,7 +113,7 @@ final class EnvironmentReader {
       put(new EnvVariable(
           entry.name(),
           Placeholders.expandLikeKubelet(raw, name -> Optional.ofNullable(variables.get(name))),
-          raw,
+          ShellText.of(raw),
           entry.location(),
           entry.valueLocation(),
           Source.LITERAL));
@@ -146,7 +151,7 @@ final class EnvironmentReader {
     return new EnvVariable(
         entry.name(),
         SecretPlaceholders.markAsUnknown(value),
-        value.orElse(""),
+        ShellText.of(value.orElse("")),
         entry.location(),
         valueLocation,
         source);

@@ -159,12 +159,7 @@ final class LaunchTracer {
         set.put(
             name.get(),
             new EnvVariable(
-                name.get(),
-                output,
-                output.toString(),
-                command.location(),
-                location,
-                Source.SCRIPT));
+                name.get(), output, output, command.location(), location, Source.SCRIPT));
       }
     }
     environment = environment.withVariables(set);
@@ -266,7 +261,12 @@ final class LaunchTracer {
       more.put(
           pair[0],
           new EnvVariable(
-              pair[0], value, pair[1], word.location(), word.location(), Source.SCRIPT));
+              pair[0],
+              value,
+              ShellText.of(pair[1]),
+              word.location(),
+              word.location(),
+              Source.SCRIPT));
     }
     environment = environment.retainOnly(left, invocation.unsetVariables()).withVariables(more);
   }
@@ -506,8 +506,7 @@ final class LaunchTracer {
       if (!isSame && !name.equals("HOSTNAME")) {
         SourceLocation location = script.locationOfLine(
             lineOfLastAssignment(script.text().renderWithPlaceholder(""), name + "="));
-        changed.put(
-            name, new EnvVariable(name, text, text.toString(), location, location, Source.SCRIPT));
+        changed.put(name, new EnvVariable(name, text, text, location, location, Source.SCRIPT));
       }
     }
     return changed;

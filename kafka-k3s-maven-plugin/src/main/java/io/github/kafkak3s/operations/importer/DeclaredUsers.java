@@ -9,6 +9,7 @@ import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.shell.Command;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ContainerRun;
 import java.util.LinkedHashSet;
@@ -69,7 +70,8 @@ final class DeclaredUsers {
             .forEach(start -> start.files().values().forEach(users::addUsersFromJaasFile));
       }
       for (Command command : run.commands()) {
-        Matcher scram = SCRAM_ARGUMENT.matcher(command.text());
+        Matcher scram = SCRAM_ARGUMENT.matcher(
+            ShellText.join(command.words()).raw().replace('\0', UNKNOWN_TEXT_PLACEHOLDER));
         while (scram.find()) {
           users.names.add(scram.group(1));
         }

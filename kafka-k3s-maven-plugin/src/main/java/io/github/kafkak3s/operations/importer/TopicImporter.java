@@ -31,14 +31,14 @@ final class TopicImporter {
   static final String CREATE_TOPICS_VARIABLE = "KAFKA_CREATE_TOPICS";
 
   /**
-   * Matches a {@code kafka-topics} option with its value, or an argument that could not be
-   * evaluated.
+   * Matches a {@code kafka-topics} option with its value, or an unknown part in the form of
+   * {@link ShellText#raw}.
    */
   private static final Pattern TOPICS_TOOL_ARGUMENT =
-      Pattern.compile("(--[a-z-]++)(?:[= ]++(?!--)((?:, (?!--)|\\S)++))?|" + ShellText.PLACEHOLDER);
+      Pattern.compile("(--[a-z-]++)(?:[= ]++(?!--)((?:, (?!--)|\\S)++))?|\0");
 
   private static final Pattern CONFIG_ASSIGNMENT =
-      Pattern.compile("[\"']?([a-z0-9.]{1,60})=([^\"';)<$]{1,200}+)(?![<$]).*");
+      Pattern.compile("[\"']?([a-z0-9.]{1,60})=([^\"';)<$\0]{1,200}+)(?![<$\0]).*");
 
   private static final Set<String> IGNORED_FLAGS = Set.of("--create", "--if-not-exists");
 
@@ -135,16 +135,16 @@ final class TopicImporter {
     }
     Map<String, Object> config = new LinkedHashMap<>();
     Set<String> unknown = new LinkedHashSet<>();
-    Matcher argument = TOPICS_TOOL_ARGUMENT.matcher(call.text());
-    argument.region(
-        Math.max(0, call.text().indexOf("kafka-topics")), call.text().length());
+    String line = call.commandLine().raw();
+    Matcher argument = TOPICS_TOOL_ARGUMENT.matcher(line);
+    argument.region(Math.max(0, line.indexOf("kafka-topics")), line.length());
     while (argument.find()) {
       String option = Objects.toString(argument.group(1), "further arguments");
       String value = Objects.toString(argument.group(2), "");
       Matcher setting = CONFIG_ASSIGNMENT.matcher(value);
       if (option.equals("--config") && setting.matches()) {
         config.put(setting.group(1), KafkaYamlComposer.parseScalar(setting.group(2)));
-      } else if (IGNORED_FLAGS.contains(option) && value.contains(ShellText.PLACEHOLDER)) {
+      } else if (IGNORED_FLAGS.contains(option) && !ShellText.isKnown(value)) {
         unknown.add("further arguments");
       } else if (!isOptionImported(option, call)) {
         unknown.add(option);

@@ -218,6 +218,37 @@ class ThirdPartyPodsTest {
   }
 
   @Test
+  void keepsLiteralValueThatLooksLikeUnknownPlaceholder() throws Exception {
+    ManifestModel bundle = LocalBundles.loadHandWritten(
+        "script", directory.resolve("bundle"), "num.partitions=6", "broker.rack=a://<unknown>:1");
+    try (LocalCluster cluster = prepare(bundle)) {
+      assertConfigMatchesManifests(cluster);
+      assertEquals(
+          "a://<unknown>:1",
+          PropertiesText.parse(readServerProperties(cluster.pods().get(0)))
+              .toMap()
+              .get("broker.rack"));
+    }
+  }
+
+  @Test
+  void rejectsOnlyFormatArgumentsThatAreUnknown() throws Exception {
+    try (LocalCluster cluster = prepare(withFormatArgument("'--feature=<unknown>'"))) {
+      assertTrue(cluster.pods().get(0).plan().format().command().contains("--feature=<unknown>"));
+    }
+    String message = prepareErrorMessage(withFormatArgument("--feature=$(features)"));
+    assertTrue(message.contains("is not in the manifests: --feature=<unknown>."), message);
+  }
+
+  private ManifestModel withFormatArgument(String argument) throws Exception {
+    return LocalBundles.loadHandWritten(
+        "script",
+        directory.resolve("bundle"),
+        "kafka-storage.sh format",
+        "kafka-storage.sh format " + argument);
+  }
+
+  @Test
   void usesPodAddressForHostComputedByScript() throws Exception {
     ManifestModel bundle = LocalBundles.loadHandWritten(
         "script", directory.resolve("bundle"), "CLIENT://${host}:", "CLIENT://$(own-address):");

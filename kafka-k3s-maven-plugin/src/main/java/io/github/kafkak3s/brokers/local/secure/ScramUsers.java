@@ -52,9 +52,9 @@ final class ScramUsers {
   /** Returns the SCRAM users in a Kafka node's format command, by mechanism. */
   private static Map<String, Set<String>> usersInFormatCommand(KafkaNode node) {
     Map<String, Set<String>> written = new TreeMap<>();
-    for (String word : node.formatCommand().displayArguments()) {
+    for (String word : node.formatCommand().rawArguments()) {
       Matcher matcher = ADD_SCRAM_ARGUMENT.matcher(word);
-      if (matcher.find() && !matcher.group(2).contains(ShellText.PLACEHOLDER)) {
+      if (matcher.find() && ShellText.isKnown(matcher.group(2))) {
         written
             .computeIfAbsent(matcher.group(1), key -> new LinkedHashSet<>())
             .add(matcher.group(2).trim());
@@ -70,9 +70,9 @@ final class ScramUsers {
     FormatCommand format = node.formatCommand();
     return format.formatter() == FormatCommand.Formatter.UNKNOWN
         || format.formatter() == FormatCommand.Formatter.IMAGE && node.image() == KafkaImage.BITNAMI
-        || format.displayArguments().stream()
-            .anyMatch(word -> word.contains(ShellText.PLACEHOLDER)
-                && !ADD_SCRAM_ARGUMENT.matcher(word).find())
+        || format.rawArguments().stream()
+            .anyMatch(word ->
+                !ShellText.isKnown(word) && !ADD_SCRAM_ARGUMENT.matcher(word).find())
         || bundle.hasCommandContaining("kafka-configs", "SCRAM-");
   }
 
