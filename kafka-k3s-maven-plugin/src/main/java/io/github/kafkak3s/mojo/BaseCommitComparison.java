@@ -36,8 +36,8 @@ record BaseCommitComparison(
     String revision = base.get();
     ChangedFiles difference =
         ChangedFiles.of(step.outputDirectory(), revision, ciBaseCommit.historyAdvice());
-    if (!difference.problem().isEmpty()) {
-      String message = comparisonSkippedMessage(revision, difference.problem());
+    if (difference.problem().isPresent()) {
+      String message = comparisonSkippedMessage(revision, difference.problem().get());
       if (configuredBase.isPresent()) {
         throw new MojoFailureException(message);
       }

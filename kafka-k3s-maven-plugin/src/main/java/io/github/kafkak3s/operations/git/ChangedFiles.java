@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *     empty for a new file
  * @param problem why the comparison failed and how to fix it; empty on success
  */
-public record ChangedFiles(Map<String, Optional<String>> oldContents, String problem) {
+public record ChangedFiles(Map<String, Optional<String>> oldContents, Optional<String> problem) {
   /**
    * The {@code git diff} option that requests enough context lines to include each changed file in
    * full.
@@ -68,7 +68,7 @@ public record ChangedFiles(Map<String, Optional<String>> oldContents, String pro
       Git.Result difference = runDiff(git, ancestor.get());
       return difference
           .text()
-          .map(text -> new ChangedFiles(parseOldContents(text), ""))
+          .map(text -> new ChangedFiles(parseOldContents(text), Optional.empty()))
           .orElseGet(() -> failedComparison(firstLine(difference.errors())));
     } catch (IOException e) {
       return failedComparison(
@@ -77,7 +77,7 @@ public record ChangedFiles(Map<String, Optional<String>> oldContents, String pro
   }
 
   private static ChangedFiles failedComparison(String problem) {
-    return new ChangedFiles(Map.of(), problem);
+    return new ChangedFiles(Map.of(), Optional.of(problem));
   }
 
   private static String describeGitError(String errors) {

@@ -78,7 +78,7 @@ class ChangedFilesTest {
   }
 
   private static String comparisonError(List<String> program, Path directory, String revision) {
-    return ChangedFiles.of(new Git(program, directory), revision, "").problem();
+    return ChangedFiles.of(new Git(program, directory), revision, "").problem().orElse("");
   }
 
   /** Git before 2.30 does not support {@code git diff --merge-base}. */
@@ -91,7 +91,7 @@ class ChangedFilesTest {
         """);
     Files.writeString(clone.resolve("a.yaml"), "a: 2\n");
     assertEquals(
-        new ChangedFiles(Map.of("a.yaml", Optional.of("a: 1\n")), ""),
+        new ChangedFiles(Map.of("a.yaml", Optional.of("a: 1\n")), Optional.empty()),
         ChangedFiles.of(new Git(List.of("sh", old.toString()), clone), "HEAD", ""));
   }
 
