@@ -49,6 +49,7 @@ public final class LintRun {
   private final Map<String, Integer> fingerprints = new HashMap<>();
   private final Map<Severity, List<Finding>> kept = new EnumMap<>(Severity.class);
   private final Map<Severity, Integer> counts = new EnumMap<>(Severity.class);
+  private final Set<Finding.Identity> inSecrets = new HashSet<>();
   private final Set<String> traced = new HashSet<>();
   private final Map<String, AffectedEnvironments> affected = new HashMap<>();
   private final List<Finding> uncounted = new ArrayList<>();
@@ -317,8 +318,11 @@ public final class LintRun {
       uncounted.add(finding);
     }
     if (keepsAll || !onlyCounts && remainingCapacity(severity) > 0) {
-      kept.computeIfAbsent(severity, any -> new ArrayList<>())
-          .add(finding.withIdentity(Fingerprint.identity(objectFinding, key)));
+      Finding.Identity identity = Fingerprint.identity(objectFinding, key);
+      kept.computeIfAbsent(severity, any -> new ArrayList<>()).add(finding.withIdentity(identity));
+      if (Fingerprint.identifiesSecret(objectFinding)) {
+        inSecrets.add(identity);
+      }
       onlyCounts = !keepsAll && baseline.isEmpty() && remainingCapacity(Severity.ERROR) == 0;
     }
   }
@@ -385,7 +389,7 @@ public final class LintRun {
     Collections.sort(worst);
     worst.replaceAll(this::withEnvironmentAdvice);
     return new LintReport(
-        worst, counts, causes, suppressed, baselined, rules, files, isFailure, proofs);
+        worst, counts, causes, suppressed, baselined, rules, files, isFailure, proofs, inSecrets);
   }
 
   /**

@@ -23,6 +23,7 @@ import java.util.Optional;
  *     location before a patch was applied
  * @param key the fingerprint key, which does not change when lines move, or an empty string if the
  *     finding is only counted
+ * @param messageWithoutNote the rule's message, if {@link #withKustomizationNote} extended it
  */
 record ObjectFinding(
     Finding finding,
@@ -32,23 +33,48 @@ record ObjectFinding(
     Optional<K8sObject> sourceObject,
     SourceLocation location,
     Optional<ObjectFinding> canonicalFinding,
-    String key) {
-  private static final String KUSTOMIZATION_NOTE_PREFIX = ", as built by ";
+    String key,
+    Optional<String> messageWithoutNote) {
 
   /** Creates a finding that is located in the bundle itself. */
   ObjectFinding(
       Finding finding, String about, Optional<K8sObject> object, Optional<K8sObject> written) {
-    this(finding, about, "", object, written, finding.location(), Optional.empty(), "");
+    this(
+        finding,
+        about,
+        "",
+        object,
+        written,
+        finding.location(),
+        Optional.empty(),
+        "",
+        Optional.empty());
   }
 
   ObjectFinding withFinding(Finding newFinding) {
     return new ObjectFinding(
-        newFinding, valueName, host, object, sourceObject, location, canonicalFinding, key);
+        newFinding,
+        valueName,
+        host,
+        object,
+        sourceObject,
+        location,
+        canonicalFinding,
+        key,
+        messageWithoutNote);
   }
 
   ObjectFinding withHost(String name) {
     return new ObjectFinding(
-        finding, valueName, name, object, sourceObject, location, canonicalFinding, key);
+        finding,
+        valueName,
+        name,
+        object,
+        sourceObject,
+        location,
+        canonicalFinding,
+        key,
+        messageWithoutNote);
   }
 
   ObjectFinding withFingerprintKey() {
@@ -60,7 +86,8 @@ record ObjectFinding(
         sourceObject,
         location,
         canonicalFinding,
-        Fingerprint.key(canonical()));
+        Fingerprint.key(canonical()),
+        messageWithoutNote);
   }
 
   /** Returns the finding that suppressions and baselines are matched against. */
@@ -82,7 +109,8 @@ record ObjectFinding(
         sourceObject,
         location,
         isFirst ? Optional.empty() : Optional.of(other),
-        key);
+        key,
+        messageWithoutNote);
   }
 
   /** Returns whether the finding is located in the object's own file and not in a patch. */
@@ -95,8 +123,16 @@ record ObjectFinding(
 
   /** Returns a copy whose message states that it applies to the output of a kustomization. */
   ObjectFinding withKustomizationNote(String kustomization) {
-    return withFinding(
-        finding.withMessage(finding.message() + KUSTOMIZATION_NOTE_PREFIX + kustomization));
+    return new ObjectFinding(
+        finding.withMessage(finding.message() + ", as built by " + kustomization),
+        valueName,
+        host,
+        object,
+        sourceObject,
+        location,
+        canonicalFinding,
+        key,
+        Optional.of(finding.message()));
   }
 
   /**
@@ -104,8 +140,7 @@ record ObjectFinding(
    * namespaces that Kustomize changed are replaced by their original values in the message.
    */
   String keyIgnoringRenames() {
-    int end = finding.message().lastIndexOf(KUSTOMIZATION_NOTE_PREFIX);
-    String message = end < 0 ? finding.message() : finding.message().substring(0, end);
+    String message = messageWithoutNote.orElseGet(finding::message);
     if (object.isPresent()) {
       K8sObject now = object.get();
       K8sObject before = now.beforeKustomize();

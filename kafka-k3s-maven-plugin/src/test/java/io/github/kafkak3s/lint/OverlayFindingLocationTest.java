@@ -260,6 +260,48 @@ class OverlayFindingLocationTest {
   }
 
   @Test
+  void reportsEachPatchedObjectWhenRuleChecksWholeBundle() throws IOException {
+    String service = """
+        ---
+        apiVersion: v1
+        kind: Service
+        metadata: {name: %s}
+        spec: {type: NodePort, selector: {app: kafka}, ports: [{port: 9092, nodePort: 0}]}
+        """;
+    String base = BASE_MANIFESTS + service.formatted("a") + service.formatted("b");
+    Map<String, String> texts = Map.of("base/kafka.yaml", base, LIVE_KUSTOMIZATION, """
+        resources: [../../base]
+        patches:
+        - target: {kind: Service}
+          patch: |-
+            - {op: replace, path: /spec/ports/0/nodePort, value: 80}
+        """);
+    List<Finding> found = lint(texts, "KK5010");
+    assertEquals(2, found.size(), found.toString());
+  }
+
+  @Test
+  void marksOnlyFindingsInSecretsForMasking() throws IOException {
+    String secret = "---\napiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {a: '!'}\n";
+    LintReport report = lint(
+        Map.of("base/kafka.yaml", BASE_MANIFESTS + secret), Baseline.empty(), "KK1001", "KK7003");
+    assertEquals(2, report.findings().size(), report.findings().toString());
+    assertEquals(
+        List.of("Secret s"),
+        report.inSecrets().stream().map(Finding.Identity::object).toList());
+  }
+
+  @Test
+  void namesExpectedAndActualTypeOfKustomizationField() throws IOException {
+    String fields = "resources: [../../base]\nnamePrefix: yes\n";
+    assertEquals(
+        List.of("namePrefix of the kustomization must be a string, not a boolean"),
+        lint(Map.of(LIVE_KUSTOMIZATION, fields), "KK9005").stream()
+            .map(Finding::message)
+            .toList());
+  }
+
+  @Test
   void honoursBaselineAndIgnoreCommentsFromBase() throws IOException {
     Map<String, String> texts = new TreeMap<>(overlayWithPatch("more.yaml", "  replicas: 2\n"));
     LintReport report =

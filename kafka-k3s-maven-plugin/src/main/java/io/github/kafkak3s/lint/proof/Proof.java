@@ -35,7 +35,7 @@ import java.util.function.Function;
  * @param jwksUrl the OAuth JWKS URL that brokers must reach at startup, or an empty string
  * @param blockers the effect of lint errors on the cluster, such as {@code does not start
  *     (KK5001)}, or an empty string
- * @param unprovableReason the reason why no proof is possible, or an empty string
+ * @param unprovableReason the reason why no proof is possible; empty if there is a proof
  * @param smallestFailures the smallest failures that break each guarantee, or an empty map if no
  *     proof is possible
  */
@@ -49,7 +49,7 @@ public record Proof(
     boolean waitsForReplicas,
     String jwksUrl,
     String blockers,
-    String unprovableReason,
+    Optional<String> unprovableReason,
     Map<Capability, Map<FailureType, MinimalFailure>> smallestFailures) {
   private static final String NEW_TOPICS_ONLY_CAVEAT =
       "this holds for topics created from now on: existing ones keep their replicas";
@@ -116,7 +116,7 @@ public record Proof(
         cluster.brokers().stream().allMatch(InSyncProbe::isUsedBy),
         findJwksUrl(cluster),
         blockers,
-        model.isPresent() ? "" : gap.orElse(TOO_MANY_GROUPS_REASON),
+        model.isPresent() ? Optional.empty() : Optional.of(gap.orElse(TOO_MANY_GROUPS_REASON)),
         model.isPresent() ? computeSmallestFailures(model.get()) : Map.of());
   }
 

@@ -59,7 +59,7 @@ final class JsonFormat {
         "cluster", proof.cluster(),
         "brokers", proof.brokers(),
         "controllers", proof.controllers(),
-        "gap", proof.unprovableReason(),
+        "gap", proof.unprovableReason().orElse(""),
         "promises", promises);
   }
 

@@ -183,7 +183,7 @@ public final class LintConsole {
       addLine(first, text.formatFirstLine(first) + andMoreSuffix(group.size() - 1));
       return;
     }
-    text.formatLines(first, first.identity().object().startsWith("Secret "))
+    text.formatLines(first, report.inSecrets().contains(first.identity()))
         .forEach(line -> addLine(first, line));
     Map<Boolean, List<Finding>> others = group.stream()
         .skip(1)

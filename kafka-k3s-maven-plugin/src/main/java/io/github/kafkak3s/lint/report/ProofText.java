@@ -64,8 +64,9 @@ public final class ProofText {
     if (!proof.blockers().isEmpty()) {
       return cluster + " " + proof.blockers();
     }
-    if (!proof.unprovableReason().isEmpty()) {
-      return cluster + ": cannot tell which failures it survives: " + proof.unprovableReason();
+    if (proof.unprovableReason().isPresent()) {
+      return cluster + ": cannot tell which failures it survives: "
+          + proof.unprovableReason().get();
     }
     OptionalInt pods = toleratedFailures(FailureType.POD);
     OptionalInt nodes = toleratedFailures(FailureType.NODE);

@@ -13,6 +13,7 @@ import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -27,8 +28,32 @@ record KustomizationSchema(BuildDiagnostics notes, boolean isStrict) {
   private static final Set<String> RESOURCE_LIST_FIELDS = Set.of("apiVersion", "kind", "resources");
   private static final Set<String> FIELDS_ALLOWING_BLANK_ITEMS =
       Set.of("buildMetadata generators imageTags images labels transformers validators".split(" "));
-  private static final Map<String, String> TYPE_DESCRIPTIONS =
-      Map.of("text", "a string", "scalar", "a string", "number", "a number", "flag", "a boolean");
+  private static final Map<String, Kind> SCALAR_KINDS = Map.of(
+      "text", Kind.STRING, "scalar", Kind.STRING, "number", Kind.NUMBER, "flag", Kind.BOOLEAN);
+
+  /** The JSON type of a value. */
+  private enum Kind {
+    STRING,
+    NUMBER,
+    BOOLEAN,
+    LIST,
+    MAP;
+
+    static Kind of(YamlNode value) {
+      if (!(value instanceof YamlScalar scalar)) {
+        return value instanceof YamlList ? LIST : MAP;
+      }
+      ScalarTypes.Type type = ScalarTypes.implicitType(scalar).orElse(null);
+      return type == ScalarTypes.Type.NUMBER
+          ? NUMBER
+          : type == ScalarTypes.Type.BOOLEAN ? BOOLEAN : STRING;
+    }
+
+    @Override
+    public String toString() {
+      return "a " + name().toLowerCase(Locale.ROOT);
+    }
+  }
 
   /** Loads the schema lazily. */
   private static final class SchemaHolder {
@@ -89,22 +114,16 @@ record KustomizationSchema(BuildDiagnostics notes, boolean isStrict) {
         || value instanceof YamlScalar && type.textAt().equals("scalar")) {
       return value;
     }
-    String wanted =
-        type instanceof YamlScalar word ? TYPE_DESCRIPTIONS.get(word.text()) : type.describeKind();
-    String found = value instanceof YamlScalar scalar
-        ? ScalarTypes.implicitType(scalar)
-            .filter(each -> each != ScalarTypes.Type.DATE)
-            .map(ScalarTypes.Type::displayName)
-            .orElse("a string")
-        : value.describeKind();
-    if (!found.equals(wanted)) {
+    Kind wanted = type instanceof YamlScalar word ? SCALAR_KINDS.get(word.text()) : Kind.of(type);
+    Kind found = Kind.of(value);
+    if (found != wanted) {
       reportInvalid(
           value,
           "%s of the kustomization must be %s, not %s".formatted(name, wanted, found),
           type.at("path") != null
               ? "write path: before the name of the file"
               : type instanceof YamlScalar && value instanceof YamlScalar
-                  ? found.equals("a string") ? "write it without quotes" : "quote it"
+                  ? found == Kind.STRING ? "write it without quotes" : "quote it"
                   : "write it as " + wanted);
       return null;
     }

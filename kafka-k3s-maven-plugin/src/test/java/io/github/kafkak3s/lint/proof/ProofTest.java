@@ -203,7 +203,7 @@ class ProofTest {
    * unknown.
    */
   private static String toleranceRow(Proof proof, Capability promise) {
-    assertEquals("", proof.unprovableReason());
+    assertEquals(Optional.empty(), proof.unprovableReason());
     return java.util.Arrays.stream(FailureType.values())
         .map(
             failure -> Optional.ofNullable(proof.smallestFailures().get(promise).get(failure))
@@ -403,7 +403,8 @@ class ProofTest {
         threeCombinedNodes()
             .addDisruptionBudget("odd", "app: kafka", "maxUnavailable: some")
             .proof()
-            .unprovableReason());
+            .unprovableReason()
+            .orElseThrow());
   }
 
   @Test
@@ -448,13 +449,15 @@ class ProofTest {
             .addStatefulSet("a", 1, 0, "broker,controller")
             .addStatefulSet("b", 1, 0, "broker,controller")
             .proof()
-            .unprovableReason());
+            .unprovableReason()
+            .orElseThrow());
     assertEquals(
         "a kustomization changes StatefulSet k",
         threeCombinedNodes()
             .withKustomization("resources: [k.yaml]\ntransformers: [x.yaml]\n")
             .proof()
-            .unprovableReason());
+            .unprovableReason()
+            .orElseThrow());
     Proof dynamic = manifests()
         .withKafkaOptions("- {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: \"\"}")
         .addStatefulSet("k", 3, 0, "broker,controller")

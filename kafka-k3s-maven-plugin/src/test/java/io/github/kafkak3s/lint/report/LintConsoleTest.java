@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LintConsoleTest {
@@ -28,13 +29,13 @@ class LintConsoleTest {
         .lines().stream().map(LintConsole.Line::text).toList();
   }
 
-  private static List<String> renderExcerpt(String text, int line, int column, String object) {
+  private static List<String> renderExcerpt(String text, int line, int column, boolean isInSecret) {
     Rule rule =
         new Rule("KK7004", "short-grace", Impact.UNAVAILABLE, Severity.ERROR, "x", List.of());
     Finding finding =
         new Finding(rule, Severity.ERROR, new SourceLocation("f.yaml", line, column, ""), "m", "");
     LintReport report = new LintReport(
-        List.of(finding.withIdentity(new Finding.Identity(object, "", "0"))),
+        List.of(finding),
         Map.of(),
         0,
         0,
@@ -42,7 +43,8 @@ class LintConsoleTest {
         List.of(),
         1,
         true,
-        List.of());
+        List.of(),
+        isInSecret ? Set.of(finding.identity()) : Set.of());
     List<String> all = lines(report, Map.of("f.yaml", text));
     return all.subList(1, all.size());
   }
@@ -90,7 +92,8 @@ class LintConsoleTest {
                     List.of(),
                     1,
                     true,
-                    List.of()),
+                    List.of(),
+                    Set.of()),
                 "")
             .get(1));
   }
@@ -112,7 +115,8 @@ class LintConsoleTest {
         List.of(),
         1,
         true,
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   private static List<String> extractErrorRuleIds(List<String> lines) {
@@ -228,7 +232,7 @@ class LintConsoleTest {
             "… and 3 warnings for production (rule-KK8001, rule-KK7004):" + " mvn x:lint"),
         lines(report, Map.of(), false));
     LintReport failed =
-        new LintReport(findings, report.counts(), 0, 0, 0, List.of(), 1, true, List.of());
+        new LintReport(findings, report.counts(), 0, 0, 0, List.of(), 1, true, List.of(), Set.of());
     assertEquals(lines(report, Map.of()), lines(failed, Map.of(), false));
   }
 
@@ -241,7 +245,7 @@ class LintConsoleTest {
   private static LintReport report(List<Finding> findings, int infos) {
     Map<Severity, Integer> counts =
         Map.of(Severity.WARNING, findings.size() - infos, Severity.INFO, infos);
-    return new LintReport(findings, counts, 0, 0, 0, List.of(), 1, false, List.of());
+    return new LintReport(findings, counts, 0, 0, 0, List.of(), 1, false, List.of(), Set.of());
   }
 
   @Test
@@ -285,13 +289,13 @@ class LintConsoleTest {
   void marksTheRightColumn() {
     assertEquals(
         List.of("  1 | 😀\u00e9 key: value", "    |    ^^^"),
-        renderExcerpt("😀\u00e9 key: value", 1, 4, ""));
-    assertEquals(List.of("  2 |  b: 1", "    |  ^"), renderExcerpt("a:\n\tb: 1\r\n", 2, 2, ""));
-    assertEquals(List.of("  1 | ", "    | ^"), renderExcerpt("\n", 1, 5, ""));
-    assertEquals(List.of(), renderExcerpt("a: 1", 7, 1, ""));
-    assertEquals(List.of(), renderExcerpt("a: 1", 0, 0, ""));
+        renderExcerpt("😀\u00e9 key: value", 1, 4, false));
+    assertEquals(List.of("  2 |  b: 1", "    |  ^"), renderExcerpt("a:\n\tb: 1\r\n", 2, 2, false));
+    assertEquals(List.of("  1 | ", "    | ^"), renderExcerpt("\n", 1, 5, false));
+    assertEquals(List.of(), renderExcerpt("a: 1", 7, 1, false));
+    assertEquals(List.of(), renderExcerpt("a: 1", 0, 0, false));
     String wide = "x".repeat(200) + " here " + "y".repeat(200);
-    List<String> cut = renderExcerpt(wide, 1, 202, "");
+    List<String> cut = renderExcerpt(wide, 1, 202, false);
     assertEquals(
         "here", cut.get(0).substring(cut.get(1).indexOf('^'), cut.get(1).length()));
     assertTrue(cut.get(0).length() < 140, cut.get(0));
@@ -307,25 +311,21 @@ class LintConsoleTest {
         "  \"apiKey\": \"hunter2\"",
         "  -----BEGIN PRIVATE KEY hunter2",
         "  hunter2" + "A".repeat(80))) {
-      String shown = renderExcerpt(line, 1, 3, "").get(0);
+      String shown = renderExcerpt(line, 1, 3, false).get(0);
       assertFalse(shown.contains("hunter2"), shown);
       assertTrue(shown.contains("***"), shown);
     }
     String split = "- name: DB_TOKEN\n  value: hunter2\n";
-    assertEquals("  2 |   value: ***", renderExcerpt(split, 2, 3, "").get(0));
+    assertEquals("  2 |   value: ***", renderExcerpt(split, 2, 3, false).get(0));
     assertEquals(
-        "  1 |   ssl.key: ***",
-        renderExcerpt("  ssl.key: hunter2", 1, 3, "Secret a/b").get(0));
+        "  1 |   ssl.key: ***", renderExcerpt("  ssl.key: hunter2", 1, 3, true).get(0));
+    assertEquals("  1 |   ***", renderExcerpt("  aHVudGVyMg==", 1, 3, true).get(0));
+    assertEquals("  1 |   ***", renderExcerpt("  pass=hun: ter2", 1, 3, true).get(0));
     assertEquals(
-        "  1 |   ***", renderExcerpt("  aHVudGVyMg==", 1, 3, "Secret a/b").get(0));
-    assertEquals(
-        "  1 |   ***", renderExcerpt("  pass=hun: ter2", 1, 3, "Secret a/b").get(0));
-    assertEquals(
-        "  1 | apiVersion: v1",
-        renderExcerpt("apiVersion: v1", 1, 1, "Secret a/b").get(0));
-    assertEquals("  1 | data:", renderExcerpt("data:", 1, 1, "Secret a/b").get(0));
+        "  1 | apiVersion: v1", renderExcerpt("apiVersion: v1", 1, 1, true).get(0));
+    assertEquals("  1 | data:", renderExcerpt("data:", 1, 1, true).get(0));
     assertEquals(
         "  1 |   image: apache/kafka",
-        renderExcerpt("  image: apache/kafka", 1, 3, "").get(0));
+        renderExcerpt("  image: apache/kafka", 1, 3, false).get(0));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -47,7 +48,7 @@ class ProofTextTest {
     for (Capability promise : Capability.values()) {
       breaks.put(promise, smallest);
     }
-    return new Proof("f.yaml", "kafka/k", 3, 3, 0, false, false, "", "", "", breaks);
+    return new Proof("f.yaml", "kafka/k", 3, 3, 0, false, false, "", "", Optional.empty(), breaks);
   }
 
   @Test
@@ -73,7 +74,17 @@ class ProofTextTest {
   @Test
   void printsOnlyHeadlineWhenClusterCannotStart() {
     Proof blocked = new Proof(
-        "f.yaml", "k", 3, 0, 0, false, false, "", "does not start (KK5001, KK5008)", "", Map.of());
+        "f.yaml",
+        "k",
+        3,
+        0,
+        0,
+        false,
+        false,
+        "",
+        "does not start (KK5001, KK5008)",
+        Optional.empty(),
+        Map.of());
     assertEquals(
         List.of("k (3 brokers, 0 controllers) does not start (KK5001, KK5008)"),
         ProofText.lines(blocked));
@@ -91,7 +102,17 @@ class ProofTextTest {
 
   private static String headlineWithUnknownRoles(int brokers, int controllers, int others) {
     return ProofText.lines(new Proof(
-            "f.yaml", "k", brokers, controllers, others, false, false, "", "", "why", Map.of()))
+            "f.yaml",
+            "k",
+            brokers,
+            controllers,
+            others,
+            false,
+            false,
+            "",
+            "",
+            Optional.of("why"),
+            Map.of()))
         .get(0);
   }
 

@@ -35,6 +35,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Sample lint reports for the report format tests. */
 final class SampleReports {
@@ -128,7 +129,8 @@ final class SampleReports {
         List.of(NO_WRITE_SLACK_RULE, MUTABLE_IMAGE_RULE),
         5,
         !findings.isEmpty(),
-        findings.isEmpty() ? List.of() : proofs());
+        findings.isEmpty() ? List.of() : proofs(),
+        Set.of());
   }
 
   private static List<Proof> proofs() {
@@ -140,7 +142,18 @@ final class SampleReports {
     breaks.put(Capability.WRITES, Map.of(FailureType.POD, pods, FailureType.ROLL, roll));
     breaks.put(Capability.CONTROL, Map.of());
     return List.of(
-        new Proof("deploy/a b&c/kafka.yaml", "kafka/k", 2, 1, 0, false, false, "", "", "", breaks),
+        new Proof(
+            "deploy/a b&c/kafka.yaml",
+            "kafka/k",
+            2,
+            1,
+            0,
+            false,
+            false,
+            "",
+            "",
+            Optional.empty(),
+            breaks),
         new Proof(
             "f.yaml",
             NEEDS_ESCAPING,
@@ -151,7 +164,7 @@ final class SampleReports {
             false,
             "",
             "",
-            "no broker is known",
+            Optional.of("no broker is known"),
             new EnumMap<>(Capability.class)));
   }
 }

@@ -75,9 +75,9 @@ public final class GuaranteeBroken implements LintRule {
   }
 
   private static String describeWhyUnprovable(AvailabilityGuarantee guarantee, Proof proof) {
-    return proof.unprovableReason().isEmpty()
-        ? "pods may share a " + guarantee.domain().displayName()
-        : proof.unprovableReason();
+    return proof
+        .unprovableReason()
+        .orElse("pods may share a " + guarantee.domain().displayName());
   }
 
   private static String describeConsequence(Capability promise, AffectedComponent cause) {
