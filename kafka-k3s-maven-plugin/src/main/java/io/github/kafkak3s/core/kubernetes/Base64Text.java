@@ -28,6 +28,11 @@ public final class Base64Text {
         : Optional.of("its length, %s, is not a multiple of 4".formatted(length));
   }
 
+  /** Returns the number of bytes that valid base64 text decodes to. */
+  public static long decodedLength(String text) {
+    return text.chars().filter(c -> isBase64Character((char) c)).count() * 3 / 4;
+  }
+
   private static boolean isBase64Character(char c) {
     return c >= 'A' && c <= 'Z'
         || c >= 'a' && c <= 'z'

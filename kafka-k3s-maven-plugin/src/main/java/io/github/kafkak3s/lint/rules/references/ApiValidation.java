@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.references;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
+import io.github.kafkak3s.core.kubernetes.Base64Text;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -13,6 +14,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -25,7 +27,7 @@ import java.util.regex.Pattern;
  */
 public final class ApiValidation implements LintRule {
   private static final String DEFAULT_HELP = "correct the field";
-  private static final int MAX_CONFIG_MAP_CHARACTERS = 1 << 20;
+  private static final int MAX_CONFIG_MAP_BYTES = 1 << 20;
   private static final Pattern CONFIG_MAP_KEY =
       Pattern.compile("(?!\\.$|\\.\\.)[-._a-zA-Z0-9]{1,253}");
 
@@ -54,19 +56,37 @@ public final class ApiValidation implements LintRule {
   }
 
   private static void checkConfigMap(K8sObject object, BiConsumer<SourceLocation, String> faults) {
-    long characters = 0;
-    for (YamlMap.Entry entry : object.node().entriesAt("data")) {
-      String key = entry.name();
-      characters += entry.value().textAt().length();
-      if (!CONFIG_MAP_KEY.matcher(key).matches()) {
-        faults.accept(entry.keyLocation(), "the key %s is not a valid file name".formatted(key));
-      } else if (object.node().at("binaryData", key) != null) {
-        faults.accept(
-            entry.keyLocation(), "the key %s is in data and in binaryData".formatted(key));
+    for (String field : List.of("data", "binaryData")) {
+      for (YamlMap.Entry entry : object.node().entriesAt(field)) {
+        String key = entry.name();
+        if (!CONFIG_MAP_KEY.matcher(key).matches()) {
+          faults.accept(entry.keyLocation(), "the key %s is not a valid file name".formatted(key));
+        } else if (field.equals("data") && object.node().at("binaryData", key) != null) {
+          faults.accept(
+              entry.keyLocation(), "the key %s is in data and in binaryData".formatted(key));
+        }
       }
     }
-    if (characters > MAX_CONFIG_MAP_CHARACTERS) {
-      faults.accept(object.keyLocationOf("data"), "the data is larger than 1 MiB");
+    checkConfigMapSize(object, faults);
+  }
+
+  /**
+   * Reports an oversized ConfigMap at the larger of its two fields. Like {@code ValidateConfigMap}
+   * in Kubernetes, this method adds the UTF-8 bytes of the values in {@code data} and the decoded
+   * bytes of the values in {@code binaryData}. Keys do not count.
+   */
+  private static void checkConfigMapSize(
+      K8sObject object, BiConsumer<SourceLocation, String> faults) {
+    long textBytes = object.node().entriesAt("data").stream()
+        .mapToLong(entry -> entry.value().textAt().getBytes(StandardCharsets.UTF_8).length)
+        .sum();
+    long binaryBytes = object.node().entriesAt("binaryData").stream()
+        .mapToLong(entry -> Base64Text.decodedLength(entry.value().textAt()))
+        .sum();
+    if (textBytes + binaryBytes > MAX_CONFIG_MAP_BYTES) {
+      faults.accept(
+          object.keyLocationOf(binaryBytes > textBytes ? "binaryData" : "data"),
+          "the data is larger than 1 MiB");
     }
   }
 
