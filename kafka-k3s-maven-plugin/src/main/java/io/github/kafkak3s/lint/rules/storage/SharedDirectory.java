@@ -25,24 +25,24 @@ record SharedDirectory(String volumeType, String namespace, String name, String 
 
   /**
    * Returns the log directories that a Kafka node could share with other pods: those on a
-   * standalone PVC or a hostPath. Directories on a volume claim template are never shared.
+   * standalone PVC or a hostPath. Directories on a volume claim template, or below a
+   * {@code subPathExpr} that differs between pods, are never shared.
    */
   static List<SharedDirectory> findShareableDirectories(KafkaNode node) {
     List<SharedDirectory> shared = new ArrayList<>();
     for (LogDirectory directory : node.logDirectories()) {
-      // A mount with subPathExpr is not shared, because the kubelet expands the expression
-      // differently for each pod.
-      Optional<Mount> mount = directory.mount();
-      if (mount.isPresent() && mount.get().node().at("subPathExpr") == null) {
-        addIfShareable(node, directory, mount.get(), shared);
-      }
+      directory.mount().ifPresent(mount -> addIfShareable(node, directory, mount, shared));
     }
     return List.copyOf(shared);
   }
 
   private static void addIfShareable(
       KafkaNode node, LogDirectory directory, Mount mount, List<SharedDirectory> shared) {
-    String below = mount.subPath() + directory.path().substring(mount.path().length());
+    Optional<String> subPath = SubPaths.findCommonSubPath(node, mount);
+    if (subPath.isEmpty()) {
+      return;
+    }
+    String below = subPath.get() + directory.path().substring(mount.path().length());
     Optional<YamlMap> volume = node.workload().volume(mount.volume());
     String claim = volume.map(each -> each.textAt(PVC_VOLUME_TYPE, "claimName")).orElse("");
     String path = volume.map(each -> each.textAt(HOST_PATH_VOLUME_TYPE, "path")).orElse("");
