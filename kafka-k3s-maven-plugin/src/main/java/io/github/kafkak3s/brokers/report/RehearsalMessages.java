@@ -113,10 +113,13 @@ public final class RehearsalMessages {
   }
 
   static String describeDisagreement(Prediction prediction) {
-    return prediction.promise().displayName() + ", " + prediction.event() + ": the model says \""
-        + statusLabel(prediction.promise(), prediction.model()) + "\", the brokers say \""
-        + statusLabel(prediction.promise(), prediction.observed()) + "\" ("
-        + prediction.measurement() + ")";
+    return "%s, %s: predicted \"%s\", but observed \"%s\" (%s)"
+        .formatted(
+            prediction.promise().displayName(),
+            prediction.event(),
+            statusLabel(prediction.promise(), prediction.model()),
+            statusLabel(prediction.promise(), prediction.observed()),
+            prediction.measurement());
   }
 
   static List<Prediction> disagreements(Rehearsal rehearsal) {

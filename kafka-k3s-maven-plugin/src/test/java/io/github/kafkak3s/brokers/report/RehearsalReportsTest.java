@@ -167,7 +167,7 @@ class RehearsalReportsTest {
     assertTrue(text.contains("A BUG IN THIS PLUGIN"), text);
     assertTrue(text.contains("https://github.com/kafkak3s/kafka-k3s-maven-plugin/issues"), text);
     String flat = text.replaceAll("\n\\[ERROR] +", " ");
-    assertTrue(flat.contains("the model says \"stops\", the brokers say \"holds\""), flat);
+    assertTrue(flat.contains("predicted \"stops\", but observed \"holds\""), flat);
   }
 
   @Test
