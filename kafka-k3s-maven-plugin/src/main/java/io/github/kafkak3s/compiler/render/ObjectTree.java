@@ -3,7 +3,6 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.AnyType;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.Volume;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -27,9 +26,6 @@ final class ObjectTree {
 
   /** Returns a new, mutable tree for the object. */
   static Map<String, Object> of(KubernetesResource object) {
-    if (object instanceof Volume volume) {
-      return ofVolume(volume);
-    }
     Map<String, Object> tree = new LinkedHashMap<>();
     for (Field field : object.getClass().getDeclaredFields()) {
       if (Modifier.isStatic(field.getModifiers())) {
@@ -41,22 +37,6 @@ final class ObjectTree {
         putUnlessEmpty(tree, jsonName(field), readFieldValue(field, object));
       }
     }
-    return tree;
-  }
-
-  /**
-   * Converts a volume to a tree. This method avoids reflection, which would load a class for each
-   * of about thirty volume source types.
-   */
-  private static Map<String, Object> ofVolume(Volume volume) {
-    Map<String, Object> tree = new LinkedHashMap<>();
-    putUnlessEmpty(tree, "configMap", volume.getConfigMap());
-    putUnlessEmpty(tree, "emptyDir", volume.getEmptyDir());
-    copyNonEmptyEntries(volume.getAdditionalProperties(), tree);
-    if (tree.isEmpty()) {
-      throw new IllegalStateException("no tree for the source of volume " + volume.getName());
-    }
-    putUnlessEmpty(tree, "name", volume.getName());
     return tree;
   }
 

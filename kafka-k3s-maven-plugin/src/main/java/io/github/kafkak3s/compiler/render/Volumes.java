@@ -199,10 +199,7 @@ public final class Volumes {
     return createVolume(PASSWORDS, "projected", Map.of("sources", sources));
   }
 
-  /**
-   * Creates a volume whose source is given as a map, to avoid loading the Kubernetes model class of
-   * the source.
-   */
+  /** Creates a volume from the API name of its source, such as {@code secret}, and its fields. */
   static Volume createVolume(String name, String kind, Map<String, Object> source) {
     Volume volume = new Volume();
     volume.setName(name);

@@ -93,7 +93,7 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
           + " remove it or discard its disk. See [scaling.md](scaling.md).");
   public static final Field<KafkaSpec, RebalanceSpec> REBALANCE = SECTION_TYPE.optional(
       "rebalance",
-      ValueTypes.lazy(() -> RebalanceSpec.SECTION_TYPE),
+      RebalanceSpec.SECTION_TYPE,
       "`{throttle: 50Mi}`",
       "Throttles the copying of replicas when brokers are added or drained, or when a replication"
           + " factor is increased.");
@@ -107,7 +107,7 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
               + " for controllers, a default listener is added for that purpose.");
   public static final Field<KafkaSpec, TlsSpec> TLS = SECTION_TYPE.optional(
       "tls",
-      ValueTypes.lazy(() -> TlsSpec.SECTION_TYPE),
+      TlsSpec.SECTION_TYPE,
       "plaintext",
       "The certificate of the brokers and controllers. Setting it enables TLS on all"
           + " listeners and mutual TLS between Kafka nodes. Decide on TLS before the first"
@@ -123,7 +123,7 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
           + " permissions declared under `users`.");
   public static final Field<KafkaSpec, OAuthSpec> OAUTH = SECTION_TYPE.optional(
       "oauth",
-      ValueTypes.lazy(() -> OAuthSpec.SECTION_TYPE),
+      OAuthSpec.SECTION_TYPE,
       "none",
       "The OpenID Connect provider for token authentication. With `authentication: oauth`,"
           + " clients must use tokens; with `scram-sha-512`, they can use tokens or passwords."
@@ -131,7 +131,7 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
   public static final Field<KafkaSpec, Map<String, Located<TopicSpec>>> TOPICS =
       SECTION_TYPE.optional(
           "topics",
-          ValueTypes.lazy(() -> ValueTypes.mapOf(TopicSpec.NAME, TopicSpec.SECTION_TYPE)),
+          ValueTypes.mapOf(TopicSpec.NAME, TopicSpec.SECTION_TYPE),
           Map.of(),
           "none",
           "The topics to create and update in the running cluster, by name. Undeclared topics"
@@ -139,19 +139,19 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
   public static final Field<KafkaSpec, Map<String, Located<UserSpec>>> USERS =
       SECTION_TYPE.optional(
           "users",
-          ValueTypes.lazy(() -> ValueTypes.mapOf(UserSpec.NAME, UserSpec.SECTION_TYPE)),
+          ValueTypes.mapOf(UserSpec.NAME, UserSpec.SECTION_TYPE),
           Map.of(),
           "none",
           "The users to create and update in the running cluster, with their ACLs and quotas,"
               + " by name.");
   public static final Field<KafkaSpec, BackupSpec> BACKUP = SECTION_TYPE.optional(
       "backup",
-      ValueTypes.lazy(() -> BackupSpec.SECTION_TYPE),
+      BackupSpec.SECTION_TYPE,
       "none",
       "Scheduled backups of topics and consumer group offsets: see [backup.md](backup.md).");
   public static final Field<KafkaSpec, RestoreSpec> RESTORE = SECTION_TYPE.optional(
       "restore",
-      ValueTypes.lazy(() -> RestoreSpec.SECTION_TYPE),
+      RestoreSpec.SECTION_TYPE,
       "none",
       "Runs a one-time restore of missing topics from `backup.repository`. Remove this section"
           + " after the restore.");
@@ -168,7 +168,7 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
           + " controller listeners only accept the cluster's own pods.");
   public static final Field<KafkaSpec, MetricsSpec> METRICS = SECTION_TYPE.optional(
       "metrics",
-      ValueTypes.lazy(() -> MetricsSpec.SECTION_TYPE),
+      MetricsSpec.SECTION_TYPE,
       "none",
       "Prometheus metrics. `metrics: {}` deploys an exporter with default settings.");
   public static final Field<KafkaSpec, DisruptionBudgetSpec> BUDGET = SECTION_TYPE.optional(
@@ -191,12 +191,12 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
           + " [protection.md](protection.md).");
   public static final Field<KafkaSpec, TargetSpec> TARGET = SECTION_TYPE.optional(
       "target",
-      ValueTypes.lazy(() -> TargetSpec.SECTION_TYPE),
+      TargetSpec.SECTION_TYPE,
       "unknown",
       "Describes the K3s cluster that Kafka is deployed to. Used by lint and by `expose`.");
   public static final Field<KafkaSpec, GuaranteesSpec> GUARANTEES = SECTION_TYPE.optional(
       "guarantees",
-      ValueTypes.lazy(() -> GuaranteesSpec.SECTION_TYPE),
+      GuaranteesSpec.SECTION_TYPE,
       "none",
       "The Kubernetes node or zone failures that the cluster must tolerate. Lint verifies"
           + " this for every possible placement of replicas and pods (KK3508).");
@@ -207,7 +207,7 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "Rule severity overrides, and the severity that fails the build. Only used by lint.");
   public static final Field<KafkaSpec, List<Located<PatchSpec>>> PATCHES = SECTION_TYPE.optional(
       "patches",
-      ValueTypes.listOf(ValueTypes.lazy(() -> PatchSpec.SECTION_TYPE)),
+      ValueTypes.listOf(PatchSpec.SECTION_TYPE),
       List.of(),
       "none",
       "JSON patches for generated objects. Use them for settings that have no field in"

@@ -11,34 +11,18 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Finds plaintext secrets in kafka.yaml. Messages never include the secret value. */
 public final class PlaintextSecrets {
-  private static final String SECRET_NAME =
+  private static final Pattern SECRET_NAME = Pattern.compile(
       "(?:.*[^A-Za-z0-9]|.*[a-z0-9](?=[A-Z])|)(?i:password|passwd|passphrase|token|credentials?"
           + "|api[-_.]?key|access[-_.]?key|account[-_.]?key|private[-_.]?key|secret[-_.]?key|jaas[-_.]?config"
-          + "|connection[-_.]?string)";
-  private static final String SECRET_ARGUMENT =
-      "(?i).*(?:password|passwd|passphrase|token|secret)=[^\\s$].*";
+          + "|connection[-_.]?string)");
+  private static final Pattern SECRET_ARGUMENT =
+      Pattern.compile("(?i).*(?:password|passwd|passphrase|token|secret)=[^\\s$].*");
   private static final String PROVIDER_REFERENCE_REGEX = "(?s).*\\$\\{[A-Za-z0-9_.-]+:[^}]*}.*";
-
-  /**
-   * The lower-case suffixes of property names that hold secrets. Checking them first avoids running
-   * the regular expression on most keys.
-   */
-  private static final List<String> SECRET_SUFFIXES = List.of(
-      "password",
-      "passwd",
-      "passphrase",
-      "token",
-      "credential",
-      "credentials",
-      "key",
-      "config",
-      "string");
 
   private PlaintextSecrets() {}
 
@@ -64,24 +48,13 @@ public final class PlaintextSecrets {
       }
     } else if (node instanceof YamlScalar scalar && !scalar.isNull()) {
       boolean isKey = scalar.text().contains("PRIVATE KEY-----");
-      if (isKey || isSecretName(name) && !isProviderReferenceOrEmpty(scalar.text())) {
+      boolean hasSecretName = SECRET_NAME.matcher(name).matches();
+      if (isKey || hasSecretName && !isProviderReferenceOrEmpty(scalar.text())) {
         reportSecret(name, keyLocation, findings);
-      } else if (name.isEmpty()
-          && scalar.text().indexOf('=') >= 0
-          && scalar.text().matches(SECRET_ARGUMENT)) {
+      } else if (name.isEmpty() && SECRET_ARGUMENT.matcher(scalar.text()).matches()) {
         reportSecret(scalar.text().substring(0, scalar.text().indexOf('=')), keyLocation, findings);
       }
     }
-  }
-
-  private static boolean isSecretName(String name) {
-    String lowerCase = name.toLowerCase(Locale.ROOT);
-    for (String ending : SECRET_SUFFIXES) {
-      if (lowerCase.endsWith(ending)) {
-        return name.matches(SECRET_NAME);
-      }
-    }
-    return false;
   }
 
   /**

@@ -6,7 +6,6 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Rule;
-import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.MalformedEntry;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -66,10 +64,6 @@ final class ValueTypes {
     return Optional.empty();
   }
 
-  /**
-   * A string type. The pattern is compiled only when it is needed, because a typical file uses few
-   * of the types.
-   */
   private record Text(String name, String definition, String pattern, Rule rule, int maxLength)
       implements ValueType.Scalar<String> {
     private static final String ANYTHING = "(?s).*";
@@ -87,7 +81,7 @@ final class ValueTypes {
     @Override
     public Optional<String> parse(YamlScalar scalar, Findings findings) {
       String text = scalar.text();
-      if (text.length() > maxLength || !pattern.equals(ANYTHING) && !text.matches(pattern)) {
+      if (text.length() > maxLength || !text.matches(pattern)) {
         String length = text.length() > maxLength
             ? " (it has %s characters, %s are allowed)".formatted(text.length(), maxLength)
             : "";
@@ -370,43 +364,6 @@ final class ValueTypes {
     @Override
     public Map<String, SectionType<?>> nestedSections() {
       return prefixPaths(".<name>", value.nestedSections());
-    }
-  }
-
-  /** A lazily created type. A typical file uses few types, so this saves startup time. */
-  static <T> ValueType<T> lazy(Supplier<ValueType<T>> type) {
-    return new Lazy<>(type);
-  }
-
-  private record Lazy<T>(Supplier<ValueType<T>> type) implements ValueType<T> {
-    @Override
-    public Optional<T> read(YamlNode node, Findings findings) {
-      return type.get().read(node, findings);
-    }
-
-    @Override
-    public Optional<T> valueWhenOmitted(SourceLocation location) {
-      return type.get().valueWhenOmitted(location);
-    }
-
-    @Override
-    public Map<String, Object> schema(boolean partial) {
-      return type.get().schema(partial);
-    }
-
-    @Override
-    public String description() {
-      return type.get().description();
-    }
-
-    @Override
-    public String describeForReferencePage(Map<String, String> types) {
-      return type.get().describeForReferencePage(types);
-    }
-
-    @Override
-    public Map<String, SectionType<?>> nestedSections() {
-      return type.get().nestedSections();
     }
   }
 

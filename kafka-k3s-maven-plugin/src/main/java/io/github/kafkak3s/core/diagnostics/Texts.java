@@ -13,7 +13,7 @@ public final class Texts {
    * non-ASCII spaces are shown as Unicode escapes.
    */
   public static String shortenForDisplay(String text) {
-    StringBuilder clean = new StringBuilder(Math.min(text.length(), MAX_LENGTH + 1));
+    StringBuilder clean = new StringBuilder();
     int at = 0;
     for (int count = 0; at < text.length() && count < MAX_LENGTH; count++) {
       int c = text.codePointAt(at);
@@ -29,27 +29,13 @@ public final class Texts {
 
   /** Replaces each invisible character with its Unicode escape. */
   public static String escapeInvisible(String text) {
-    int length = text.length();
-    int at = 0;
-    // Fast path for printable ASCII.
-    while (at < length && text.charAt(at) >= 0x20 && text.charAt(at) < 0x7F) {
-      at++;
-    }
-    while (at < length && !isHidden(text.codePointAt(at))) {
-      at += Character.charCount(text.codePointAt(at));
-    }
-    if (at == length) {
-      return text;
-    }
-    StringBuilder visible = new StringBuilder(length + 8).append(text, 0, at);
-    while (at < length) {
-      int c = text.codePointAt(at);
-      if (isHidden(c)) {
-        appendEscape(visible, c);
+    StringBuilder visible = new StringBuilder();
+    for (int point : text.codePoints().toArray()) {
+      if (isHidden(point)) {
+        appendEscape(visible, point);
       } else {
-        visible.appendCodePoint(c);
+        visible.appendCodePoint(point);
       }
-      at += Character.charCount(c);
     }
     return visible.toString();
   }
@@ -64,8 +50,7 @@ public final class Texts {
 
   /** Appends the Unicode escape of a code point. */
   public static void appendEscape(StringBuilder out, int point) {
-    String digits = Integer.toHexString(point);
-    out.append("\\u").append("0".repeat(Math.max(0, 4 - digits.length()))).append(digits);
+    out.append("\\u%04x".formatted(point));
   }
 
   /**
@@ -73,9 +58,6 @@ public final class Texts {
    * noncharacter.
    */
   public static boolean isHidden(int point) {
-    if (point < 0x7F) {
-      return point < 0x20;
-    }
     return switch (Character.getType(point)) {
       case Character.CONTROL,
           Character.FORMAT,

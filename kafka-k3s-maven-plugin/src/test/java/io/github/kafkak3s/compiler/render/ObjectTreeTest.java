@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -70,14 +69,6 @@ class ObjectTreeTest {
     PodSpec pod = new PodSpec();
     pod.setAdditionalProperty("thread", Thread.currentThread());
     assertThrows(IllegalStateException.class, () -> ObjectTree.of(pod));
-  }
-
-  @Test
-  void throwsOnUnsupportedVolumeSource() {
-    Volume volume = new Volume();
-    volume.setName("keys");
-    volume.setSecret(new SecretVolumeSource());
-    assertThrows(IllegalStateException.class, () -> ObjectTree.of(volume));
   }
 
   /** Checks that every rendered model field is named as in the Kubernetes API. */
