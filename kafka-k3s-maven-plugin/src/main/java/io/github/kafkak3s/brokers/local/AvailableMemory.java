@@ -77,7 +77,7 @@ final class AvailableMemory {
     return readLines(file).stream()
         .filter(line -> line.startsWith(prefix))
         .map(line -> line.substring(prefix.length()).replace("kB", "").strip())
-        .filter(text -> text.length() <= 18 && !text.isEmpty() && Digits.containsOnlyDigits(text))
+        .filter(text -> Digits.isNumber(text, 18))
         .map(Long::parseLong)
         .findFirst()
         .orElse(defaultValue);

@@ -70,7 +70,7 @@ public record Backup(KafkaFile file) {
    */
   public Map<String, String> resourceLimits(List<Pool> pools) {
     return mergeWithDefaults(
-        Pool.anyHasCpuLimit(pools) ? Map.of("cpu", "1", "memory", "1Gi") : Map.of("memory", "1Gi"),
+        Pool.helperLimits(pools, "1", "1Gi"),
         spec().value(BackupSpec.RESOURCES).value(BackupSpec.Resources.LIMITS));
   }
 

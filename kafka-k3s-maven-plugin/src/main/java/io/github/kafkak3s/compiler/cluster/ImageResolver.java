@@ -11,6 +11,7 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
+import io.github.kafkak3s.core.kubernetes.ImageRegistries;
 import java.util.Optional;
 
 /** Resolves {@code spec.image} to a full image reference and a known image family. */
@@ -84,9 +85,8 @@ final class ImageResolver {
    * Prefixes a repository that has no registry with {@code docker.io}, as container runtimes do.
    */
   static String withDefaultRegistry(String repository) {
-    int slash = repository.indexOf('/');
-    String first = slash < 0 ? "" : repository.substring(0, slash);
-    boolean registry = first.contains(".") || first.contains(":") || first.equals("localhost");
-    return registry ? repository : "docker.io/" + repository;
+    return ImageRegistries.registryOf(repository).isEmpty()
+        ? "docker.io/" + repository
+        : repository;
   }
 }

@@ -69,7 +69,14 @@ public record Pool(
     return roles.contains(role);
   }
 
-  public static boolean anyHasCpuLimit(List<Pool> pools) {
-    return pools.stream().anyMatch(pool -> pool.resources().limits().containsKey("cpu"));
+  /**
+   * Returns the resource limits for a container that does not run the Kafka server. The CPU limit
+   * is included only if one of the pools has a CPU limit. In that case the namespace may have a
+   * ResourceQuota on {@code limits.cpu}, which rejects containers without a limit.
+   */
+  public static Map<String, String> helperLimits(List<Pool> pools, String cpu, String memory) {
+    boolean hasCpuLimit =
+        pools.stream().anyMatch(pool -> pool.resources().limits().containsKey("cpu"));
+    return hasCpuLimit ? Map.of("cpu", cpu, "memory", memory) : Map.of("memory", memory);
   }
 }

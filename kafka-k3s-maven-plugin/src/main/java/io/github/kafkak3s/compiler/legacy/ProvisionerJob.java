@@ -10,6 +10,7 @@ import io.github.kafkak3s.compiler.render.GenericObject;
 import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.render.Labels;
 import io.github.kafkak3s.compiler.render.MountPaths;
+import io.github.kafkak3s.compiler.render.PodFailurePolicy;
 import io.github.kafkak3s.compiler.render.PodTemplateRenderer;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
 import io.github.kafkak3s.compiler.render.ProvisionState;
@@ -47,22 +48,11 @@ final class ProvisionerJob {
    * @param program the name of the ConfigMap with the provisioner jar
    */
   static GenericObject renderJob(Cluster cluster, String state, String program) {
-    Map<String, Object> disruption = Json.object(
-        "action",
-        "Ignore",
-        "onPodConditions",
-        List.of(Map.of("type", "DisruptionTarget", "status", "True")));
-    Map<String, Object> exit = Json.object(
-        "containerName",
-        ProvisionRenderer.PROVISION_CONTAINER_NAME,
-        "operator",
-        "In",
-        "values",
-        List.of(PERMANENT_FAILURE_EXIT_CODE));
     Map<String, Object> spec = Json.object("backoffLimit", 10);
     spec.put(
         "podFailurePolicy",
-        Map.of("rules", List.of(disruption, Map.of("action", "FailJob", "onExitCodes", exit))));
+        PodFailurePolicy.failOnExitCode(
+            ProvisionRenderer.PROVISION_CONTAINER_NAME, PERMANENT_FAILURE_EXIT_CODE));
     Container container = ProvisionRenderer.renderContainer(
         cluster, MountPaths.configFilePath(ProvisionState.STATE_KEY));
     container.setResources(Containers.createResourceRequirements(

@@ -111,24 +111,10 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     PodSpec pod = new BackupPod(cluster, backup, "restore", settings)
         .buildColocatedWithBroker(poolOf(broker), broker);
     pod.setRestartPolicy("Never");
-    Map<String, Object> ignoreEviction = Json.object(
-        "action",
-        "Ignore",
-        "onPodConditions",
-        List.of(Map.of("type", "DisruptionTarget", "status", "True")));
-    Map<String, Object> failAtOnce = Json.object(
-        "action",
-        "FailJob",
-        "onExitCodes",
-        Json.object(
-            "containerName",
-            "restore",
-            "operator",
-            "In",
-            "values",
-            List.of(PERMANENT_FAILURE_EXIT_CODE)));
     Map<String, Object> job = renderJobSpec(pod, 6);
-    job.put("podFailurePolicy", Map.of("rules", List.of(ignoreEviction, failAtOnce)));
+    job.put(
+        "podFailurePolicy",
+        PodFailurePolicy.failOnExitCode("restore", PERMANENT_FAILURE_EXIT_CODE));
     job.put("ttlSecondsAfterFinished", RESTORE_TTL_SECONDS);
     ObjectMeta metadata = Labels.createMetadata(cluster, cluster.name() + "-restore");
     metadata.getAnnotations().put("kafka-k3s/restore-id", backup.restoreId().orElseThrow());

@@ -60,7 +60,7 @@ public final class Containers {
     container.setVolumeMounts(Volumes.formatContainerMounts(cluster, pool));
     // The limits of the init container depend only on its own pool, so that setting a CPU limit in
     // one pool does not restart other pools.
-    Map<String, String> limits = resourceLimitsFor(List.of(pool), "500m", "256Mi");
+    Map<String, String> limits = Pool.helperLimits(List.of(pool), "500m", "256Mi");
     container.setResources(
         createResourceRequirements(Map.of("cpu", "100m", "memory", "256Mi"), limits));
     return container;
@@ -189,22 +189,6 @@ public final class Containers {
     port.setContainerPort(number);
     port.setProtocol("TCP");
     return port;
-  }
-
-  /**
-   * Returns the resource limits for a container outside the Kafka pods. The CPU limit is included
-   * only if some pool has a CPU limit. In that case the namespace may have a ResourceQuota on
-   * {@code limits.cpu}, which rejects containers without a limit.
-   */
-  static Map<String, String> helperLimits(Cluster cluster, String cpu, String memory) {
-    return resourceLimitsFor(cluster.pools(), cpu, memory);
-  }
-
-  private static Map<String, String> resourceLimitsFor(
-      List<Pool> pools, String cpu, String memory) {
-    return Pool.anyHasCpuLimit(pools)
-        ? Map.of("cpu", cpu, "memory", memory)
-        : Map.of("memory", memory);
   }
 
   public static ResourceRequirements createResourceRequirements(

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
+import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.User;
 import java.util.ArrayList;
@@ -120,7 +121,7 @@ public final class ExporterRenderer {
     container.setLivenessProbe(Probes.tcpProbe(Metrics.PORT_NAME, 10, 5, 6));
     container.setResources(Containers.createResourceRequirements(
         Map.of("cpu", "20m", "memory", "128Mi"),
-        Containers.helperLimits(cluster, "500m", "256Mi")));
+        Pool.helperLimits(cluster.pools(), "500m", "256Mi")));
     container.setVolumeMounts(Volumes.exporterMounts(cluster));
     return container;
   }

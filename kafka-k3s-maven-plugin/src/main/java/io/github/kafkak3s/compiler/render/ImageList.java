@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.github.kafkak3s.core.kubernetes.ImageRegistries;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.Collection;
 import java.util.List;
@@ -28,16 +29,12 @@ public final class ImageList {
 
   /**
    * Expands an image reference as a container runtime does: {@code nginx} becomes
-   * {@code docker.io/library/nginx:latest}. The first segment is a registry if it has a dot or a
-   * port, or is {@code localhost}.
+   * {@code docker.io/library/nginx:latest}.
    */
   static String qualifyReference(String reference) {
-    int slash = reference.indexOf('/');
-    String first = slash < 0 ? "" : reference.substring(0, slash);
-    boolean hasRegistry = first.contains(".") || first.contains(":") || first.equals("localhost");
-    String registry = hasRegistry ? first : "docker.io";
-    String rest = hasRegistry ? reference.substring(slash + 1) : reference;
-    if (registry.equals("index.docker.io")) {
+    String registry = ImageRegistries.registryOf(reference);
+    String rest = registry.isEmpty() ? reference : reference.substring(registry.length() + 1);
+    if (registry.isEmpty() || registry.equals("index.docker.io")) {
       registry = "docker.io";
     }
     if (registry.equals("docker.io") && !rest.contains("/")) {

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -96,7 +97,7 @@ public final class ProvisionRenderer {
     Container idle = Containers.createWithKafkaImage("idle", cluster);
     idle.setCommand(List.of("tail", "-f", "/dev/null"));
     idle.setResources(Containers.createResourceRequirements(
-        Map.of("cpu", "1m", "memory", "16Mi"), Containers.helperLimits(cluster, "100m", "32Mi")));
+        Map.of("cpu", "1m", "memory", "16Mi"), Pool.helperLimits(cluster.pools(), "100m", "32Mi")));
     PodSpec pod = renderPodSpec(cluster, states, jarConfigMapName(cluster));
     pod.setInitContainers(List.of(provision));
     pod.setContainers(List.of(idle, renderMoverContainer(cluster)));
@@ -147,7 +148,8 @@ public final class ProvisionRenderer {
    */
   private static ResourceRequirements containerResources(Cluster cluster) {
     return Containers.createResourceRequirements(
-        Map.of("cpu", "20m", "memory", "64Mi"), Containers.helperLimits(cluster, "500m", "256Mi"));
+        Map.of("cpu", "20m", "memory", "64Mi"),
+        Pool.helperLimits(cluster.pools(), "500m", "256Mi"));
   }
 
   private static List<String> buildCommand(Cluster cluster, String... options) {

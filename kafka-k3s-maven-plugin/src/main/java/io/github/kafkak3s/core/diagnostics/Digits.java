@@ -9,9 +9,12 @@ public final class Digits {
    * number.
    */
   public static int parseOrMinusOne(String text, int maxDigits) {
-    return !text.isEmpty() && text.length() <= maxDigits && containsOnlyDigits(text)
-        ? Integer.parseInt(text)
-        : -1;
+    return isNumber(text, maxDigits) ? Integer.parseInt(text) : -1;
+  }
+
+  /** Returns whether the text consists of 1 to {@code maxDigits} ASCII digits. */
+  public static boolean isNumber(String text, int maxDigits) {
+    return !text.isEmpty() && text.length() <= maxDigits && containsOnlyDigits(text);
   }
 
   /** Returns whether the text contains only ASCII digits; true for an empty string. */

@@ -2,6 +2,7 @@ package io.github.kafkak3s.operations.importer;
 
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.CommentedYamlWriter;
+import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -68,11 +69,7 @@ final class KafkaYamlDraft {
 
   /** Returns the value at a path, or null if there is none. */
   Object valueAt(List<String> path) {
-    Object here = tree;
-    for (String key : path) {
-      here = here instanceof Map<?, ?> map ? map.get(key) : null;
-    }
-    return here;
+    return YamlTrees.valueAt(tree, path.toArray(String[]::new));
   }
 
   void addComment(String text, List<String> path) {

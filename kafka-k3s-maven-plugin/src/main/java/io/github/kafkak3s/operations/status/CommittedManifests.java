@@ -153,6 +153,10 @@ public record CommittedManifests(ManifestModel bundle) {
     return node(pod).isPresent();
   }
 
+  boolean isBrokerPod(String pod) {
+    return node(pod).filter(KafkaNode::isBroker).isPresent();
+  }
+
   public Optional<KafkaNode> node(String pod) {
     return nodes().stream().filter(each -> each.podName().equals(pod)).findFirst();
   }

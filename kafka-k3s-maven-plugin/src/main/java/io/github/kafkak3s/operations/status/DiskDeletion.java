@@ -70,8 +70,7 @@ record DiskDeletion(StatusContext context) {
           + NameLists.joinNames(Partition.names(only)) + " in sync: only the disk of " + pod.name()
           + " has all their records. " + KEEP_RECORDS_ADVICE);
     }
-    boolean isBroker =
-        context.committed().node(pod.name()).filter(KafkaNode::isBroker).isPresent();
+    boolean isBroker = context.committed().isBrokerPod(pod.name());
     return pod.isServing() && isBroker && !context.kafka().topics().isKnown()
         ? Optional.of(
             PodDeletion.waitAdvice(pod, "the last in-sync replica of a partition may be lost"))

@@ -65,9 +65,7 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
 
   /** Parses a number of bytes; returns 0 if the text is not such a number. */
   static long parseBytes(String text) {
-    return !text.isEmpty() && text.length() < 19 && Digits.containsOnlyDigits(text)
-        ? Long.parseLong(text)
-        : 0;
+    return Digits.isNumber(text, 18) ? Long.parseLong(text) : 0;
   }
 
   private Stream<Disk> disksOf(int broker) {

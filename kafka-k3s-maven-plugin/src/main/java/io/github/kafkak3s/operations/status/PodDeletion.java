@@ -1,6 +1,5 @@
 package io.github.kafkak3s.operations.status;
 
-import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.time.Instant;
 import java.util.Comparator;
@@ -269,7 +268,7 @@ record PodDeletion(StatusContext context) {
   }
 
   private boolean isBroker(PodState pod) {
-    return context.committed().node(pod.name()).filter(KafkaNode::isBroker).isPresent();
+    return context.committed().isBrokerPod(pod.name());
   }
 
   static String waitAdvice(PodState pod, String loss) {

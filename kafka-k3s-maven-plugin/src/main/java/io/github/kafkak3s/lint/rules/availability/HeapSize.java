@@ -62,7 +62,7 @@ final class HeapSize {
     int last = text.length() - 1;
     int unit = last < 0 ? -1 : "kmgt".indexOf(Character.toLowerCase(text.charAt(last)));
     String digits = unit < 0 ? text : text.substring(0, last);
-    if (!isNumber(digits)) {
+    if (!Digits.isNumber(digits, MAX_DIGITS)) {
       return OptionalLong.empty();
     }
     long number = Long.parseLong(digits);
@@ -74,13 +74,9 @@ final class HeapSize {
   private static OptionalLong percentageOf(String text, long memory) {
     int point = text.indexOf('.');
     String whole = point < 0 ? text : text.substring(0, point);
-    if (!isNumber(whole)) {
+    if (!Digits.isNumber(whole, MAX_DIGITS)) {
       return OptionalLong.empty();
     }
     return OptionalLong.of(memory * Math.min(100, Long.parseLong(whole)) / 100);
-  }
-
-  private static boolean isNumber(String digits) {
-    return !digits.isEmpty() && digits.length() <= MAX_DIGITS && Digits.containsOnlyDigits(digits);
   }
 }

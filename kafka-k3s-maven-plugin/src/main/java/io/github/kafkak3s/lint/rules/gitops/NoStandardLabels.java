@@ -8,6 +8,7 @@ import io.github.kafkak3s.manifests.objects.Selector;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -67,7 +68,6 @@ public final class NoStandardLabels implements LintRule {
         ? "its selector"
         : labels.entrySet().stream()
             .map(label -> label.getKey() + ": " + label.getValue())
-            .reduce((one, next) -> one + ", " + next)
-            .get();
+            .collect(Collectors.joining(", "));
   }
 }

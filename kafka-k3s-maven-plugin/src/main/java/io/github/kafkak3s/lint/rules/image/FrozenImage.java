@@ -5,6 +5,7 @@ import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kubernetes.ImageRegistries;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -112,13 +113,10 @@ public final class FrozenImage implements LintRule {
    * Returns the Docker Hub repository name, or an empty string if the image is in another registry.
    */
   private static String dockerHubRepository(String repository) {
-    int slash = repository.indexOf('/');
-    String first = slash < 0 ? "" : repository.substring(0, slash);
-    if (DOCKER_HUB_HOSTS.contains(first)) {
-      return repository.substring(slash + 1);
+    String registry = ImageRegistries.registryOf(repository);
+    if (registry.isEmpty()) {
+      return repository;
     }
-    return first.contains(".") || first.contains(":") || first.equals("localhost")
-        ? ""
-        : repository;
+    return DOCKER_HUB_HOSTS.contains(registry) ? repository.substring(registry.length() + 1) : "";
   }
 }
