@@ -27,7 +27,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/provision: "true"
       annotations:
-        kafka-k3s/config-sha256: fea8709044e39a08939955a44fc55a4a43663fc9cf81e8a6ee4d4de31cc97388
+        kafka-k3s/config-sha256: d5fcbf0b1142a5cb368a6c4a871d2b6817e9dc69959a8fbeea5276b6c19708d5
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false

@@ -63,20 +63,19 @@ class RestorePlanTest {
     for (int second : List.of(20, 30, 40)) {
       addSnapshot(second, "shop/kafka", "id", 0, 1);
     }
-    assertEquals(Optional.empty(), plan(35).describeGap("orders"));
+    assertEquals(Optional.empty(), gapOfOrders(plan(35)));
     assertEquals(
         Optional.of(
             "The last backup of the partitions [2] is outdated: 1970-01-01T00:00:11Z (kafka-0)."),
-        plan(45).describeGap("orders"));
-    assertEquals(
-        Optional.of("Only the partitions [2] of 3 have a backup."), plan(15).describeGap("orders"));
+        gapOfOrders(plan(45)));
+    assertEquals(Optional.of("Only the partitions [2] of 3 have a backup."), gapOfOrders(plan(15)));
   }
 
   @Test
   void reportsOldBackupEvenIfTheNewerOnesWerePruned() throws Exception {
     addSnapshot(10, "shop/kafka", "id", 2);
     addSnapshot(200_000, "shop/kafka", "id", 0, 1);
-    assertTrue(plan(200_001).describeGap("orders").orElseThrow().contains("[2] is outdated"));
+    assertTrue(gapOfOrders(plan(200_001)).orElseThrow().contains("[2] is outdated"));
   }
 
   @Test
@@ -129,5 +128,9 @@ class RestorePlanTest {
   private static void assertRefused(String expected, Executable action) {
     String message = assertThrows(BackupException.class, action).getMessage();
     assertTrue(message.contains(expected), message);
+  }
+
+  private static Optional<String> gapOfOrders(RestorePlan plan) throws Exception {
+    return plan.describeGap(plan.topic("orders"), plan.findPartitionBackups("orders"));
   }
 }

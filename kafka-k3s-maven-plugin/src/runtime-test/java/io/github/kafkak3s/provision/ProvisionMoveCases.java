@@ -96,6 +96,9 @@ final class ProvisionMoveCases {
                 cases::refillsDrainedBrokerAfterRevert),
             dynamicTest("lowers and raises a replication factor", cases::changesReplicationFactor),
             dynamicTest(
+                "throttles only the replicas that are still copying",
+                cases::releasesThrottleOfFinishedReplica),
+            dynamicTest(
                 "reports a broker that was removed too early",
                 cases::reportsBrokerRemovedBeforeItWasDrained),
             dynamicTest("unregisters a drained and removed broker", cases::unregistersBroker))
@@ -247,6 +250,32 @@ final class ProvisionMoveCases {
     partitions("orders").forEach(each -> assertEquals(2, each.replicas().size()));
     startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0);
     partitions("orders").forEach(each -> assertEquals(3, each.isr().size()));
+  }
+
+  /** Partition 0 is empty, so its new replica is in sync long before that of partition 1. */
+  private void releasesThrottleOfFinishedReplica() throws Exception {
+    admin
+        .createTopics(List.of(new NewTopic("uneven", Map.of(0, List.of(0), 1, List.of(0)))))
+        .all()
+        .get();
+    for (int record = 0; record < 3 * RECORDS_PER_PARTITION; record++) {
+      producer
+          .send(new ProducerRecord<>("uneven", 1, null, new byte[RECORD_BYTES]))
+          .get();
+    }
+    String uneven = "topic uneven partitions=2 replicas=2";
+    ProvisionerProcess run =
+        startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, uneven, SLOW_THROTTLE_LINE);
+    run.awaitLine("move uneven-1");
+    await(() -> overrides(DynamicConfigs.topicResource("uneven")).stream()
+        .anyMatch(entry -> entry.name().equals("follower.replication.throttled.replicas")
+            && entry.value().matches("1:[0-9]")));
+    assertEquals(2, partitions("uneven").get(0).isr().size());
+    assertEquals(1, partitions("uneven").get(1).isr().size());
+    run.kill();
+    startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, uneven).awaitExit(0);
+    await(() -> overrides(DynamicConfigs.topicResource("uneven")).isEmpty());
+    admin.deleteTopics(List.of("uneven")).all().get();
   }
 
   private void reportsBrokerRemovedBeforeItWasDrained() throws Exception {

@@ -15,6 +15,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -200,11 +201,7 @@ final class Restore {
       return false;
     }
     long endOffsetSum =
-        PartitionCapture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest())
-            .values()
-            .stream()
-            .mapToLong(Long::longValue)
-            .sum();
+        fetchEndOffsets(topic).values().stream().mapToLong(Long::longValue).sum();
     if (endOffsetSum < Long.parseLong(entry[1])) {
       return false;
     }
@@ -221,10 +218,13 @@ final class Restore {
     if (!existing.topicId().toString().equals(topic.backedUpTopic().id())) {
       return false;
     }
-    return PartitionCapture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest())
-        .entrySet()
-        .stream()
+    return fetchEndOffsets(topic).entrySet().stream()
         .allMatch(end -> end.getValue() >= topic.endOffset(end.getKey()));
+  }
+
+  private Map<TopicPartition, Long> fetchEndOffsets(TopicToRestore topic)
+      throws ExecutionException, InterruptedException {
+    return PartitionCapture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest());
   }
 
   private void createTopicFromBackup(TopicToRestore topic, PartitionAdoption adoption, String key)

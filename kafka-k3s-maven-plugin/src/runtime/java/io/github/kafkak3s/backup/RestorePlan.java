@@ -116,10 +116,9 @@ final class RestorePlan {
   }
 
   /** Describes the partitions of a topic that have no backup or only an outdated one. */
-  Optional<String> describeGap(String name) throws IOException, InterruptedException {
-    Map<Integer, PartitionBackup> sources = findPartitionBackups(name);
+  Optional<String> describeGap(Manifest.Topic topic, Map<Integer, PartitionBackup> sources) {
     List<String> gaps = new ArrayList<>();
-    int partitionCount = topic(name).partitionCount();
+    int partitionCount = topic.partitionCount();
     if (sources.size() < partitionCount) {
       gaps.add(
           "Only the partitions " + sources.keySet() + " of " + partitionCount + " have a backup.");

@@ -32,7 +32,7 @@ final class TopicToRestore {
     this.saved = plan.topic(savedName);
     this.sources = plan.findPartitionBackups(savedName);
     this.settings = settings;
-    this.gap = plan.describeGap(savedName);
+    this.gap = plan.describeGap(saved, sources);
   }
 
   /** Describes the partitions that have no backup or only an outdated one, if there are any. */

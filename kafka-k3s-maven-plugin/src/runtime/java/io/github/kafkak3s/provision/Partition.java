@@ -29,6 +29,10 @@ final class Partition {
     return replicas;
   }
 
+  List<Integer> inSyncReplicas() {
+    return inSync;
+  }
+
   boolean isInSync(int broker) {
     return inSync.contains(broker);
   }

@@ -85,6 +85,7 @@ final class ReplicaMover {
             .collect(Collectors.toList()));
     throttles.adoptBrokerThrottles(configs, brokerConfigs);
     adoptTopicConfigs(configs, layout);
+    throttles.releaseInSyncReplicas(configs, layout);
     unregistered.removeAll(layout.runningBrokerIds());
     underfilled.readAndSetMarkers(configs, layout, brokerConfigs);
     Set<Integer> stopped = stoppedBrokers(layout);

@@ -1,11 +1,11 @@
 package io.github.kafkak3s.provision;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigResource;
@@ -34,7 +34,9 @@ final class Throttles {
   private final Set<String> declaredTopics;
 
   private final Set<ConfigResource> brokers = new HashSet<>();
-  private final Set<ConfigResource> topics = new HashSet<>();
+
+  /** The throttled replicas of each topic, each in the form {@code partition:broker}. */
+  private final Map<String, Set<String>> topics = new TreeMap<>();
 
   Throttles(long bytesPerSecond, DesiredState state) {
     this.rate = Long.toString(bytesPerSecond);
@@ -66,10 +68,12 @@ final class Throttles {
   void adoptTopicThrottles(
       Map<ConfigResource, Map<String, String>> topicOverrides, Set<Integer> runningBrokers) {
     topicOverrides.forEach((topic, overrides) -> {
-      if (isMoversList(overrides.getOrDefault(FOLLOWER_REPLICAS_CONFIG, ""), runningBrokers)
+      List<String> replicas =
+          List.of(overrides.getOrDefault(FOLLOWER_REPLICAS_CONFIG, "").split(",", -1));
+      if (isMoversList(replicas, runningBrokers)
           && (!overrides.containsKey(LEADER_REPLICAS) || MinIsrCaps.isCapped(overrides))
           && !declaredTopics.contains(topic.name())) {
-        topics.add(topic);
+        topics.put(topic.name(), new TreeSet<>(replicas));
       }
     });
   }
@@ -78,8 +82,8 @@ final class Throttles {
    * Returns whether a list of throttled replicas looks like the mover's. All its entries must have
    * the form {@code partition:broker}, and each running broker in it must have the mover's rate.
    */
-  private boolean isMoversList(String replicas, Set<Integer> runningBrokers) {
-    for (String replica : replicas.split(",", -1)) {
+  private boolean isMoversList(List<String> replicas, Set<Integer> runningBrokers) {
+    for (String replica : replicas) {
       if (!replica.matches("[0-9]+:[0-9]{1,9}")) {
         return false;
       }
@@ -100,12 +104,12 @@ final class Throttles {
   void throttleNewReplicas(DynamicConfigs configs, ReassignmentPlan plan)
       throws ExecutionException, InterruptedException {
     removeFromTopics(configs);
-    Map<String, List<String>> copies = new TreeMap<>();
+    Map<String, Set<String>> copies = new TreeMap<>();
     for (Partition partition : plan.moves().keySet()) {
       for (int id : plan.receivingBrokersOf(partition)) {
         copies
-            .computeIfAbsent(partition.id().topic(), topic -> new ArrayList<>())
-            .add(partition.id().partition() + ":" + id);
+            .computeIfAbsent(partition.id().topic(), topic -> new TreeSet<>())
+            .add(entryOf(partition, id));
         if (!brokers.contains(DynamicConfigs.brokerResource(id))) {
           configs.set(DynamicConfigs.brokerResource(id), FOLLOWER_RATE_CONFIG, rate);
           brokers.add(DynamicConfigs.brokerResource(id));
@@ -113,10 +117,31 @@ final class Throttles {
       }
     }
     copies.keySet().removeAll(declaredTopics);
-    for (Map.Entry<String, List<String>> topic : copies.entrySet()) {
-      ConfigResource resource = DynamicConfigs.topicResource(topic.getKey());
-      topics.add(resource);
-      configs.set(resource, FOLLOWER_REPLICAS_CONFIG, String.join(",", topic.getValue()));
+    topics.putAll(copies);
+    for (Map.Entry<String, Set<String>> topic : copies.entrySet()) {
+      setThrottledReplicas(configs, topic.getKey(), topic.getValue());
+    }
+  }
+
+  /**
+   * Stops throttling the new replicas that are in sync. Writes with {@code acks=all} wait for such
+   * a replica, so they would stall whenever the other copies have used up the broker's rate.
+   */
+  void releaseInSyncReplicas(DynamicConfigs configs, ClusterLayout layout)
+      throws ExecutionException, InterruptedException {
+    Map<String, Set<String>> remaining = new TreeMap<>();
+    topics.forEach((topic, replicas) -> remaining.put(topic, new TreeSet<>(replicas)));
+    for (Partition partition : layout.partitions()) {
+      Set<String> replicas = remaining.get(partition.id().topic());
+      if (replicas != null) {
+        partition.inSyncReplicas().forEach(broker -> replicas.remove(entryOf(partition, broker)));
+      }
+    }
+    for (Map.Entry<String, Set<String>> topic : remaining.entrySet()) {
+      if (!topic.getValue().equals(topics.get(topic.getKey()))) {
+        setThrottledReplicas(configs, topic.getKey(), topic.getValue());
+        topics.put(topic.getKey(), topic.getValue());
+      }
     }
   }
 
@@ -137,9 +162,24 @@ final class Throttles {
 
   private void removeFromTopics(DynamicConfigs configs)
       throws ExecutionException, InterruptedException {
-    for (ConfigResource topic : topics) {
-      configs.delete(topic, FOLLOWER_REPLICAS_CONFIG);
+    for (String topic : topics.keySet()) {
+      setThrottledReplicas(configs, topic, Set.of());
     }
     topics.clear();
+  }
+
+  private static void setThrottledReplicas(
+      DynamicConfigs configs, String topic, Set<String> replicas)
+      throws ExecutionException, InterruptedException {
+    ConfigResource resource = DynamicConfigs.topicResource(topic);
+    if (replicas.isEmpty()) {
+      configs.delete(resource, FOLLOWER_REPLICAS_CONFIG);
+    } else {
+      configs.set(resource, FOLLOWER_REPLICAS_CONFIG, String.join(",", replicas));
+    }
+  }
+
+  private static String entryOf(Partition partition, int broker) {
+    return partition.id().partition() + ":" + broker;
   }
 }
