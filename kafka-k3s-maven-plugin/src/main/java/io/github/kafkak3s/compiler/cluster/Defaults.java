@@ -71,6 +71,11 @@ public record Defaults(
       return ordinal() + 1;
     }
 
+    /** Returns whether new bundles of this defaults version run the provisioner as a Job. */
+    public boolean hasProvisionJob() {
+      return compareTo(PROVISIONER_DEPLOYMENT) < 0;
+    }
+
     /**
      * Returns a user-facing description of the changes between this defaults version and a later
      * one.
@@ -108,9 +113,7 @@ public record Defaults(
     this(
         level,
         formed,
-        level.compareTo(Level.PROVISIONER_DEPLOYMENT) < 0
-            ? ProvisionerVersion.JOB
-            : ProvisionerVersion.CURRENT,
+        level.hasProvisionJob() ? ProvisionerVersion.JOB : ProvisionerVersion.CURRENT,
         CommittedQuorumState.NONE,
         false,
         Map.of());

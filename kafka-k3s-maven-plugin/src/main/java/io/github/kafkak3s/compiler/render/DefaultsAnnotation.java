@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.render;
 
 import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Defaults.Level;
+import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,6 +37,12 @@ public final class DefaultsAnnotation {
             Integer.toString(defaults.initialLevel().number()));
       }
     }
+  }
+
+  /** Returns the defaults version that the annotations of a generated StatefulSet record. */
+  public static Level levelOf(Map<String, String> annotations) {
+    return Level.ofNumber(
+        Digits.parseOrMinusOne(annotations.getOrDefault(DEFAULTS_VERSION_KEY, ""), 6));
   }
 
   /** Reads the defaults from the text of a generated StatefulSet. */

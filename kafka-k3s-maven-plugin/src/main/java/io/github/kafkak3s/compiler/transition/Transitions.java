@@ -8,6 +8,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTAR
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.SECRET_NEEDED;
 
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
+import io.github.kafkak3s.compiler.render.DefaultsAnnotation;
 import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
@@ -33,7 +34,6 @@ import java.util.stream.Stream;
 public final class Transitions {
   private static final String MOVED_DIRECTORY_MESSAGE =
       "this was %s until now: %sdelete that directory and commit. In the cluster first create the Application or Kustomization for the new directory, wait until it is Synced or Ready, and only then delete the old one: otherwise that deletes the brokers";
-  private static final String DEFAULTS_ANNOTATION = "kafka-k3s/defaults";
   private static final String EXPLAIN_ENVIRONMENTS_COMMAND =
       "mvn kafka-k3s:explain -Dpage=environments";
 
@@ -282,7 +282,7 @@ public final class Transitions {
 
   /**
    * Adds a manual step to delete a leftover provisioning Job, which {@code kubectl apply} does not
-   * prune. Such a Job may exist as long as any StatefulSet has a defaults version below 4.
+   * prune. Such a Job may exist as long as any StatefulSet has a defaults version that used a Job.
    */
   private void checkLeftoverProvisioningJob(IndexedBundle before, IndexedBundle after) {
     boolean isChanged = !before.desiredState().isEmpty()
@@ -291,8 +291,7 @@ public final class Transitions {
             .flatMap(side -> side.objects().values().stream())
             .noneMatch(object -> object.hasKind("Job"))
         && after.statefulSets().values().stream()
-            .anyMatch(
-                set -> set.annotations().getOrDefault(DEFAULTS_ANNOTATION, "1").matches("[123]"));
+            .anyMatch(set -> DefaultsAnnotation.levelOf(set.annotations()).hasProvisionJob());
     if (isChanged && mayHaveJob) {
       String[] identity = after.namespacedClusterName().split("/", 2);
       breaking.addStep(

@@ -41,21 +41,15 @@ public record Container(
    * @param node the YAML of the entry
    */
   public record Mount(String volume, String path, String subPath, boolean readOnly, YamlMap node) {
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Mount mount && node == mount.node;
-    }
-
-    @Override
-    public int hashCode() {
-      return node.hashCode();
-    }
-
     public SourceLocation location() {
       return node.location();
     }
   }
 
+  /**
+   * Compares only the YAML node, from which the other components derive. The generated methods
+   * would visit every variable and mount on each lookup.
+   */
   @Override
   public boolean equals(Object other) {
     return other instanceof Container container && node == container.node;
