@@ -120,19 +120,17 @@ record FormatStepFactory(
             words.add(word);
           }
         }
-        default -> {
-          if (!ShellText.isKnown(word)) {
-            throw new LocalException(node.formatCommand().location()
-                + ": an argument of kafka-storage format"
-                + " of pod " + node.podName() + " is not in the manifests: " + ShellText.ofRaw(word)
-                + ". Write it there.");
-          }
-          words.add(word);
-        }
+        default -> words.add(word);
       }
     }
-    // Some options are passed on with unknown parts, and a command line cannot contain NUL.
-    return words.stream().map(word -> ShellText.ofRaw(word).toString()).toList();
+    for (String word : words) {
+      if (!ShellText.isKnown(word)) {
+        throw new LocalException(node.formatCommand().location()
+            + ": an argument of kafka-storage format of pod " + node.podName()
+            + " is not in the manifests: " + ShellText.ofRaw(word) + ". Write it there.");
+      }
+    }
+    return words;
   }
 
   private void rejectInitialControllersOnSharedAddress(KafkaNode node) throws LocalException {

@@ -178,6 +178,26 @@ class ThirdPartyPodsTest {
     assertTrue(message.matches("deploy/configmap.yaml:\\d+:\\d+: pod events-0 .*"), message);
   }
 
+  @ParameterizedTest
+  @CsvSource({"'--initial-controllers '", "--initial-controllers=", "'-I '", "'--feature '"})
+  void rejectsPartlyUnknownFormatArgument(String option) throws Exception {
+    ManifestModel bundle = LocalBundles.loadHandWritten(
+        "script",
+        directory.resolve("bundle"),
+        "--cluster-id \"$CLUSTER_ID\"",
+        option + "\"0@events-0:9093:$(cat /mnt/id)\" --cluster-id \"$CLUSTER_ID\"");
+    String message = prepareErrorMessage(bundle);
+    assertTrue(
+        message.contains(
+            "an argument of kafka-storage format of pod events-0 is not in the manifests"),
+        message);
+    assertTrue(message.endsWith("0@events-0:9093:<unknown>. Write it there."), message);
+    if (!option.startsWith("--feature")) {
+      // A single node does not use --initial-controllers, so the value may be unknown.
+      prepare(bundle, Addressing.OWN_PORTS, true).close();
+    }
+  }
+
   @Test
   void supportsConfigFileMountedWithSubPath() throws Exception {
     ManifestModel bundle = LocalBundles.loadHandWritten(
