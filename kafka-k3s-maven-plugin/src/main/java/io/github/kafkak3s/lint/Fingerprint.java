@@ -24,20 +24,13 @@ final class Fingerprint {
    * that object, and the hash of the given key.
    */
   static Finding.Identity identity(ObjectFinding objectFinding, String key) {
-    ObjectFinding named = identifyingFinding(objectFinding);
-    return new Finding.Identity(objectIdOf(named), relativePointerOf(named), hash(key));
-  }
-
-  /** Returns whether the object in a finding's identity is a Secret. */
-  static boolean identifiesSecret(ObjectFinding objectFinding) {
-    return identifyingFinding(objectFinding)
+    ObjectFinding named =
+        objectFinding.isInObjectSourceFile() ? objectFinding : objectFinding.canonical();
+    boolean isInSecret = named
         .sourceObject()
         .filter(object -> object.group().isEmpty() && object.kind().equals("Secret"))
         .isPresent();
-  }
-
-  private static ObjectFinding identifyingFinding(ObjectFinding objectFinding) {
-    return objectFinding.isInObjectSourceFile() ? objectFinding : objectFinding.canonical();
+    return new Finding.Identity(objectIdOf(named), relativePointerOf(named), hash(key), isInSecret);
   }
 
   /** Hashes a key to 32 hexadecimal digits. */

@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -27,7 +26,6 @@ import java.util.function.UnaryOperator;
  * @param isFailure whether the build should fail
  * @param proofs the fault-tolerance proofs of the clusters, limited by {@link LintRun#MAX_PROOFS}.
  *     The list is empty unless proofs were requested
- * @param inSecrets the identities of the findings in Secrets, whose source excerpts must be masked
  */
 public record LintReport(
     List<Finding> findings,
@@ -38,8 +36,7 @@ public record LintReport(
     List<Rule> rules,
     int files,
     boolean isFailure,
-    List<Proof> proofs,
-    Set<Finding.Identity> inSecrets) {
+    List<Proof> proofs) {
 
   /** Makes defensive copies and fills in a zero count for each missing severity. */
   public LintReport {
@@ -51,7 +48,6 @@ public record LintReport(
     counts = Collections.unmodifiableMap(all);
     rules = List.copyOf(rules);
     proofs = List.copyOf(proofs);
-    inSecrets = Set.copyOf(inSecrets);
   }
 
   public LintReport withErrorsOnly() {
@@ -66,8 +62,7 @@ public record LintReport(
         rules,
         files,
         counts.get(Severity.ERROR) > 0,
-        List.of(),
-        inSecrets);
+        List.of());
   }
 
   /**
@@ -77,16 +72,7 @@ public record LintReport(
   public LintReport mapFindings(UnaryOperator<Finding> rewrite) {
     List<Finding> rewritten = findings.stream().map(rewrite).toList();
     return new LintReport(
-        rewritten,
-        counts,
-        rootCauseCount,
-        suppressed,
-        baselined,
-        rules,
-        files,
-        isFailure,
-        proofs,
-        inSecrets);
+        rewritten, counts, rootCauseCount, suppressed, baselined, rules, files, isFailure, proofs);
   }
 
   public int totalFindings() {

@@ -49,7 +49,6 @@ public final class LintRun {
   private final Map<String, Integer> fingerprints = new HashMap<>();
   private final Map<Severity, List<Finding>> kept = new EnumMap<>(Severity.class);
   private final Map<Severity, Integer> counts = new EnumMap<>(Severity.class);
-  private final Set<Finding.Identity> inSecrets = new HashSet<>();
   private final Set<String> traced = new HashSet<>();
   private final Map<String, AffectedEnvironments> affected = new HashMap<>();
   private final List<Finding> uncounted = new ArrayList<>();
@@ -318,11 +317,8 @@ public final class LintRun {
       uncounted.add(finding);
     }
     if (keepsAll || !onlyCounts && remainingCapacity(severity) > 0) {
-      Finding.Identity identity = Fingerprint.identity(objectFinding, key);
-      kept.computeIfAbsent(severity, any -> new ArrayList<>()).add(finding.withIdentity(identity));
-      if (Fingerprint.identifiesSecret(objectFinding)) {
-        inSecrets.add(identity);
-      }
+      kept.computeIfAbsent(severity, any -> new ArrayList<>())
+          .add(finding.withIdentity(Fingerprint.identity(objectFinding, key)));
       onlyCounts = !keepsAll && baseline.isEmpty() && remainingCapacity(Severity.ERROR) == 0;
     }
   }
@@ -389,7 +385,7 @@ public final class LintRun {
     Collections.sort(worst);
     worst.replaceAll(this::withEnvironmentAdvice);
     return new LintReport(
-        worst, counts, causes, suppressed, baselined, rules, files, isFailure, proofs, inSecrets);
+        worst, counts, causes, suppressed, baselined, rules, files, isFailure, proofs);
   }
 
   /**

@@ -12,6 +12,7 @@ import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -25,10 +26,10 @@ final class StartBlockers {
 
   /**
    * Describes how a cluster fails and lists the responsible rule IDs, for example {@code does not
-   * start (KK5001)}. Returns an empty string if no error prevents the cluster from starting,
-   * replicating and serving clients.
+   * start (KK5001)}. Returns empty if no error prevents the cluster from starting, replicating and
+   * serving clients.
    */
-  String describeBlockingErrors(KafkaCluster cluster) {
+  Optional<String> describeBlockingErrors(KafkaCluster cluster) {
     Set<String> ids = new TreeSet<>();
     for (ObjectFinding each : found.findings()) {
       if (each.finding().impact() == Impact.NOT_APPLIED) {
@@ -36,7 +37,7 @@ final class StartBlockers {
       }
     }
     if (!ids.isEmpty()) {
-      return "is not applied (" + String.join(", ", ids) + ")";
+      return Optional.of("is not applied (" + String.join(", ", ids) + ")");
     }
     Set<Workload> stopped =
         findAffectedWorkloads(cluster, Set.of(Impact.CANNOT_RUN, Impact.REJECTED), ids);
@@ -55,7 +56,9 @@ final class StartBlockers {
 
       fate = "does not serve all of its clients";
     }
-    return ids.isEmpty() ? "" : fate + " (" + String.join(", ", ids) + ")";
+    return ids.isEmpty()
+        ? Optional.empty()
+        : Optional.of(fate + " (" + String.join(", ", ids) + ")");
   }
 
   /**

@@ -38,6 +38,7 @@ class KustomizeFailureRankingTest {
     assertEquals(
         "is not applied (" + rule + ")",
         new StartBlockers(new BundleFindings(input, findings, List.of(), List.of()))
-            .describeBlockingErrors(input.bundle().clusters().get(0)));
+            .describeBlockingErrors(input.bundle().clusters().get(0))
+            .orElseThrow());
   }
 }

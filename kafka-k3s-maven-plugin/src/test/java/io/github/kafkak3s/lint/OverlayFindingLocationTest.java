@@ -288,7 +288,11 @@ class OverlayFindingLocationTest {
     assertEquals(2, report.findings().size(), report.findings().toString());
     assertEquals(
         List.of("Secret s"),
-        report.inSecrets().stream().map(Finding.Identity::object).toList());
+        report.findings().stream()
+            .map(Finding::identity)
+            .filter(Finding.Identity::isInSecret)
+            .map(Finding.Identity::object)
+            .toList());
   }
 
   @Test

@@ -34,7 +34,7 @@ import java.util.function.Function;
  * @param waitsForReplicas whether updates and drains wait until a restarted broker is in sync
  * @param jwksUrl the OAuth JWKS URL that brokers must reach at startup, or an empty string
  * @param blockers the effect of lint errors on the cluster, such as {@code does not start
- *     (KK5001)}, or an empty string
+ *     (KK5001)}; empty if no error blocks the cluster
  * @param unprovableReason the reason why no proof is possible; empty if there is a proof
  * @param smallestFailures the smallest failures that break each guarantee, or an empty map if no
  *     proof is possible
@@ -48,7 +48,7 @@ public record Proof(
     boolean isForAllTopics,
     boolean waitsForReplicas,
     String jwksUrl,
-    String blockers,
+    Optional<String> blockers,
     Optional<String> unprovableReason,
     Map<Capability, Map<FailureType, MinimalFailure>> smallestFailures) {
   private static final String NEW_TOPICS_ONLY_CAVEAT =
@@ -64,7 +64,7 @@ public record Proof(
 
   /** Returns the proofs for a bundle's clusters, assuming that each cluster starts. */
   public static List<Proof> of(ManifestModel bundle) {
-    return of(bundle, cluster -> "");
+    return of(bundle, cluster -> Optional.empty());
   }
 
   /**
@@ -72,7 +72,8 @@ public record Proof(
    *
    * @param blockers a function that describes the effect of lint errors on a cluster
    */
-  public static List<Proof> of(ManifestModel bundle, Function<KafkaCluster, String> blockers) {
+  public static List<Proof> of(
+      ManifestModel bundle, Function<KafkaCluster, Optional<String>> blockers) {
     List<Proof> proofs = new ArrayList<>();
     for (KafkaCluster cluster : bundle.clusters()) {
       if (!cluster.usesZooKeeper()) {
@@ -96,7 +97,7 @@ public record Proof(
     return List.copyOf(unknowns);
   }
 
-  private static Proof of(ManifestModel bundle, KafkaCluster cluster, String blockers) {
+  private static Proof of(ManifestModel bundle, KafkaCluster cluster, Optional<String> blockers) {
     FailureModelReader reader = new FailureModelReader(bundle, cluster);
     Optional<String> gap = reader.unprovableReason();
     Optional<FailureModel> model = gap.isPresent() ? Optional.empty() : reader.read();

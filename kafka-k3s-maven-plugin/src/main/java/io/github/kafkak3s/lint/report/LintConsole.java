@@ -183,8 +183,7 @@ public final class LintConsole {
       addLine(first, text.formatFirstLine(first) + andMoreSuffix(group.size() - 1));
       return;
     }
-    text.formatLines(first, report.inSecrets().contains(first.identity()))
-        .forEach(line -> addLine(first, line));
+    text.formatLines(first, first.identity().isInSecret()).forEach(line -> addLine(first, line));
     Map<Boolean, List<Finding>> others = group.stream()
         .skip(1)
         .collect(Collectors.partitioningBy(finding -> finding.message().equals(first.message())));

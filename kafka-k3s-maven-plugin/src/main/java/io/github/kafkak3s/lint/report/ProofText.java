@@ -52,7 +52,7 @@ public final class ProofText {
   public static String headlineCaveat(Proof proof) {
     ProofText text = new ProofText(proof);
     OptionalInt nodes = text.toleratedFailures(FailureType.NODE);
-    return !proof.blockers().isEmpty()
+    return proof.blockers().isPresent()
             || text.toleratedFailures(FailureType.POD).orElse(0) < 1
             || nodes.orElse(1) < 1
         ? ""
@@ -61,8 +61,8 @@ public final class ProofText {
 
   private String headline() {
     String cluster = "%s (%s)".formatted(proof.cluster(), describePodCounts());
-    if (!proof.blockers().isEmpty()) {
-      return cluster + " " + proof.blockers();
+    if (proof.blockers().isPresent()) {
+      return cluster + " " + proof.blockers().get();
     }
     if (proof.unprovableReason().isPresent()) {
       return cluster + ": cannot tell which failures it survives: "

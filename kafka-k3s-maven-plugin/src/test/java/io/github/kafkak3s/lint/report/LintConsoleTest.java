@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LintConsoleTest {
@@ -35,7 +34,7 @@ class LintConsoleTest {
     Finding finding =
         new Finding(rule, Severity.ERROR, new SourceLocation("f.yaml", line, column, ""), "m", "");
     LintReport report = new LintReport(
-        List.of(finding),
+        List.of(finding.withIdentity(new Finding.Identity("", "", "0", isInSecret))),
         Map.of(),
         0,
         0,
@@ -43,8 +42,7 @@ class LintConsoleTest {
         List.of(),
         1,
         true,
-        List.of(),
-        isInSecret ? Set.of(finding.identity()) : Set.of());
+        List.of());
     List<String> all = lines(report, Map.of("f.yaml", text));
     return all.subList(1, all.size());
   }
@@ -92,8 +90,7 @@ class LintConsoleTest {
                     List.of(),
                     1,
                     true,
-                    List.of(),
-                    Set.of()),
+                    List.of()),
                 "")
             .get(1));
   }
@@ -115,8 +112,7 @@ class LintConsoleTest {
         List.of(),
         1,
         true,
-        List.of(),
-        Set.of());
+        List.of());
   }
 
   private static List<String> extractErrorRuleIds(List<String> lines) {
@@ -232,7 +228,7 @@ class LintConsoleTest {
             "… and 3 warnings for production (rule-KK8001, rule-KK7004):" + " mvn x:lint"),
         lines(report, Map.of(), false));
     LintReport failed =
-        new LintReport(findings, report.counts(), 0, 0, 0, List.of(), 1, true, List.of(), Set.of());
+        new LintReport(findings, report.counts(), 0, 0, 0, List.of(), 1, true, List.of());
     assertEquals(lines(report, Map.of()), lines(failed, Map.of(), false));
   }
 
@@ -245,7 +241,7 @@ class LintConsoleTest {
   private static LintReport report(List<Finding> findings, int infos) {
     Map<Severity, Integer> counts =
         Map.of(Severity.WARNING, findings.size() - infos, Severity.INFO, infos);
-    return new LintReport(findings, counts, 0, 0, 0, List.of(), 1, false, List.of(), Set.of());
+    return new LintReport(findings, counts, 0, 0, 0, List.of(), 1, false, List.of());
   }
 
   @Test

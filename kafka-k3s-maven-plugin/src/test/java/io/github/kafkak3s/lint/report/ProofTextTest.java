@@ -48,7 +48,8 @@ class ProofTextTest {
     for (Capability promise : Capability.values()) {
       breaks.put(promise, smallest);
     }
-    return new Proof("f.yaml", "kafka/k", 3, 3, 0, false, false, "", "", Optional.empty(), breaks);
+    return new Proof(
+        "f.yaml", "kafka/k", 3, 3, 0, false, false, "", Optional.empty(), Optional.empty(), breaks);
   }
 
   @Test
@@ -82,7 +83,7 @@ class ProofTextTest {
         false,
         false,
         "",
-        "does not start (KK5001, KK5008)",
+        Optional.of("does not start (KK5001, KK5008)"),
         Optional.empty(),
         Map.of());
     assertEquals(
@@ -110,7 +111,7 @@ class ProofTextTest {
             false,
             false,
             "",
-            "",
+            Optional.empty(),
             Optional.of("why"),
             Map.of()))
         .get(0);

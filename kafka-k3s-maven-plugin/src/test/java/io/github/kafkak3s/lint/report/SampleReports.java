@@ -35,7 +35,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Sample lint reports for the report format tests. */
 final class SampleReports {
@@ -85,19 +84,25 @@ final class SampleReports {
             "KK9001",
             Optional.empty(),
             new Finding.Identity(
-                "apps StatefulSet kafka/kafka", "/spec/x~1y", "0123456789abcdef0123456789abcdef"),
+                "apps StatefulSet kafka/kafka",
+                "/spec/x~1y",
+                "0123456789abcdef0123456789abcdef",
+                false),
             false),
         new Finding(SHORT_GRACE_RULE, WARNING, location, NEEDS_ESCAPING, "")
             .withIdentity(new Finding.Identity(
-                "apps StatefulSet kafka/kafka", "/spec", "1123456789abcdef0123456789abcdef")),
+                "apps StatefulSet kafka/kafka",
+                "/spec",
+                "1123456789abcdef0123456789abcdef",
+                false)),
         new Finding(
                 NO_PRIORITY_RULE,
                 INFO,
                 SourceLocation.ofFile("kafka.yaml"),
                 "the whole file",
                 "write more")
-            .withIdentity(
-                new Finding.Identity("kafka.yaml", "", "2123456789abcdef0123456789abcdef"))));
+            .withIdentity(new Finding.Identity(
+                "kafka.yaml", "", "2123456789abcdef0123456789abcdef", false))));
   }
 
   /** Returns the report of all rules on the hand-written sample manifests. */
@@ -129,8 +134,7 @@ final class SampleReports {
         List.of(NO_WRITE_SLACK_RULE, MUTABLE_IMAGE_RULE),
         5,
         !findings.isEmpty(),
-        findings.isEmpty() ? List.of() : proofs(),
-        Set.of());
+        findings.isEmpty() ? List.of() : proofs());
   }
 
   private static List<Proof> proofs() {
@@ -151,7 +155,7 @@ final class SampleReports {
             false,
             false,
             "",
-            "",
+            Optional.empty(),
             Optional.empty(),
             breaks),
         new Proof(
@@ -163,7 +167,7 @@ final class SampleReports {
             false,
             false,
             "",
-            "",
+            Optional.empty(),
             Optional.of("no broker is known"),
             new EnumMap<>(Capability.class)));
   }
