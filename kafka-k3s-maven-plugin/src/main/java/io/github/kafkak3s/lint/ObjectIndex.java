@@ -154,7 +154,7 @@ final class ObjectIndex {
       String valueName,
       K8sObject checkedObject,
       Predicate<Optional<K8sObject>> isUnrelated) {
-    PatchedValue part = patchedValueAt(finding, checkedObject, isUnrelated);
+    PatchedValue part = patchedValueAt(finding.location(), checkedObject, isUnrelated);
     Optional<K8sObject> object =
         part == null ? objectAt(finding.location()) : Optional.of(part.object());
     K8sObject kustomization = kustomizations.get(finding.location().file());
@@ -177,23 +177,21 @@ final class ObjectIndex {
   }
 
   /**
-   * Returns the patched value at a finding's location, or null. If the value applies to several
-   * objects, prefers the checked object, then an object named in the message, then an object
-   * related to Kafka.
+   * Returns the patched value at a location, or null. If the value applies to several objects,
+   * prefers the checked object, then an object related to Kafka.
    */
   private PatchedValue patchedValueAt(
-      Finding finding, K8sObject checkedObject, Predicate<Optional<K8sObject>> isUnrelated) {
-    SourceLocation location = finding.location();
+      SourceLocation location,
+      K8sObject checkedObject,
+      Predicate<Optional<K8sObject>> isUnrelated) {
     NavigableMap<Position, List<PatchedValue>> ofFile = parts.get(location.file());
     Map.Entry<Position, List<PatchedValue>> last =
         ofFile == null ? null : ofFile.floorEntry(Position.of(location));
     if (last == null) {
       return null;
     }
-    String words = finding.message().replaceAll("[,:;]", " ") + " ";
     Comparator<PatchedValue> order = Comparator.comparing(
             (PatchedValue part) -> part.object().equals(checkedObject))
-        .thenComparing(part -> words.contains(part.object().displayName() + " "))
         .thenComparing(part -> !isUnrelated.test(Optional.of(part.object())));
     // Match by JSON pointer, because all lines of a block scalar share the scalar's pointer.
     return last.getValue().stream()

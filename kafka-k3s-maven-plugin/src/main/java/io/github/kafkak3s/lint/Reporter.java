@@ -65,7 +65,16 @@ public final class Reporter {
    *     period
    */
   public FindingBuilder at(SourceLocation location, String message) {
-    FindingBuilder report = new FindingBuilder(location, message);
+    return at(object, location, message);
+  }
+
+  /**
+   * Reports a finding about the given object. If one line of a patch changes several objects, the
+   * finding is attributed to {@code checkedObject}. If that is null, objects related to Kafka are
+   * preferred.
+   */
+  public FindingBuilder at(K8sObject checkedObject, SourceLocation location, String message) {
+    FindingBuilder report = new FindingBuilder(checkedObject, location, message);
     builders.add(report);
     return report;
   }
@@ -76,7 +85,7 @@ public final class Reporter {
 
   /** A builder for the details of one finding. */
   public final class FindingBuilder {
-    private final K8sObject checked = object;
+    private final K8sObject checked;
     private final List<RelatedLocation> related = new ArrayList<>();
     private Finding finding;
     private String help = "";
@@ -84,7 +93,8 @@ public final class Reporter {
     private String host = "";
     private boolean affectsKafka;
 
-    private FindingBuilder(SourceLocation location, String message) {
+    private FindingBuilder(K8sObject checked, SourceLocation location, String message) {
+      this.checked = checked;
       this.finding = new Finding(asked.rule(), location, message, "");
     }
 
@@ -175,7 +185,7 @@ public final class Reporter {
       return finding.withLocations(finding.location(), related).withHelp(names.rewriteHelp(help));
     }
 
-    /** Returns the checked object, or null if the rule checks several objects at once. */
+    /** Returns the checked object, or null if the rule did not specify an object. */
     K8sObject object() {
       return checked;
     }

@@ -280,6 +280,75 @@ class OverlayFindingLocationTest {
     assertEquals(2, found.size(), found.toString());
   }
 
+  /**
+   * Returns the objects of a rule's findings after one JSON patch changes all objects of a kind.
+   */
+  private List<String> patchedObjectsWithFindings(
+      String rule, String objects, String kind, String operation) throws IOException {
+    String kustomization = """
+        resources: [../../base]
+        patches:
+        - target: {kind: %s}
+          patch: |-
+            - %s
+        """.formatted(kind, operation);
+    Map<String, String> texts =
+        Map.of("base/kafka.yaml", BASE_MANIFESTS + objects, LIVE_KUSTOMIZATION, kustomization);
+    return lint(texts, rule).stream()
+        .map(each -> each.identity().object())
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void reportsEachPatchedSecret() throws IOException {
+    String secret = "---\napiVersion: v1\nkind: Secret\nmetadata: {name: %s}\ndata: {key: eA==}\n";
+    assertEquals(
+        List.of("Secret a", "Secret b"),
+        patchedObjectsWithFindings(
+            "KK1001",
+            secret.formatted("a") + secret.formatted("b"),
+            "Secret",
+            "{op: replace, path: /data/key, value: '!'}"));
+  }
+
+  @Test
+  void reportsEachPatchedConfigMap() throws IOException {
+    String configMap =
+        "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\ndata: {kafka.password: ''}\n";
+    assertEquals(
+        List.of("ConfigMap a", "ConfigMap b"),
+        patchedObjectsWithFindings(
+            "KK8016",
+            configMap.formatted("a") + configMap.formatted("b"),
+            "ConfigMap",
+            "{op: replace, path: /data/kafka.password, value: hunter2}"));
+  }
+
+  @Test
+  void reportsEachPatchedStatefulSetWhenRuleChecksCluster() throws IOException {
+    String other = "---\n" + BASE_MANIFESTS.replace("name: kafka\nspec", "name: other\nspec");
+    assertEquals(
+        List.of("apps StatefulSet kafka", "apps StatefulSet other"),
+        patchedObjectsWithFindings(
+            "KK2105", other, "StatefulSet", "{op: replace, path: /spec/replicas, value: 3}"));
+  }
+
+  @Test
+  void reportsOnlyPatchedObjectThatHasProblem() throws IOException {
+    String other = "---\n"
+        + BASE_MANIFESTS
+            .replace("name: kafka\nspec", "name: other\nspec")
+            .replace("app: kafka", "app: other");
+    assertEquals(
+        List.of("apps StatefulSet kafka"),
+        patchedObjectsWithFindings(
+            "KK1006",
+            other,
+            "StatefulSet",
+            "{op: replace, path: /spec/selector, value: {matchLabels: {app: other}}}"));
+  }
+
   @Test
   void marksOnlyFindingsInSecretsForMasking() throws IOException {
     String secret = "---\napiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {a: '!'}\n";

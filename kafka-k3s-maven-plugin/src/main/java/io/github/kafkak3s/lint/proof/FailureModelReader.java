@@ -100,7 +100,8 @@ final class FailureModelReader {
       if (node.formatCommand().formatter() == FormatCommand.Formatter.UNKNOWN) {
         unknowns.add(new UnresolvedConstruct(
             node.formatCommand().location(),
-            "what formats the disks of " + node.workload().displayName()));
+            "what formats the disks of " + node.workload().displayName(),
+            node.workload().object()));
       }
     }
     return unknowns;

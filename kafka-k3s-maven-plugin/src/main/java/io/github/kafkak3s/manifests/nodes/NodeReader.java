@@ -126,7 +126,8 @@ public final class NodeReader {
       unknowns.add(new UnresolvedConstruct(
           Collections.min(locations.values()),
           "the value of " + String.join(", ", locations.keySet()) + ", which is only known in the"
-              + " running pods of " + nodes.get(0).workload().object().displayName()));
+              + " running pods of " + nodes.get(0).workload().object().displayName(),
+          nodes.get(0).workload().object()));
     }
   }
 

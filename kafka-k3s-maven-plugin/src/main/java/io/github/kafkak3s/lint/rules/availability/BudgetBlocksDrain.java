@@ -18,6 +18,7 @@ public final class BudgetBlocksDrain implements LintRule {
         boolean isOne = disruption.pods() == 1;
         reporter
             .at(
+                budget.object(),
                 disruption.location(),
                 "%s has %s for %s: no pod can be evicted"
                     .formatted(

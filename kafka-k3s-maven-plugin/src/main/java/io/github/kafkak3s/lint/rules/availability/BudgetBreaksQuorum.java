@@ -52,6 +52,7 @@ public final class BudgetBreaksQuorum implements LintRule {
           KafkaNodeConfig.parseLong(plan.node().textAt("spec", "concurrency")).orElse(1L);
       reporter
           .at(
+              plan,
               plan.keyLocationOf("spec", "drain", "disableEviction"),
               "%s bypasses the PodDisruptionBudget of Kafka: with disableEviction, its drains delete pods%s"
                   .formatted(
@@ -128,6 +129,7 @@ public final class BudgetBreaksQuorum implements LintRule {
       Reporter reporter) {
     Reporter.FindingBuilder report = reporter
         .at(
+            disruption.budget().object(),
             disruption.location(),
             "%s of %s allows drains to evict %s pods%s, but %s tolerates only %s"
                 .formatted(

@@ -39,6 +39,7 @@ public final class NoDisruptionBudget implements ClusterRule {
       K8sObject object = first.object();
       Reporter.FindingBuilder report = reporter
           .at(
+              object,
               object.location(),
               "no PodDisruptionBudget selects %s of %s"
                   .formatted(

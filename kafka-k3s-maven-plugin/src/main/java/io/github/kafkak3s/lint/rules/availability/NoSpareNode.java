@@ -71,8 +71,10 @@ public final class NoSpareNode implements LintRule {
     }
     boolean tooMany = pods > nodes;
     boolean areBound = group.stream().allMatch(node -> isBoundToNode(bundle, node));
+    // If one patch sets the affinity of the whole group, baselines identify its last workload.
     reporter
         .at(
+            group.get(group.size() - 1).workload().object(),
             group.get(0).workload().locationOfPodSpecField("affinity"),
             "%s pods of %s need different nodes (anti-affinity), but the cluster has %s"
                 .formatted(

@@ -53,6 +53,7 @@ public final class ParallelRollout implements LintRule {
       if (Math.min(number, Collections.frequency(ofPods, workload)) > tolerance.max()) {
         reporter
             .at(
+                object,
                 object.locationOf(
                     "spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, MAX_UNAVAILABLE),
                 "a rolling update of %s restarts %s pods at once (maxUnavailable: %s), but %s tolerates only %s"
@@ -76,6 +77,7 @@ public final class ParallelRollout implements LintRule {
     if (number > workload.firstOrdinal()) {
       reporter
           .at(
+              object,
               object.locationOf("spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, PARTITION),
               ("the updateStrategy of %s has partition: %s, so pods with an ordinal below %s are "
                       + "not updated")

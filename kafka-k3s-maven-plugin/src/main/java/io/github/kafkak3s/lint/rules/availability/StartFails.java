@@ -73,6 +73,7 @@ public final class StartFails implements LintRule {
       Workload workload, Container container, YamlScalar program, Reporter reporter) {
     reporter
         .at(
+            workload.object(),
             program.location(),
             "container %s of %s runs %s, which is not executable"
                 .formatted(container.name(), workload.displayName(), program.text()))

@@ -35,6 +35,7 @@ public final class Unschedulable implements LintRule {
       if (each.textAt("whenUnsatisfiable").equals("DoNotSchedule")) {
         reporter
             .at(
+                workload.object(),
                 each.at("topologyKey").location(),
                 ("the pods of %s have a topology spread constraint over %s, but no node has this "
                         + "label")
@@ -69,6 +70,7 @@ public final class Unschedulable implements LintRule {
         .toList();
     reporter
         .at(
+            workload.object(),
             first.node().location(),
             "a pod of %s needs %s, but no node fits: %s%s"
                 .formatted(
@@ -83,6 +85,7 @@ public final class Unschedulable implements LintRule {
   private static void reportMissingToleration(Workload workload, Reporter reporter) {
     reporter
         .at(
+            workload.object(),
             workload.podSpecLocation(),
             "the pods of %s have no toleration, but every node is tainted"
                 .formatted(workload.displayName()))

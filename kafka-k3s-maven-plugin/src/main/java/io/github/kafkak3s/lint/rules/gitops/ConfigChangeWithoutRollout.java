@@ -42,6 +42,7 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
   private static void report(Workload workload, K8sObject configMap, Reporter reporter) {
     reporter
         .at(
+            configMap,
             configMap.keyLocationOf("metadata", "name"),
             "a change of %s does not restart the pods of %s"
                 .formatted(configMap.displayName(), workload.object().displayName()))

@@ -36,6 +36,7 @@ public final class CrdAssumed implements LintRule {
           && known.add(group)) {
         reporter
             .at(
+                object,
                 object.location(),
                 "%s needs the CustomResourceDefinitions of %s, which K3s does not contain"
                     .formatted(object.displayName(), group))

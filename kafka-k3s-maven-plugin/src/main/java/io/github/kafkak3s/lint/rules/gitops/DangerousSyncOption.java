@@ -78,7 +78,7 @@ public final class DangerousSyncOption implements LintRule {
   private static Reporter.FindingBuilder report(
       SourceLocation location, String option, K8sObject object, Reporter reporter) {
     return reporter
-        .at(location, "%s is enabled for %s".formatted(option, object.displayName()))
+        .at(object, location, "%s is enabled for %s".formatted(option, object.displayName()))
         .markLatent()
         .consequence(
             "if the API server rejects a change, even a typo, the sync deletes and recreates the"

@@ -90,6 +90,7 @@ public final class FluxSubstitution implements LintRule {
       Reporter reporter) {
     reporter
         .at(
+            object,
             location,
             (isSubstitutionEnabled
                     ? "Flux's post-build substitution rewrites %s in %s"

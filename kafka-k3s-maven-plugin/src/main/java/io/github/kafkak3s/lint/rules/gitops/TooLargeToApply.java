@@ -22,7 +22,7 @@ public final class TooLargeToApply implements LintRule {
       if (!object.hasSyncOption("ServerSideApply=true")
           && addJsonSize(object.node(), 0) > MAX_BYTES) {
         reporter
-            .at(object.location(), object.displayName() + " is larger than 256 KiB")
+            .at(object, object.location(), object.displayName() + " is larger than 256 KiB")
             .consequence(
                 "kubectl apply and Argo CD copy it into an annotation, and the API server"
                     + " rejects that: metadata.annotations: Too long: may not be more than 262144 bytes")

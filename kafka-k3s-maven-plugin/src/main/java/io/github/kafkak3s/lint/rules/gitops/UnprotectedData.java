@@ -36,6 +36,7 @@ public final class UnprotectedData implements LintRule {
       if (!missing.isEmpty()) {
         reporter
             .at(
+                object,
                 object.keyLocationOf("metadata"),
                 "Argo CD or Flux can prune %s".formatted(object.displayName()))
             .consequence(

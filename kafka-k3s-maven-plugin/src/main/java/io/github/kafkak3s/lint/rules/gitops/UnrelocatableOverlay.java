@@ -44,7 +44,12 @@ public final class UnrelocatableOverlay implements LintRule {
         if (isGenerated
             && TRANSFORMER_FIELDS.contains(entry.name())
             && !entry.name().equals("namespace")) {
-          report(entry.keyLocation(), deployer.object().displayName(), entry.name(), reporter)
+          report(
+                  deployer.object(),
+                  entry.keyLocation(),
+                  deployer.object().displayName(),
+                  entry.name(),
+                  reporter)
               .impact(RENAMING_FIELDS.contains(entry.name()) ? Impact.CANNOT_RUN : Impact.OTHER);
         }
       }
@@ -76,6 +81,7 @@ public final class UnrelocatableOverlay implements LintRule {
           && written.filter(name -> !name.equals(target.textAt())).isPresent()) {
         reporter
             .at(
+                deployer.object(),
                 target.location(),
                 "%s moves Kafka to the namespace %s, but its host names end in .%s.svc"
                     .formatted(deployer.object().displayName(), target.textAt(), written.get()))
@@ -127,23 +133,27 @@ public final class UnrelocatableOverlay implements LintRule {
     for (K8sObject kustomization : bundle.set().kustomizations()) {
       for (YamlMap.Entry entry : kustomization.node().entries()) {
         if (TRANSFORMER_FIELDS.contains(entry.name())) {
-          report(entry.keyLocation(), "the kustomization", entry.name(), reporter);
+          report(kustomization, entry.keyLocation(), "the kustomization", entry.name(), reporter);
         }
       }
       for (YamlNode labels : kustomization.node().itemsAt("labels")) {
         if (labels.textAt("includeSelectors").equals("true")
             || labels.textAt("includeTemplates").equals("true")) {
           report(
-              labels.location(), "the kustomization", "labels in selectors or templates", reporter);
+              kustomization,
+              labels.location(),
+              "the kustomization",
+              "labels in selectors or templates",
+              reporter);
         }
       }
     }
   }
 
   private static Reporter.FindingBuilder report(
-      SourceLocation location, String subject, String field, Reporter reporter) {
+      K8sObject object, SourceLocation location, String subject, String field, Reporter reporter) {
     return reporter
-        .at(location, "%s changes %s of a generated bundle".formatted(subject, field))
+        .at(object, location, "%s changes %s of a generated bundle".formatted(subject, field))
         .consequence("Kustomize does not change advertised listeners, voters, node ids and the"
             + " configuration checksum: the brokers cannot connect to each other, or connect"
             + " to another cluster")

@@ -89,6 +89,7 @@ public final class ServiceLinkEnv implements LintRule {
             .anyMatch(each -> rejectsInjectedVariable(each, image, variable))) {
       reporter
           .at(
+              workload.object(),
               workload.locationOfPodSpecField(SERVICE_LINKS_FIELD),
               "the Service %s sets %s in the pods of %s, which the image rejects"
                   .formatted(service.name(), variable, workload.object().displayName()))
@@ -169,6 +170,7 @@ public final class ServiceLinkEnv implements LintRule {
         + (injectedNames.size() > 2 ? " and more" : "");
     reporter
         .at(
+            node.workload().object(),
             node.workload().locationOfPodSpecField(SERVICE_LINKS_FIELD),
             "the Service %s sets %s in the pods of %s, which the image turns into options"
                 .formatted(service.name(), names, node.workload().object().displayName()))

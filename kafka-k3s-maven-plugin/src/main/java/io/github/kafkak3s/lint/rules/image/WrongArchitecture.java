@@ -35,6 +35,7 @@ public final class WrongArchitecture implements LintRule {
       if (!there.isEmpty() && !there.contains(one)) {
         Reporter.FindingBuilder report = reporter
             .at(
+                workload.object(),
                 container.node().at("image").location(),
                 "the image %s does not exist for %s, but a pod of %s can be scheduled on such a node; it exists for %s"
                     .formatted(

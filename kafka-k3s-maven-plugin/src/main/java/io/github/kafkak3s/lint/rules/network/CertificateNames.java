@@ -40,6 +40,7 @@ public final class CertificateNames implements LintRule {
           .findFirst()
           .ifPresent(host -> reporter
               .at(
+                  certificates.get(0),
                   certificates.get(0).keyLocationOf("spec", "dnsNames"),
                   "%s does not contain %s, the advertised host of %s"
                       .formatted(certificates.get(0).displayName(), host, node.podName()))

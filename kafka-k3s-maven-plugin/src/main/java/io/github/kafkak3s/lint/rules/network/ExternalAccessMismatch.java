@@ -160,6 +160,7 @@ public final class ExternalAccessMismatch implements LintRule {
   private static void reportHttpRoute(KafkaNode node, ExternalAccess route, Reporter reporter) {
     reporter
         .at(
+            route.object(),
             route.location(),
             "%s routes HTTP to the listener %s of %s, which uses Kafka's protocol"
                 .formatted(
@@ -198,6 +199,7 @@ public final class ExternalAccessMismatch implements LintRule {
               + listener.protocol().get();
       reporter
           .at(
+              access.object(),
               access.location(),
               "%s for the listener %s %s"
                   .formatted(access.object().displayName(), listener.name(), fault))
@@ -257,6 +259,7 @@ public final class ExternalAccessMismatch implements LintRule {
             || address.host().endsWith(".docker.internal"));
     reporter
         .at(
+            access.object(),
             node.advertisedListenersLocation(),
             "the listener %s of %s is advertised with port %s, but %s opens port %s"
                 .formatted(
@@ -397,6 +400,7 @@ public final class ExternalAccessMismatch implements LintRule {
     }
     reporter
         .at(
+            access.object(),
             node.advertisedListenersLocation(),
             "%s exposes the listener %s of %s, which is %s"
                 .formatted(access.object().displayName(), listener.name(), node.podName(), fault))

@@ -86,6 +86,7 @@ public final class NetworkPolicyBlocks implements LintRule {
       NetworkPolicy policy, ScrapedPort port, boolean isGenerated, Reporter reporter) {
     reporter
         .at(
+            policy.object(),
             policy.object().keyLocationOf("spec", "ingress"),
             "%s blocks port %s of %s, which %s"
                 .formatted(
@@ -133,6 +134,7 @@ public final class NetworkPolicyBlocks implements LintRule {
           .policy();
       reporter
           .at(
+              policy.object(),
               policy.object().keyLocationOf("spec", "ingress"),
               "%s blocks all clients from the listener %s of %s, port %s"
                   .formatted(
@@ -217,6 +219,7 @@ public final class NetworkPolicyBlocks implements LintRule {
       String consequence) {
     return reporter
         .at(
+            block.policy().object(),
             block.policy().object().keyLocationOf("spec", block.direction()),
             "%s blocks the pods of %s from %s of %s"
                 .formatted(
@@ -237,6 +240,7 @@ public final class NetworkPolicyBlocks implements LintRule {
       String consequence) {
     return reporter
         .at(
+            block.policy().object(),
             block.policy().object().keyLocationOf("spec", "egress"),
             "%s blocks the pods of %s from the cluster DNS, which they need to resolve %s"
                 .formatted(block.policy().object().displayName(), workload.displayName(), name))

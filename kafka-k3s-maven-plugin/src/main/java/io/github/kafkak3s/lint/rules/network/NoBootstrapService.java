@@ -25,6 +25,7 @@ public final class NoBootstrapService implements ClusterRule {
       Service first = services.get(0);
       reporter
           .at(
+              first.object(),
               first.object().location(),
               "the only Service for clients is the headless Service " + first.name())
           .consequence(

@@ -123,6 +123,7 @@ public final class NodePortRange implements LintRule {
     if (!isInNodePortRange(number)) {
       reporter
           .at(
+              portUse.service().object(),
               portUse.location(),
               "the node port %s of %s is not in the range %s to %s"
                   .formatted(number, portUse.service().object().displayName(), MIN_PORT, MAX_PORT))
@@ -132,6 +133,7 @@ public final class NodePortRange implements LintRule {
     } else if (first != null) {
       reporter
           .at(
+              portUse.service().object(),
               portUse.location(),
               "the node port %s of %s is already used by another Service port"
                   .formatted(number, portUse.service().object().displayName()))

@@ -21,6 +21,7 @@ public final class PeersNotPublished implements TemplateRule {
     boolean isAlone = node.voters().orElseThrow().voters().size() == 1;
     reporter
         .at(
+            service.object(),
             service.object().keyLocationOf("spec"),
             "Service %s publishes only ready pods, but the %s of %s %s it to become ready"
                 .formatted(

@@ -34,6 +34,7 @@ public final class PrivateKeyForm implements LintRule {
                 || node.listeners().stream().allMatch(node::usesBuiltInSslEngineFactory))) {
           reporter
               .at(
+                  certificate,
                   certificate.keyLocationOf("spec", "privateKey"),
                   "%s creates a PKCS#1 key, but Kafka in %s reads only PKCS#8 keys from PEM files"
                       .formatted(certificate.displayName(), node.workload().displayName()))

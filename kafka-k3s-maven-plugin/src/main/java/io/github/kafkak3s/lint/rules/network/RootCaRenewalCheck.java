@@ -32,6 +32,7 @@ final class RootCaRenewalCheck {
     if (!root.node().textAt("spec", "privateKey", "rotationPolicy").equals("Never")) {
       reporter
           .at(
+              root,
               root.keyLocationOf("spec", "privateKey", "rotationPolicy"),
               "cert-manager gives the CA of %s a new key at each renewal%s"
                   .formatted(root.displayName(), duration.isEmpty() ? ", every 60 days" : ""))
@@ -44,6 +45,7 @@ final class RootCaRenewalCheck {
             < IssuerReference.MIN_CA_LIFETIME.toSeconds()) {
       reporter
           .at(
+              root,
               root.keyLocationOf("spec", "duration"),
               "the CA certificate of %s is valid for less than a year"
                   .formatted(root.displayName()))

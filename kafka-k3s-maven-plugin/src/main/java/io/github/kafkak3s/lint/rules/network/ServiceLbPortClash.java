@@ -60,6 +60,7 @@ public final class ServiceLbPortClash implements LintRule {
         if (other != null && !other.object().equals(service.object())) {
           Reporter.FindingBuilder report = reporter
               .at(
+                  service.object(),
                   port.node().locationOf("port"),
                   "%s and %s are both LoadBalancer Services on port %s"
                       .formatted(
@@ -80,6 +81,7 @@ public final class ServiceLbPortClash implements LintRule {
         } else if (user != null) {
           reporter
               .at(
+                  service.object(),
                   port.node().locationOf("port"),
                   "the LoadBalancer port %2$s of %1$s is already used by %3$s on every node"
                       .formatted(service.object().displayName(), port.port(), user))

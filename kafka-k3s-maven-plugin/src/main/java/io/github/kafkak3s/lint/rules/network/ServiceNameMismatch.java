@@ -43,6 +43,7 @@ public final class ServiceNameMismatch implements LintRule {
         if (hosts.isEmpty() && lacksRequiredDnsNames(bundle, workload)) {
           reporter
               .at(
+                  workload.object(),
                   workload.object().keyLocationOf("spec", SERVICE_NAME_FIELD),
                   workload.displayName() + " has no serviceName, and no Service for each pod")
               .severity(WARNING)
@@ -78,6 +79,7 @@ public final class ServiceNameMismatch implements LintRule {
                 : service.get().selector().isEmpty() ? used : ", which does not select its pods";
     Reporter.FindingBuilder report = reporter
         .at(
+            workload.object(),
             workload.object().keyLocationOf("spec", SERVICE_NAME_FIELD),
             (name.isEmpty()
                     ? shown + " has no serviceName"

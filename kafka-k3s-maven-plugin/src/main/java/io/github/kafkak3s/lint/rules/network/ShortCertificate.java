@@ -70,6 +70,7 @@ public final class ShortCertificate implements LintRule {
       K8sObject certificate, KafkaNode node, long remainingSeconds, Reporter reporter) {
     reporter
         .at(
+            certificate,
             certificate.keyLocationOf("spec", "duration"),
             ("the old certificate of %s expires %3$s after its renewal, but nothing restarts the "
                     + "pods of %2$s")

@@ -19,6 +19,7 @@ import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.objects.Container;
+import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -42,14 +43,15 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * A problem with an advertised host.
    *
    * @param text the clause that follows the host in the message
+   * @param workload the Kafka workload that the clause names, or null
    */
-  private record Problem(Severity severity, String text) {
+  private record Problem(Severity severity, String text, K8sObject workload) {
     static Optional<Problem> error(String text) {
-      return Optional.of(new Problem(ERROR, text));
+      return Optional.of(new Problem(ERROR, text, null));
     }
 
     static Optional<Problem> warning(String text) {
-      return Optional.of(new Problem(WARNING, text));
+      return Optional.of(new Problem(WARNING, text, null));
     }
   }
 
@@ -61,6 +63,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
           .filter(field -> needed.isPresent())
           .ifPresent(field -> reporter
               .at(
+                  node.workload().object(),
                   field.location(),
                   "the pods of %s use the DNS of their node, which cannot resolve %s"
                       .formatted(node.workload().displayName(), needed.get()))
@@ -84,6 +87,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         if (problem.isPresent()) {
           reporter
               .at(
+                  problem.get().workload(),
                   node.advertisedListenersLocation(),
                   "listener %s of %s is advertised as \"%s\", %s"
                       .formatted(
@@ -318,7 +322,10 @@ public final class UnresolvableAdvertisedHost implements LintRule {
                 : Problem.error(
                     "which does not resolve: serviceName is " + node.workload().subdomain());
       case NO_SUCH_POD ->
-        Problem.error("but %s has no such pod".formatted(node.workload().displayName()));
+        Optional.of(new Problem(
+            ERROR,
+            "but %s has no such pod".formatted(node.workload().displayName()),
+            node.workload().object()));
       case SERVICE ->
         target.mayExposePort(port) || isExposedExternally(bundle, node, listener)
             ? Optional.empty()

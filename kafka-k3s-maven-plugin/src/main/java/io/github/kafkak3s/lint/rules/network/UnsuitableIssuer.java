@@ -44,6 +44,7 @@ enum UnsuitableIssuer {
       if (issuer.get().node().at("spec", each.type) != null && each.appliesTo(certificate)) {
         reporter
             .at(
+                certificate,
                 certificate.keyLocationOf("spec", "issuerRef"),
                 "%s cannot sign %s: %s"
                     .formatted(issuer.get().displayName(), certificate.displayName(), each.reason))

@@ -65,6 +65,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
           && !hasFallback(call, bundle, brokers)) {
         reporter
             .at(
+                call.object(),
                 call.location(),
                 "%s creates a topic with replication factor %s, but the %s"
                     .formatted(

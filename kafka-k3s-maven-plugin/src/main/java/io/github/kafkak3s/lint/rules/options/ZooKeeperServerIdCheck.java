@@ -31,6 +31,7 @@ final class ZooKeeperServerIdCheck {
                   SERVER_ID_VARIABLES.contains(entry.name()) && holdsPodName(entry, container))
               .forEach(entry -> reporter
                   .at(
+                      workload.object(),
                       entry.location(),
                       "%s of %s is the name of the pod, not a number"
                           .formatted(entry.name(), workload.displayName()))

@@ -58,6 +58,7 @@ public final class AutoscaledQuorum implements LintRule {
     if (votes || isKnown) {
       reporter
           .at(
+              scaler,
               scaler.keyLocationOf("spec", "scaleTargetRef"),
               "%s changes the number of pods of %s"
                   .formatted(scaler.displayName(), workload.object().displayName()))

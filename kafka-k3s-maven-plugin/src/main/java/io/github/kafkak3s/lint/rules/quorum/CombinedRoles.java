@@ -21,6 +21,7 @@ public final class CombinedRoles implements ClusterRule {
       if (isCombined) {
         reporter
             .at(
+                workload.object(),
                 workload.replicasLocation(),
                 "the pods of " + workload.displayName() + " are both brokers and controllers")
             .consequence(

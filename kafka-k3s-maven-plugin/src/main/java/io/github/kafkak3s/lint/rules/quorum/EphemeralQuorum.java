@@ -23,7 +23,7 @@ public final class EphemeralQuorum implements ClusterRule {
       Optional<LogDirectory> directory = metadataDirectory(node);
       if (directory.isPresent() && !directory.get().isOnPersistentVolume()) {
         EphemeralData.reportNotPersistent(
-                node, directory.get(), "the metadata log of controllers", reporter)
+                node, directory.get(), "the metadata log of controllers", null, reporter)
             .consequence("a rescheduled pod starts with an empty disk; a majority of empty voters"
                 + " elects a leader with an empty log, and the cluster's data is lost");
       } else {

@@ -32,6 +32,7 @@ public final class RandomClusterId implements ClusterRule {
       }
       reporter
           .at(
+              format.hasRandomClusterId() ? null : workload.object(),
               format.clusterIdLocation(),
               format.hasRandomClusterId()
                   ? "each format generates a new cluster id"

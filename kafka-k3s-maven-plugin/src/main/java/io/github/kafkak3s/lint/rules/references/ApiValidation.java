@@ -148,7 +148,7 @@ public final class ApiValidation implements LintRule {
   private static void report(
       SourceLocation location, String problem, String help, K8sObject object, Reporter reporter) {
     reporter
-        .at(location, "%s: %s".formatted(object.displayName(), problem))
+        .at(object, location, "%s: %s".formatted(object.displayName(), problem))
         .consequence("the API server rejects the object")
         .affectsKafka()
         .help(help);

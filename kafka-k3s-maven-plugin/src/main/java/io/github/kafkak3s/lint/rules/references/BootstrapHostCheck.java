@@ -90,6 +90,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
         .findFirst()
         .ifPresent(mistake -> reporter
             .at(
+                client.object(),
                 address.location(),
                 "the bootstrap servers of %s contain %s"
                     .formatted(client.displayName(), mistake.what))
@@ -118,6 +119,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
       BrokerAddress first = servers.get(0);
       reporter
           .at(
+              client.object(),
               first.location(),
               "%s connects to the brokers at %s://%s, but %2$s is not a security protocol of Kafka"
                   .formatted(client.object().displayName(), first.scheme(), first.displayName()))
@@ -154,6 +156,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
                   || faults.get(0).severity() == WARNING))) {
         reporter
             .at(
+                client,
                 first.location(),
                 "%s connects to the brokers at %s, but %s"
                     .formatted(

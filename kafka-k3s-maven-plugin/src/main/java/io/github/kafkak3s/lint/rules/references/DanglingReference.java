@@ -56,6 +56,7 @@ public final class DanglingReference implements LintRule {
       for (Mount mount : UndeclaredMounts.findUndeclaredMounts(workload)) {
         reporter
             .at(
+                workload.object(),
                 mount.location(),
                 "a container mounts the volume %s, which %s does not declare"
                     .formatted(mount.volume(), workload.displayName()))
@@ -114,6 +115,7 @@ public final class DanglingReference implements LintRule {
           EXTERNALLY_CREATED_KINDS.contains(reference.kind()) && (!isMisspelt || isOfCluster);
       reporter
           .at(
+              workload.object(),
               reference.location(),
               "%s of %s refers to the %s %s, which is not in the bundle"
                   .formatted(
@@ -140,6 +142,7 @@ public final class DanglingReference implements LintRule {
       SecretNotBase64.firstInvalidEntry(object)
           .ifPresent(fault -> reporter
               .at(
+                  workload.object(),
                   reference.location(),
                   "%s of %s refers to the Secret %s, which the API server rejects"
                       .formatted(reference.referrer(), workload.displayName(), reference.name()))
@@ -150,6 +153,7 @@ public final class DanglingReference implements LintRule {
     } else if (reference.kind().equals("ConfigMap") && lacksReferencedKey(object, reference)) {
       reporter
           .at(
+              workload.object(),
               reference.location(),
               "%s of %s refers to the key %s, which the ConfigMap %s does not have"
                   .formatted(

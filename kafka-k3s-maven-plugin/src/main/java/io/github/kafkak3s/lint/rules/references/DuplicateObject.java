@@ -25,7 +25,7 @@ public final class DuplicateObject implements LintRule {
       K8sObject other = first.putIfAbsent(object.id(), object);
       if (other != null) {
         Reporter.FindingBuilder report = reporter
-            .at(object.location(), "%s is defined twice".formatted(object.displayName()))
+            .at(object, object.location(), "%s is defined twice".formatted(object.displayName()))
             .consequence(
                 "Kustomize, Argo CD and Flux reject the whole directory (already registered id);"
                     + " kubectl apply uses the last one")

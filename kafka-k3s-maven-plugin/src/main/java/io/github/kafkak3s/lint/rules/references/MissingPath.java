@@ -151,6 +151,7 @@ public final class MissingPath implements LintRule {
     }
     reporter
         .at(
+            node.workload().object(),
             node.formatCommand().location(),
             "kafka-storage format reads %s, which the script of %s writes only afterwards"
                 .formatted(path, node.workload().object().displayName()))

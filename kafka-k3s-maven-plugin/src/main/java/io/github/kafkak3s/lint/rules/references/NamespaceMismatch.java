@@ -65,6 +65,7 @@ public final class NamespaceMismatch implements LintRule {
       K8sObject object, String namespace, String other, Reporter reporter) {
     return reporter
         .at(
+            object,
             object.keyLocationOf("metadata", "namespace"),
             "%s is in the namespace %s, but the other objects of this Kafka deployment are in %s"
                 .formatted(object.displayName(), namespace, other))

@@ -148,7 +148,7 @@ public final class NotUnderstood implements LintRule {
 
   private static void reportUnresolved(UnresolvedConstruct unknown, Reporter reporter) {
     Reporter.FindingBuilder report = reporter
-        .at(unknown.location(), "lint cannot follow " + unknown.description())
+        .at(unknown.workload(), unknown.location(), "lint cannot follow " + unknown.description())
         .consequence("rules that depend on it report nothing");
     if (FileNames.isKustomization(unknown.location().file())) {
       report.help(LINT_BUILD_OUTPUT_HELP);

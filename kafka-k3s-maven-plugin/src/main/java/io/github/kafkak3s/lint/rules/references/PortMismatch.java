@@ -91,6 +91,7 @@ public final class PortMismatch implements LintRule {
       if (!port.targetPort().isEmpty()
           && isPortClosedInAllPods(bundle, workloads, port.targetPort())) {
         Reporter.FindingBuilder report = report(
+            service.object(),
             port.node().locationOf("targetPort"),
             service.object().displayName(),
             port.targetPort(),
@@ -122,6 +123,7 @@ public final class PortMismatch implements LintRule {
           && expected.filter(listener -> !listener.isController()).isPresent()) {
         reporter
             .at(
+                service.object(),
                 port.node().at("targetPort").location(),
                 "port %s of %s forwards to the controller listener %s, but the listener %s has the port %s"
                     .formatted(
@@ -168,6 +170,7 @@ public final class PortMismatch implements LintRule {
       if (closed.size() == list.size()) {
         report = reporter
             .at(
+                client,
                 first.location(),
                 connects + ", but Kafka listens on "
                     + OpenPorts.describeListenerPorts(closed.get(0)))
@@ -175,12 +178,13 @@ public final class PortMismatch implements LintRule {
             .help(CLIENT_PORT_HELP);
       } else if (isKnown && listeners.stream().allMatch(NodeListener::isController)) {
         report = reporter
-            .at(first.location(), connects + ", which is the controller listener")
+            .at(client, first.location(), connects + ", which is the controller listener")
             .consequence("controllers do not serve clients, and it times out")
             .help(CLIENT_PORT_HELP);
       } else if (isKnown && isPlain && listeners.stream().allMatch(PortMismatch::isSecured)) {
         report = reporter
             .at(
+                client,
                 first.location(),
                 "%s has no security settings for %s, which the listener at %s requires"
                     .formatted(
@@ -239,6 +243,7 @@ public final class PortMismatch implements LintRule {
     if (service.isPresent()) {
       reporter
           .at(
+              client,
               address.location(),
               "%s connects to port %s of %s, which has only %s"
                   .formatted(
@@ -264,6 +269,7 @@ public final class PortMismatch implements LintRule {
             && isPortName(port.text())
             && Ports.resolve(container, port.text()).isEmpty()) {
           report(
+                  workload.object(),
                   port.location(),
                   probe.field(),
                   port.text(),
@@ -288,6 +294,7 @@ public final class PortMismatch implements LintRule {
             && port.at("endPort") == null
             && isPortClosedInAllPods(bundle, workloads, target)) {
           report(
+              policy.object(),
               port.at("port").location(),
               policy.object().displayName(),
               target,
@@ -322,6 +329,7 @@ public final class PortMismatch implements LintRule {
   }
 
   private static Reporter.FindingBuilder report(
+      K8sObject object,
       SourceLocation location,
       String subject,
       String target,
@@ -330,6 +338,7 @@ public final class PortMismatch implements LintRule {
       Reporter reporter) {
     return reporter
         .at(
+            object,
             location,
             "%s uses the port %s, which no container of %s opens"
                 .formatted(subject, target, workload.displayName()))

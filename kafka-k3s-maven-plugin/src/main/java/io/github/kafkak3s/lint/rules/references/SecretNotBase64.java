@@ -19,6 +19,7 @@ public final class SecretNotBase64 implements LintRule {
         findBase64Error(entry)
             .ifPresent(fault -> reporter
                 .at(
+                    secret,
                     entry.keyLocation(),
                     "data[\"%s\"] of %s is not base64: %s"
                         .formatted(entry.name(), secret.displayName(), fault))

@@ -61,6 +61,7 @@ public final class SelectorMismatch implements LintRule {
     if (!selector.isEmpty() && !selector.matches(workload.podLabels())) {
       reporter
           .at(
+              workload.object(),
               workload.object().keyLocationOf("spec", "selector"),
               "the selector %s of %s does not match its own pods, which have the labels %s"
                   .formatted(
@@ -86,6 +87,7 @@ public final class SelectorMismatch implements LintRule {
       Workload workload = near.get();
       Reporter.FindingBuilder report = reporter
           .at(
+              object,
               object.keyLocationOf(
                   "spec", object.hasKind("NetworkPolicy") ? "podSelector" : "selector"),
               "%s selects %s, which no pod of the bundle has"
@@ -178,6 +180,7 @@ public final class SelectorMismatch implements LintRule {
     if (broker != null && other != null) {
       reporter
           .at(
+              service.object(),
               service.object().keyLocationOf("spec", "selector"),
               "%s selects the brokers of %s, but also the controllers of %s"
                   .formatted(

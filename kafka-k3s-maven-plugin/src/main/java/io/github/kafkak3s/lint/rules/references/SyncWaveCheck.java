@@ -135,6 +135,7 @@ record SyncWaveCheck(ManifestModel bundle, Reporter reporter) {
     }
     reporter
         .at(
+            dependency,
             dependency.keyLocationOf("metadata", "annotations", SYNC_WAVE_ANNOTATION),
             "%s is in %s, but %s needs it earlier, in %s"
                 .formatted(

@@ -42,6 +42,7 @@ public final class UnknownManifestField implements LintRule {
     String hint = NearestName.didYouMeanHint(entry.name(), type.fields().keySet());
     reporter
         .at(
+            object,
             entry.keyLocation(),
             "unknown field %s in %s"
                 .formatted(

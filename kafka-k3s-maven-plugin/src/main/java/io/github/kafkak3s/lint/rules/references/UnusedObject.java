@@ -46,6 +46,7 @@ public final class UnusedObject implements LintRule {
       if (!named.contains(configMap.name())) {
         reporter
             .at(
+                configMap,
                 configMap.keyLocationOf("metadata", "name"),
                 "no pod of the bundle mounts or reads %s".formatted(configMap.displayName()))
             .consequence("the ConfigMap has no effect")

@@ -63,6 +63,7 @@ public final class WrongManifestType implements LintRule {
         : node.describeKind() + ", ";
     return reporter
         .at(
+            object,
             node.location(),
             "%s of %s is invalid: %s%s"
                 .formatted(

@@ -36,7 +36,7 @@ public final class KeyInConfigMap implements LintRule {
                   Texts.shortenForDisplay(entry.key()),
                   map.displayName(),
                   isStore ? store : "private key");
-          addSeverityAndAdvice(reporter.at(entry.keyLocation(), message), isForTrust);
+          addSeverityAndAdvice(reporter.at(map, entry.keyLocation(), message), isForTrust);
         }
       }
     }

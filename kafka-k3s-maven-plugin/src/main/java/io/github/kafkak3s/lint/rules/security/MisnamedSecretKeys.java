@@ -23,6 +23,7 @@ public final class MisnamedSecretKeys implements LintRule {
         if (isNamedLikePem(entry.key(), keys) && !looksLikePemOrDer(entry)) {
           reporter
               .at(
+                  secret,
                   entry.location(),
                   "%s of %s has the name of a PEM file, but no -----BEGIN line"
                       .formatted(Texts.shortenForDisplay(entry.key()), secret.displayName()))

@@ -23,6 +23,7 @@ public final class MountedApiToken implements LintRule {
       if (isTokenMounted(set, workload, account) && !hasRoleBinding(set, workload, account)) {
         reporter
             .at(
+                workload.object(),
                 workload.podSpecLocation(),
                 "the pods of %s mount the token of the service account %s, but Kafka does not need"
                         .formatted(workload.displayName(), Texts.shortenForDisplay(account))

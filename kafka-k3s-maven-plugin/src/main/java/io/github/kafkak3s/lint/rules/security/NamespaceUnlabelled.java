@@ -19,6 +19,7 @@ public final class NamespaceUnlabelled implements LintRule {
       if (holdsKafka && !isLabelled) {
         reporter
             .at(
+                namespace,
                 namespace.location(),
                 namespace.displayName() + " has no label " + POD_SECURITY_LABEL_PREFIX + "enforce")
             .consequence("the API server admits privileged pods in the brokers' namespace")

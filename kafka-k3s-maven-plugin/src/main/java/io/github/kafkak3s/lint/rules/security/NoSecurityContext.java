@@ -104,6 +104,7 @@ public final class NoSecurityContext implements LintRule {
     String shown = workload.displayName();
     return reporter
         .at(
+            workload.object(),
             first.location(),
             "%s rejects %s: %s"
                 .formatted(

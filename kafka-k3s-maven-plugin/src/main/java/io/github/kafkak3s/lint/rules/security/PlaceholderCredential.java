@@ -27,6 +27,7 @@ public final class PlaceholderCredential implements LintRule {
         if (mayBeCredential(entry.key()) && holdsPlaceholder(entry)) {
           FindingBuilder report = reporter
               .at(
+                  secret,
                   entry.location(),
                   "%s of %s is a placeholder, not a credential"
                       .formatted(Texts.shortenForDisplay(entry.key()), secret.displayName()))

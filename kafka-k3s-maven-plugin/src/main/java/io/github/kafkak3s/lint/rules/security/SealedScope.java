@@ -56,6 +56,7 @@ public final class SealedScope implements LintRule {
       if (!text.isEmpty() && !outer.isEmpty() && !text.equals(outer) && !isFree) {
         reporter
             .at(
+                object,
                 object.locationOf("spec", "template", "metadata", field),
                 "the %s of %s is %s, but its Secret was sealed for %s"
                     .formatted(field, object.displayName(), outer, text))
@@ -93,6 +94,7 @@ public final class SealedScope implements LintRule {
       String needed = isElsewhere ? "in " + namespace : "as " + reference.name();
       reporter
           .at(
+              source.object(),
               isElsewhere
                   ? source.object().keyLocationOf("metadata", "namespace")
                   : source.object().keyLocationOf("spec", "target", "name"),

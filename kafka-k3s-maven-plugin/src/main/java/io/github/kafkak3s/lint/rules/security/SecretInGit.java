@@ -23,6 +23,7 @@ public final class SecretInGit implements LintRule {
           entries.stream().filter(ReadableSecretEntry::isPrivateKeyOrKeyStore).findFirst();
       Reporter.FindingBuilder report = reporter
           .at(
+              secret,
               secret.location(),
               secret.displayName() + " is a plain manifest: base64 is not encryption")
           .consequence(

@@ -45,6 +45,7 @@ public final class SecretInPlainSight implements LintRule {
       for (ConfigKey entry : ConfigKey.of(object).values()) {
         checkTextForPasswords(
             reporter,
+            object,
             object.displayName(),
             entry.key(),
             entry.text().orElse(""),
@@ -62,6 +63,7 @@ public final class SecretInPlainSight implements LintRule {
         if (entry.value() instanceof YamlScalar scalar) {
           checkTextForPasswords(
               reporter,
+              null,
               "an annotation",
               entry.name(),
               scalar.text(),
@@ -77,6 +79,7 @@ public final class SecretInPlainSight implements LintRule {
       String value = entry.literal().orElse("");
       checkTextForPasswords(
           reporter,
+          null,
           "the environment",
           entry.name(),
           value,
@@ -85,16 +88,25 @@ public final class SecretInPlainSight implements LintRule {
     }
     for (YamlScalar word : container.commandLine()) {
       checkTextForPasswords(
-          reporter, "the command line", "", word.text(), word.location(), word::locationOfLine);
+          reporter,
+          null,
+          "the command line",
+          "",
+          word.text(),
+          word.location(),
+          word::locationOfLine);
     }
   }
 
   /**
    * Checks a setting for passwords. If the setting's name indicates a password, the whole value is
    * treated as one. Otherwise the value is searched for {@code password=…}.
+   *
+   * @param configMap the ConfigMap whose data contains the setting, or null
    */
   private static void checkTextForPasswords(
       Reporter reporter,
+      K8sObject configMap,
       String locationDescription,
       String name,
       String text,
@@ -106,6 +118,7 @@ public final class SecretInPlainSight implements LintRule {
         if (isPassword(text)) {
           reportPlainTextPassword(
                   reporter,
+                  configMap,
                   location,
                   Texts.shortenForDisplay(name),
                   locationDescription,
@@ -125,6 +138,7 @@ public final class SecretInPlainSight implements LintRule {
       if (isPassword(found.value())) {
         reportPlainTextPassword(
                 reporter,
+                configMap,
                 lineLocations.apply(found.line()),
                 name.isEmpty() ? "a password" : "a password in " + Texts.shortenForDisplay(name),
                 locationDescription,
@@ -159,12 +173,13 @@ public final class SecretInPlainSight implements LintRule {
 
   private static Reporter.FindingBuilder reportPlainTextPassword(
       Reporter reporter,
+      K8sObject configMap,
       SourceLocation location,
       String description,
       String locationDescription,
       boolean isForKafka) {
     Reporter.FindingBuilder report = reporter
-        .at(location, description + " is in plain text in " + locationDescription)
+        .at(configMap, location, description + " is in plain text in " + locationDescription)
         .consequence("everyone with read access to this object or the repository has the password")
         .help("change the password, and refer to a Secret: by secretKeyRef, or by "
             + "${file:/path:key} in Kafka's options");

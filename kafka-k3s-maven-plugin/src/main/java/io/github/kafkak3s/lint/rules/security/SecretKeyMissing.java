@@ -90,6 +90,7 @@ public final class SecretKeyMissing implements LintRule {
     Optional<String> near = NearestName.findAmong(keyReference.key(), keys);
     return Optional.of(reporter
         .at(
+            workload.object(),
             keyReference.location(),
             "%s of %s refers to the key %s, which %s does not have"
                 .formatted(

@@ -13,6 +13,7 @@ import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.LogDirectory.Kind;
 import io.github.kafkak3s.manifests.nodes.LogDirectoryDeletion;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.start.BrokerDetector;
 import java.util.Optional;
 
@@ -87,7 +88,7 @@ public final class EphemeralData implements ClusterRule {
         && PersistentMount.findDataMount(broker)
             .filter(claim -> claim.mount().readOnly())
             .isPresent();
-    reportNotPersistent(broker, directory, log, reporter)
+    reportNotPersistent(broker, directory, log, broker.workload().object(), reporter)
         .severity(mayBeOnClaim || mayBeThrowawayCluster(cluster, broker) ? WARNING : ERROR)
         .consequence(
             isGoneWithPod
@@ -102,9 +103,14 @@ public final class EphemeralData implements ClusterRule {
    * Reports a log directory that is not on a persistent volume. The caller adds the consequence.
    *
    * @param description the description of the directory in the message
+   * @param object the object that the description names, or null
    */
   public static Reporter.FindingBuilder reportNotPersistent(
-      KafkaNode node, LogDirectory directory, String description, Reporter reporter) {
+      KafkaNode node,
+      LogDirectory directory,
+      String description,
+      K8sObject object,
+      Reporter reporter) {
     String volume = directory.kind() == Kind.EMPTY_DIR
         ? "an emptyDir"
         : directory.path().startsWith("/") ? "no volume" : "no persistent volume";
@@ -112,6 +118,7 @@ public final class EphemeralData implements ClusterRule {
     if (claim.isEmpty()) {
       return reporter
           .at(
+              object,
               directory.volumeLocation(),
               "%s, %s, is on %s".formatted(description, directory.path(), volume))
           .help((node.workload().object().hasKind("Deployment") ? "use a StatefulSet, and " : "")

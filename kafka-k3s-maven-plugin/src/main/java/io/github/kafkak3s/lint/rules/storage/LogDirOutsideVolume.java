@@ -62,6 +62,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
       Reporter reporter, KafkaNode node, LogDirectory directory) {
     reporter
         .at(
+            node.workload().object(),
             directory.mount().isPresent()
                 ? directory.volumeLocation()
                 : directory.property().keyLocation(),

@@ -96,6 +96,11 @@ public final class UnusableVolume implements LintRule {
       return !object.hasKind("PersistentVolumeClaim");
     }
 
+    /** Returns the PVC, or null for a template. */
+    K8sObject pvc() {
+      return isTemplate() ? null : object;
+    }
+
     boolean isUsedBy(Workload workload) {
       return object.equals(workload.object())
           || workload.volumes().stream()
@@ -135,6 +140,7 @@ public final class UnusableVolume implements LintRule {
     if (storageClass.isNodeLocal() && (mode.isEmpty() || mode.equals("Immediate"))) {
       reporter
           .at(
+              object,
               object.keyLocationOf("volumeBindingMode"),
               ("%s provisions volumes on a single node (%s), but its volumeBindingMode is "
                       + "Immediate%s")
@@ -168,6 +174,7 @@ public final class UnusableVolume implements LintRule {
       if (mode.textAt().startsWith("Read") && !SINGLE_NODE_ACCESS_MODES.contains(mode.textAt())) {
         reporter
             .at(
+                claim.pvc(),
                 mode.location(),
                 "%s requests %s, but storage class %s provisions volumes on a single node"
                     .formatted(claim.displayName(), mode.textAt(), name))
@@ -178,6 +185,7 @@ public final class UnusableVolume implements LintRule {
     if (claim.spec().at("selector") != null) {
       reporter
           .at(
+              claim.pvc(),
               claim.spec().keyLocationOf("selector"),
               "%s has a selector, but storage class %s provisions only new volumes"
                   .formatted(claim.displayName(), name))
@@ -248,7 +256,7 @@ public final class UnusableVolume implements LintRule {
       return;
     }
     reporter
-        .at(at.location(), claim.displayName() + " " + fault)
+        .at(claim.pvc(), at.location(), claim.displayName() + " " + fault)
         .related(volume.location(), "the volume")
         .consequence("the claim does not bind: claim and pod stay Pending")
         .help(
@@ -278,6 +286,7 @@ public final class UnusableVolume implements LintRule {
       if (!isUsed && !claim.name().isEmpty()) {
         reporter
             .at(
+                claim.object(),
                 claim.object().keyLocationOf("metadata", "name"),
                 "no pod mounts " + claim.displayName())
             .consequence("the claim occupies unused disk space, or stays Pending")
@@ -288,6 +297,7 @@ public final class UnusableVolume implements LintRule {
       if (claims.stream().noneMatch(claim -> mayBind(claim, volume))) {
         reporter
             .at(
+                volume,
                 volume.keyLocationOf("metadata", "name"),
                 "no claim can bind " + volume.displayName())
             .consequence("the volume stays unused, and the claim gets another one")

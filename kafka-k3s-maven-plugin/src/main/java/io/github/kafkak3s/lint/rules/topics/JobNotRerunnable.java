@@ -95,6 +95,7 @@ public final class JobNotRerunnable implements LintRule {
     if (isOnce && asks && scripts.stream().noneMatch(JobScript::mayWaitInLoop)) {
       reporter
           .at(
+              job,
               job.keyLocationOf("spec", "backoffLimit"),
               "%s is never retried (backoffLimit: 0), and its script does not wait for Kafka"
                   .formatted(job.displayName()))
@@ -120,6 +121,7 @@ public final class JobNotRerunnable implements LintRule {
     if (job.node().at("spec", "ttlSecondsAfterFinished") != null && !isRestore) {
       reporter
           .at(
+              job,
               job.keyLocationOf("spec", "ttlSecondsAfterFinished"),
               job.displayName()
                   + " has ttlSecondsAfterFinished: Kubernetes deletes it, but it is still in Git")
@@ -136,6 +138,7 @@ public final class JobNotRerunnable implements LintRule {
     if (holdsWork && !NAME_WITH_HASH.matcher(job.name()).matches()) {
       reporter
           .at(
+              job,
               job.keyLocationOf("metadata", "name"),
               job.displayName()
                   + " has its commands in its pod template, which is immutable, and a fixed name")
