@@ -9,6 +9,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Computes a stable identity for a finding that does not change when lines move. It is based on the
@@ -26,10 +27,10 @@ final class Fingerprint {
   static Finding.Identity identity(ObjectFinding objectFinding, String key) {
     ObjectFinding named =
         objectFinding.isInObjectSourceFile() ? objectFinding : objectFinding.canonical();
-    boolean isInSecret = named
-        .sourceObject()
-        .filter(object -> object.group().isEmpty() && object.kind().equals("Secret"))
-        .isPresent();
+    // The source object of an inline patch is the kustomization, so check the patched object too.
+    boolean isInSecret = Stream.of(named.sourceObject(), objectFinding.object())
+        .flatMap(Optional::stream)
+        .anyMatch(object -> object.group().isEmpty() && object.kind().equals("Secret"));
     return new Finding.Identity(objectIdOf(named), relativePointerOf(named), hash(key), isInSecret);
   }
 

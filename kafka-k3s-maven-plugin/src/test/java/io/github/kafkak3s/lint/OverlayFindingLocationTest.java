@@ -1,11 +1,13 @@
 package io.github.kafkak3s.lint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import io.github.kafkak3s.lint.report.LintConsole;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestReader;
@@ -17,9 +19,12 @@ import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that a finding about a value from a Kustomize overlay points at the line that sets the
@@ -362,6 +367,36 @@ class OverlayFindingLocationTest {
             .filter(Finding.Identity::isInSecret)
             .map(Finding.Identity::object)
             .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "- {op: add, path: /data/b, value: 'hunter2!'}",
+        "- {op: replace, path: /data/a, value: 'hunter2!'}",
+        "- {op: add, path: /unknown, value: hunter2}",
+        "- {op: replace, path: /stringData/b, value: hunter2}",
+        "[{\"op\": \"test\", \"value\": \"hunter2\", \"path\": \"/data/a\"}]",
+        "- {op: test, path: /data/a, value: hunter2}",
+        "{apiVersion: v1, kind: Secret, metadata: {name: s}, data: {b: 'hunter2!'}}",
+        "{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {b: [hunter2]}}"
+      })
+  void masksValuesInInlinePatchOfSecret(String patch) throws IOException {
+    String secret = "---\napiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {a: eA==}\n";
+    String kustomization =
+        "resources: [../../base]\npatches:\n- target: {kind: Secret}\n  patch: |-\n    " + patch
+            + "\n";
+    Map<String, String> texts =
+        Map.of("base/kafka.yaml", BASE_MANIFESTS + secret, LIVE_KUSTOMIZATION, kustomization);
+    String[] rules =
+        RegisteredRule.all().stream().map(each -> each.rule().id()).toArray(String[]::new);
+    LintReport report = lint(texts, Baseline.empty(), rules);
+    String console = new LintConsole(
+            report, "", file -> Optional.ofNullable(texts.get(file)), true, "")
+        .lines()
+        .toString();
+    assertTrue(console.contains(LIVE_KUSTOMIZATION + ":"), console);
+    assertFalse(console.contains("hunter2"), console);
   }
 
   @Test

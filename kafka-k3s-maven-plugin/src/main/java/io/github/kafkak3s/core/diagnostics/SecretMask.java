@@ -2,6 +2,7 @@ package io.github.kafkak3s.core.diagnostics;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Masks possible secrets in source lines that are shown to the user. */
 public final class SecretMask {
@@ -13,6 +14,10 @@ public final class SecretMask {
 
   /** Base64 strings of at least this length are treated as key material. */
   private static final int MIN_KEY_MATERIAL_LENGTH = 64;
+
+  /** Matches the path of a JSON patch operation that may change the data of a Secret. */
+  private static final Pattern PATCHED_DATA =
+      Pattern.compile("path\"?: ?[\"']?/(?:data|stringData)\\b");
 
   private SecretMask() {}
 
@@ -36,6 +41,10 @@ public final class SecretMask {
       return isKey ? maskValue(line, 0) : leadingWhitespace(line) + MASK;
     }
     int named = endOfSecretName(line);
+    int patchValue = PATCHED_DATA.matcher(line).find() ? line.indexOf("value") : -1;
+    if (patchValue >= 0) {
+      return maskValue(line, named < 0 ? patchValue : Math.min(named, patchValue));
+    }
     if (named >= 0) {
       return maskValue(line, named);
     }
