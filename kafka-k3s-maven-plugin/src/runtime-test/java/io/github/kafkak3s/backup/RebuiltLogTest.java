@@ -26,6 +26,8 @@ import org.apache.kafka.common.record.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests {@link RebuiltLog}, using Kafka's own record classes to write the input segments and to
@@ -104,6 +106,29 @@ class RebuiltLogTest {
       }
     }
     assertFalse(Files.exists(directory.resolve("rebuilt")));
+  }
+
+  @Test
+  void namesSegmentAndOffsetOfDamagedBatch() throws IOException {
+    byte[] damaged = plainBatch(8, "b");
+    damaged[damaged.length - 2] ^= 1;
+    writeSegment(7, plainBatch(7, "a"), damaged);
+    assertRefused(
+        "Segment 00000000000000000007.log of partition 0 is damaged near offset 8.",
+        () -> rebuildLog(9));
+  }
+
+  @Test
+  void rejectsIntactBatchWhoseOffsetGoesBackwards() throws IOException {
+    writeSegment(0, plainBatch(0, "a"), plainBatch(0, "again"), plainBatch(1, "b"));
+    assertRefused("is damaged near offset 1.", () -> rebuildLog(2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(bytes = {RecordBatch.MAGIC_VALUE_V0, RecordBatch.MAGIC_VALUE_V1})
+  void rejectsOldMessageFormat(byte magic) throws IOException {
+    writeSegment(0, bytes(MemoryRecords.withRecords(magic, Compression.NONE, record("old"))));
+    assertRefused("has the message format of Kafka before 0.11", () -> rebuildLog(1));
   }
 
   @Test

@@ -1,0 +1,128 @@
+package io.github.kafkak3s.backup;
+
+import static io.github.kafkak3s.backup.BackupCluster.await;
+import static io.github.kafkak3s.backup.InProcessBackups.assertContains;
+import static io.github.kafkak3s.backup.InProcessBackups.assertRefused;
+import static io.github.kafkak3s.backup.InProcessBackups.records;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * Tests the backups of a broker that is not in sync. Broker 0 leads partition 0 of a topic, and has
+ * an incomplete replica of partition 1, which broker 1 leads.
+ */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Tag("slow")
+@Timeout(600)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class LaggingBrokerTest {
+  /** The number of records per partition. The throttle lets about six through per minute. */
+  private static final int RECORDS = 100;
+
+  private static InProcessBackups cluster;
+
+  @BeforeAll
+  static void addThrottledReplica() throws Exception {
+    cluster = new InProcessBackups();
+    cluster.startBrokers(2);
+    // The ledger has one replica in this cluster, which must stay available when broker 1 stops.
+    cluster.createTopic(new NewTopic(Ledger.TOPIC, Map.of(0, List.of(0))), 0);
+    ConfigResource follower = new ConfigResource(ConfigResource.Type.BROKER, "0");
+    AlterConfigOp throttle = new AlterConfigOp(
+        new ConfigEntry("follower.replication.throttled.rate", "1"), AlterConfigOp.OpType.SET);
+    cluster
+        .admin()
+        .incrementalAlterConfigs(Map.of(follower, List.of(throttle)))
+        .all()
+        .get();
+    cluster.createTopic(
+        new NewTopic("orders", Map.of(0, List.of(0), 1, List.of(1)))
+            .configs(Map.of("follower.replication.throttled.replicas", "*")),
+        RECORDS);
+    var replicas = Optional.of(new NewPartitionReassignment(List.of(1, 0)));
+    cluster
+        .admin()
+        .alterPartitionReassignments(Map.of(new TopicPartition("orders", 1), replicas))
+        .all()
+        .get();
+    await(
+        "the new replica",
+        () -> Files.exists(cluster.disk(0).logDirectory().resolve("orders-1/partition.metadata")));
+  }
+
+  @AfterAll
+  static void stopBrokers() throws IOException {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  @Order(1)
+  void restoresLaggingPartitionFromOlderBackupOfItsLeader() throws Exception {
+    cluster.backUp(1, "firstBroker=kafka-1");
+    assertContains("since this one is not in sync: orders-1\n", cluster.backUp(0));
+
+    cluster.restore("restore/topic/orders=complete");
+
+    assertEquals(records(RECORDS), cluster.read("complete", 0));
+    assertEquals(records(RECORDS), cluster.read("complete", 1));
+  }
+
+  /** Runs after the tests that need broker 1, because it stops that broker. */
+  @Test
+  @Order(2)
+  void restoresTopicWithGapOnlyIfPartialRestoreIsAllowed() throws Exception {
+    String tag = "cluster=test/without-broker-1";
+    cluster.backUp(0, tag);
+    cluster.broker(1).stop();
+    cluster.awaitBrokerCount(1);
+    String id = "restore/id=gap";
+    String selection = "restore/topic/orders=partial";
+    String gap = "Only the partitions [0] of 2 have a backup.";
+
+    assertRefused(
+        gap + " To restore it anyway, set restore.allowPartial: true.",
+        () -> cluster.restore(tag, id, selection));
+    assertFalse(cluster.topicNames().contains("partial"));
+
+    String log = cluster.restore(tag, id, selection, "restore/allowPartial=true");
+    assertContains("Topic partial: " + gap, log);
+    assertEquals(records(RECORDS), cluster.read("partial", 0));
+    cluster.write(new TopicPartition("partial", 1), List.of("new"));
+    assertEquals(List.of("new"), cluster.read("partial", 1));
+  }
+
+  @Test
+  @Order(3)
+  void backupFailsRetriablyIfNoPartitionIsInSync() throws Exception {
+    cluster.broker(1).stop();
+    cluster.awaitBrokerCount(1);
+    IOException failure =
+        assertThrowsExactly(IOException.class, () -> cluster.backUp(1, "firstBroker=kafka-1"));
+    assertEquals("The broker is not in sync for any of its partitions.", failure.getMessage());
+  }
+}
