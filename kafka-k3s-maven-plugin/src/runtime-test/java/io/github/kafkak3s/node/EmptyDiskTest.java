@@ -163,6 +163,31 @@ class EmptyDiskTest {
     assertClusterForms();
   }
 
+  /** A controller without a DNS record is down, and its disk may hold the cluster's metadata. */
+  @Test
+  void waitsForControllerWhoseHostNameDoesNotResolve() throws Exception {
+    Files.writeString(directory.resolve("hosts"), "127.0.0.1 kafka-0.kafka kafka-1.kafka\n");
+    startFormatGuard(0);
+    awaitLog(0, "kafka-2 does not answer (its host name does not resolve).");
+    assertFalse(Files.exists(diskDirectory(0).resolve("may-format")));
+  }
+
+  /**
+   * A stale DNS record can point to a reused pod IP. The empty disk of that pod must not count for
+   * the controller that is down.
+   */
+  @Test
+  void waitsIfAnotherPodAnswersAtAddressOfController() throws Exception {
+    ports.set(2, ports.get(1));
+    startFormatGuard(0);
+    startFormatGuard(1);
+    awaitLog(
+        0,
+        "waits until all controllers answer. kafka-1 has an empty disk. kafka-2 does not answer"
+            + " (another pod has its address).");
+    assertFalse(Files.exists(diskDirectory(0).resolve("may-format")));
+  }
+
   /** Covers a Kafka node that has several disks and lost only its metadata disk. */
   @Test
   void requiresManualPermissionIfAnyDiskHoldsRecords() throws Exception {
