@@ -41,6 +41,17 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
@@ -48,11 +59,13 @@ import org.junit.jupiter.api.DynamicTest;
  * and authentication. The cases share the broker, but each case uses its own users.
  */
 final class ProvisionUserCases {
-  private static final String MAIN = "io.github.kafkak3s.provision.Provision";
   private static final String SUCCESS_MESSAGE = "The cluster matches the declared state.";
   private static final String AUTHENTICATION_ERROR = "SaslAuthenticationException";
   private static final int EXIT_INVALID_STATE = 2;
 
+  private final Locale originalLocale = Locale.getDefault();
+  private final String release;
+  private final boolean runsInTestJvm;
   private final Path directory;
   private final LocalCluster cluster;
 
@@ -60,55 +73,82 @@ final class ProvisionUserCases {
   private final Map<String, byte[]> passwords = new TreeMap<>();
 
   private final List<String> secrets = new ArrayList<>();
-  private int runs;
+  private final List<ProvisionerRun> runs = new ArrayList<>();
 
-  private ProvisionUserCases(Path directory, LocalCluster cluster) {
-    this.directory = directory;
-    this.cluster = cluster;
-  }
-
-  /** Returns the cases for a Kafka release; the broker runs until the stream is closed. */
-  static Stream<DynamicTest> casesFor(String release) throws Exception {
+  private ProvisionUserCases(String release, boolean runsInTestJvm) throws Exception {
+    this.release = release;
+    this.runsInTestJvm = runsInTestJvm;
     // Override the default locale, because Kafka's SCRAM client formats numbers with it and brokers
     // reject non-ASCII digits.
-    Locale before = Locale.getDefault();
     Locale.setDefault(Locale.ROOT);
-    Path directory = CaseFiles.forkDirectory("provision-users").resolve(release);
-    ProvisionUserCases cases =
-        new ProvisionUserCases(directory, cluster("secured", release, directory));
+    this.directory = CaseFiles.forkDirectory("provision-users").resolve(release);
+    this.cluster = cluster("secured", release, directory);
+  }
+
+  /**
+   * Returns the cases that every build with slow tests runs. To save time, they run the provisioner
+   * in the test JVM. The broker runs until the stream is closed.
+   */
+  static Stream<DynamicTest> essentialCasesFor(String release) throws Exception {
+    ProvisionUserCases cases = new ProvisionUserCases(release, true);
+    return Stream.concat(
+            Stream.of(dynamicTest(
+                "starts the broker", () -> LocalBundles.startAndAwaitReady(cases.cluster))),
+            cases.essentialCases())
+        .onClose(cases::close);
+  }
+
+  /**
+   * Returns all cases for a Kafka release. They run the provisioner as a process, with the client
+   * jars of the release. The broker runs until the stream is closed.
+   */
+  static Stream<DynamicTest> casesFor(String release) throws Exception {
+    ProvisionUserCases cases = new ProvisionUserCases(release, false);
     return Stream.of(
-            dynamicTest("waits for a cluster that is not up yet", cases::waitsForCluster),
-            dynamicTest("creates a user, and changes nothing in a second run", cases::createsUser),
-            dynamicTest("sets only the password that changed", cases::changesPassword),
-            dynamicTest("grants and revokes permissions", cases::changesPermissions),
-            dynamicTest("denies access, optionally per host", cases::enforcesDenyAcls),
-            dynamicTest("changes and removes quotas", cases::changesQuotas),
-            dynamicTest(
-                "adds deny rules first and removes them last",
-                cases::neverWidensAccessWhileChangingDenyAcls),
-            dynamicTest(
-                "deletes the password, ACLs and quotas of an absent user",
-                cases::deletesAbsentUser),
-            dynamicTest(
-                "deletes passwords of two mechanisms",
-                cases::deletesCredentialsOfBothScramMechanisms),
-            dynamicTest("reports an untrusted certificate", cases::reportsUntrustedCertificate),
-            dynamicTest("accepts unusual names and passwords", cases::acceptsUnusualCredentials),
-            dynamicTest(
-                "refuses passwords that clients cannot send",
-                cases::rejectsEmptyOrNonPrintablePasswords),
-            dynamicTest(
-                "sets passwords when a topic fails", cases::continuesAfterRejectedTopicConfig),
-            dynamicTest("tolerates a concurrent run", cases::toleratesConcurrentRun),
-            dynamicTest("creates a hundred topics", cases::createsManyTopics),
-            dynamicTest("leaks no password", cases::leaksNoPassword),
-            dynamicTest(
-                "identifies users by certificate",
-                () -> cases.identifiesUsersByCertificate(release)))
-        .onClose(() -> {
-          cases.cluster.close();
-          Locale.setDefault(before);
-        });
+            Stream.of(
+                dynamicTest("waits for a cluster that is not up yet", cases::waitsForCluster)),
+            cases.essentialCases(),
+            cases.remainingCases())
+        .flatMap(group -> group)
+        .onClose(cases::close);
+  }
+
+  private Stream<DynamicTest> essentialCases() {
+    return Stream.of(
+        dynamicTest("creates a user, and changes nothing in a second run", this::createsUser),
+        dynamicTest("sets only the password that changed", this::changesPassword),
+        dynamicTest("grants and revokes permissions", this::changesPermissions),
+        dynamicTest("denies access, optionally per host", this::enforcesDenyAcls),
+        dynamicTest("changes and removes quotas", this::changesQuotas),
+        dynamicTest(
+            "adds deny rules first and removes them last",
+            this::neverWidensAccessWhileChangingDenyAcls),
+        dynamicTest(
+            "deletes the password, ACLs and quotas of an absent user", this::deletesAbsentUser),
+        dynamicTest("leaves third-party users, ACLs and quotas alone", this::keepsThirdPartyUser),
+        dynamicTest("refuses an unknown operation", this::refusesUnknownOperation));
+  }
+
+  private Stream<DynamicTest> remainingCases() {
+    return Stream.of(
+        dynamicTest(
+            "deletes passwords of two mechanisms", this::deletesCredentialsOfBothScramMechanisms),
+        dynamicTest("reports an untrusted certificate", this::reportsUntrustedCertificate),
+        dynamicTest("accepts unusual names and passwords", this::acceptsUnusualCredentials),
+        dynamicTest(
+            "refuses passwords that clients cannot send",
+            this::rejectsEmptyOrNonPrintablePasswords),
+        dynamicTest("sets passwords when a topic fails", this::continuesAfterRejectedTopicConfig),
+        dynamicTest("tolerates a concurrent run", this::toleratesConcurrentRun),
+        dynamicTest("creates a hundred topics", this::createsManyTopics),
+        dynamicTest("leaks no password", this::leaksNoPassword),
+        dynamicTest("identifies users by certificate", this::identifiesUsersByCertificate));
+  }
+
+  private void close() {
+    runs.forEach(ProvisionerRun::stop);
+    cluster.close();
+    Locale.setDefault(originalLocale);
   }
 
   private static LocalCluster cluster(String bundle, String release, Path directory)
@@ -123,7 +163,7 @@ final class ProvisionUserCases {
 
   private void waitsForCluster() throws Exception {
     declarePassword("early", "first");
-    ProvisionerProcess run = startProvisioner("user early");
+    ProvisionerRun run = startProvisioner("user early");
     run.awaitLine("waiting for the cluster: ");
     LocalBundles.startAndAwaitReady(cluster);
     assertEquals(List.of("set the password of user early", SUCCESS_MESSAGE), run.awaitExit(0));
@@ -249,9 +289,7 @@ final class ProvisionUserCases {
   private void deletesCredentialsOfBothScramMechanisms() throws Exception {
     declarePassword("both", "both");
     runExpectingExitCode(0, "user both");
-    try (Admin admin =
-        Admin.create(UserClient.of(cluster.writeClientProperties(cluster.preferredClientListener()))
-            .options())) {
+    try (Admin admin = connectAsSuperUser()) {
       admin
           .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
               "both", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "both")))
@@ -332,6 +370,60 @@ final class ProvisionUserCases {
     assertEquals(AUTHENTICATION_ERROR, client("gone", "gone").produce("placed", "one"));
   }
 
+  /** The third-party user's name starts with the name of a declared user. */
+  private void keepsThirdPartyUser() throws Exception {
+    ResourcePattern topic = new ResourcePattern(ResourceType.TOPIC, "placed", PatternType.LITERAL);
+    List<AclBinding> acls = Stream.of(
+            new AccessControlEntry(
+                "User:team-tool", "*", AclOperation.WRITE, AclPermissionType.ALLOW),
+            new AccessControlEntry("User:*", "*", AclOperation.DELETE, AclPermissionType.DENY))
+        .map(entry -> new AclBinding(topic, entry))
+        .toList();
+    ClientQuotaEntity tool = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "team-tool"));
+    try (Admin admin = connectAsSuperUser()) {
+      admin
+          .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+              "team-tool", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), "tool")))
+          .all()
+          .get();
+      admin.createAcls(acls).all().get();
+      admin
+          .alterClientQuotas(List.of(new ClientQuotaAlteration(
+              tool, List.of(new ClientQuotaAlteration.Op("consumer_byte_rate", 5.0)))))
+          .all()
+          .get();
+      declarePassword("team", "team");
+      runExpectingExitCode(0, "user team", "allow team write topic placed");
+      assertEquals(
+          List.of(
+              "delete the password of user team",
+              "no longer allow User:team write topic placed",
+              SUCCESS_MESSAGE),
+          runExpectingExitCode(0, "user team absent"));
+      assertTrue(admin.describeAcls(AclBindingFilter.ANY).values().get().containsAll(acls));
+      assertEquals(
+          Map.of("consumer_byte_rate", 5.0),
+          admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get().get(tool));
+    }
+    assertEquals(UserClient.SUCCESS, client("team-tool", "tool").produce("placed", "one"));
+  }
+
+  private void refusesUnknownOperation() throws Exception {
+    declarePassword("modern", "modern");
+    assertEquals(
+        List.of(
+            "allow User:modern describe-configs cluster kafka-cluster",
+            "set the password of user modern",
+            "Everything is applied, except:",
+            "This release of Kafka does not support the operation future of user modern. Remove it,"
+                + " or upgrade first."),
+        runExpectingExitCode(
+            EXIT_INVALID_STATE,
+            "user modern",
+            "allow modern future topic placed",
+            "allow modern describe-configs cluster *"));
+  }
+
   private void acceptsUnusualCredentials() throws Exception {
     List<String> awkward = List.of(
         "\"quoted\" 'twice'",
@@ -403,8 +495,8 @@ final class ProvisionUserCases {
       lines.add("allow twin-" + i + " read topic placed");
     }
     String[] state = lines.toArray(String[]::new);
-    ProvisionerProcess one = startProvisioner(state);
-    ProvisionerProcess other = startProvisioner(state);
+    ProvisionerRun one = startProvisioner(state);
+    ProvisionerRun other = startProvisioner(state);
     one.awaitExit(0);
     other.awaitExit(0);
     assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, state));
@@ -435,7 +527,7 @@ final class ProvisionUserCases {
     }
   }
 
-  private void identifiesUsersByCertificate(String release) throws Exception {
+  private void identifiesUsersByCertificate() throws Exception {
     ManifestModel bundle = LocalBundles.loadGolden("cert-manager");
     // This is the last case, so the shared broker can stop.
     cluster.close();
@@ -465,6 +557,12 @@ final class ProvisionUserCases {
     secrets.add(password.strip());
   }
 
+  private Admin connectAsSuperUser() throws Exception {
+    return Admin.create(
+        UserClient.of(cluster.writeClientProperties(cluster.preferredClientListener()))
+            .options());
+  }
+
   /** Returns a client that has only the CA certificate, a user name and a password. */
   private UserClient client(String user, String password) throws Exception {
     Properties options = UserClient.of(
@@ -482,68 +580,33 @@ final class ProvisionUserCases {
     return startProvisioner(state).awaitExit(exit);
   }
 
-  /** Starts the provisioner as a separate process, as in a pod. */
-  private ProvisionerProcess startProvisioner(String... state) throws Exception {
+  private ProvisionerRun startProvisioner(String... state) throws Exception {
     return startProvisionerWithServers(
         cluster.bootstrapServers().get(cluster.preferredClientListener()), state);
   }
 
-  private ProvisionerProcess startProvisionerWithServers(String servers, String... state)
+  private ProvisionerRun startProvisionerWithServers(String servers, String... state)
       throws Exception {
-    Path own = Files.createDirectories(directory.resolve("passwords").resolve("" + runs));
-    runs++;
+    int number = runs.size();
+    Path own = Files.createDirectories(directory.resolve("passwords").resolve("" + number));
     for (Map.Entry<String, byte[]> password : passwords.entrySet()) {
       Files.write(own.resolve(password.getKey()), password.getValue());
     }
-    Path file = directory.resolve("state-" + runs);
+    Path file = directory.resolve("state-" + number);
     Files.write(
         file, Stream.concat(Stream.of("login scram-sha-512"), Stream.of(state)).toList());
     String listener = cluster.preferredClientListener();
-    Path errors = directory.resolve("errors-" + runs);
-    Process process = cluster.startChild(
-        MAIN,
-        "64m",
-        List.of(
-            file.toString(),
-            cluster.writeClientProperties(listener).toString(),
-            own.toString(),
-            servers),
-        errors);
-    Path output = directory.resolve("output-" + runs);
-    Thread reader = new Thread(() -> {
-      try {
-        Files.copy(process.getInputStream(), output);
-      } catch (IOException e) {
-        throw new IllegalStateException(e);
-      }
-    });
-    Files.deleteIfExists(output);
-    reader.start();
-    return new ProvisionerProcess(process, reader, output);
-  }
-
-  /** A running provisioner process. */
-  private record ProvisionerProcess(Process process, Thread reader, Path output) {
-    void awaitLine(String start) throws Exception {
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(180);
-      while (!Files.exists(output) || !Files.readString(output).contains(start)) {
-        assertTrue(process.isAlive() && System.nanoTime() < end);
-        Thread.sleep(100);
-      }
-    }
-
-    /**
-     * Waits for the process to exit with the expected code, and returns its output without the
-     * Kafka client's log lines.
-     */
-    List<String> awaitExit(int exit) throws Exception {
-      assertTrue(process.waitFor(240, TimeUnit.SECONDS), () -> process + " still runs");
-      reader.join();
-      List<String> lines = Files.readAllLines(output);
-      assertEquals(exit, process.exitValue(), lines::toString);
-      return lines.stream()
-          .filter(line -> !line.contains(" ERROR ") && !line.startsWith("waiting for the cluster"))
-          .toList();
-    }
+    List<String> arguments = List.of(
+        file.toString(),
+        cluster.writeClientProperties(listener).toString(),
+        own.toString(),
+        servers);
+    Path output = directory.resolve("output-" + number);
+    ProvisionerRun run = runsInTestJvm
+        ? ProvisionerRun.inTestJvm(arguments, output)
+        : ProvisionerRun.asProcess(
+            LocalBundles.jars(release), arguments, output, directory.resolve("errors-" + number));
+    runs.add(run);
+    return run;
   }
 }
