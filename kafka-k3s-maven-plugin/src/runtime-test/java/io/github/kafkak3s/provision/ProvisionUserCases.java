@@ -121,9 +121,6 @@ final class ProvisionUserCases {
         dynamicTest("denies access, optionally per host", this::enforcesDenyAcls),
         dynamicTest("changes and removes quotas", this::changesQuotas),
         dynamicTest(
-            "adds deny rules first and removes them last",
-            this::neverWidensAccessWhileChangingDenyAcls),
-        dynamicTest(
             "deletes the password, ACLs and quotas of an absent user", this::deletesAbsentUser),
         dynamicTest("leaves third-party users, ACLs and quotas alone", this::keepsThirdPartyUser),
         dynamicTest("refuses an unknown operation", this::refusesUnknownOperation));
@@ -131,6 +128,9 @@ final class ProvisionUserCases {
 
   private Stream<DynamicTest> remainingCases() {
     return Stream.of(
+        dynamicTest(
+            "adds deny rules first and removes them last",
+            this::neverWidensAccessWhileChangingDenyAcls),
         dynamicTest(
             "deletes passwords of two mechanisms", this::deletesCredentialsOfBothScramMechanisms),
         dynamicTest("reports an untrusted certificate", this::reportsUntrustedCertificate),
