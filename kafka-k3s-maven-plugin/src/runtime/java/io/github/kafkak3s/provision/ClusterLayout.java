@@ -59,10 +59,16 @@ final class ClusterLayout {
     return new ClusterLayout(racks, partitions, running);
   }
 
-  private static List<TopicDescription> describeAllTopics(Admin admin)
+  static List<TopicDescription> describeAllTopics(Admin admin)
       throws ExecutionException, InterruptedException {
-    Set<String> names =
-        admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+    return describeTopics(
+        admin,
+        admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get());
+  }
+
+  /** Describes those of the given topics that exist, sorted by name. */
+  static List<TopicDescription> describeTopics(Admin admin, Set<String> names)
+      throws ExecutionException, InterruptedException {
     List<TopicDescription> topics = new ArrayList<>();
     for (KafkaFuture<TopicDescription> topic :
         new TreeMap<>(admin.describeTopics(names).topicNameValues()).values()) {

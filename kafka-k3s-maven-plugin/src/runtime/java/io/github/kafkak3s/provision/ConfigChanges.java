@@ -1,13 +1,19 @@
 package io.github.kafkak3s.provision;
 
+import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.LeaderNotAvailableException;
 
 /** Compares the config overrides of one resource, such as a topic. */
 final class ConfigChanges {
@@ -21,7 +27,8 @@ final class ConfigChanges {
 
   /**
    * Adds a single change that replaces a resource's current config overrides with the desired
-   * overrides.
+   * overrides. If {@link EligibleLeaders} forbids a change of {@code min.insync.replicas}, the
+   * whole change is recorded as a temporary failure instead, so that the provisioner retries it.
    *
    * @param owner the name of the resource, for log messages
    * @param actual the current overrides; those that are not in {@code desired} are removed
@@ -30,7 +37,8 @@ final class ConfigChanges {
       ConfigResource resource,
       String owner,
       Map<String, String> desired,
-      Map<String, String> actual) {
+      Map<String, String> actual)
+      throws ExecutionException, InterruptedException {
     List<AlterConfigOp> operations = new ArrayList<>();
     List<String> differences = new ArrayList<>();
     desired.forEach((name, value) -> {
@@ -46,10 +54,18 @@ final class ConfigChanges {
         differences.add(name + " removed (was " + old + ")");
       }
     });
-    if (!operations.isEmpty()) {
+    String description = owner + ": " + String.join(", ", differences);
+    Optional<String> reasonToWait = Objects.equals(
+            desired.get(MIN_IN_SYNC_REPLICAS_CONFIG), actual.get(MIN_IN_SYNC_REPLICAS_CONFIG))
+        ? Optional.empty()
+        : EligibleLeaders.reasonToKeepMinIsr(admin, resource);
+    if (reasonToWait.isPresent()) {
+      changes.recordFailure(
+          ChangeSet.Stage.SET, description, new LeaderNotAvailableException(reasonToWait.get()));
+    } else if (!operations.isEmpty()) {
       changes.add(
           ChangeSet.Stage.SET,
-          owner + ": " + String.join(", ", differences),
+          description,
           () -> admin.incrementalAlterConfigs(Map.of(resource, operations)).all());
     }
   }

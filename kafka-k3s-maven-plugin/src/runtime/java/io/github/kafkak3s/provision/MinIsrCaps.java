@@ -6,9 +6,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.common.config.ConfigResource;
@@ -70,9 +72,10 @@ final class MinIsrCaps {
 
   /**
    * Lowers {@code min.insync.replicas}, if necessary, for each topic that is about to get new
-   * replicas.
+   * replicas. A topic with an offline partition is skipped, because blocked writes resume after the
+   * copy, whereas that partition would stay offline.
    */
-  void capTopicsInPlan(DynamicConfigs configs, ReassignmentPlan plan)
+  void capTopicsInPlan(Admin admin, ReassignmentPlan plan)
       throws ExecutionException, InterruptedException {
     Map<String, Integer> factors = new TreeMap<>();
     for (Partition partition : plan.moves().keySet()) {
@@ -81,15 +84,16 @@ final class MinIsrCaps {
       }
     }
     for (Map.Entry<String, Integer> factor : factors.entrySet()) {
-      capTopic(configs, factor.getKey(), factor.getValue());
+      capTopic(admin, factor.getKey(), factor.getValue());
     }
   }
 
-  private void capTopic(DynamicConfigs configs, String topic, int replicas)
+  private void capTopic(Admin admin, String topic, int replicas)
       throws ExecutionException, InterruptedException {
+    DynamicConfigs configs = new DynamicConfigs(admin);
     ConfigResource resource = DynamicConfigs.topicResource(topic);
     ConfigEntry minIsr = configs.effectiveConfigEntry(resource, MIN_IN_SYNC_REPLICAS_CONFIG);
-    if (Integer.parseInt(minIsr.value()) <= replicas) {
+    if (Integer.parseInt(minIsr.value()) <= replicas || mustKeepMinIsr(admin, topic)) {
       return;
     }
     originals.putIfAbsent(
@@ -111,20 +115,32 @@ final class MinIsrCaps {
   }
 
   /**
-   * Removes all caps. A declared topic gets its declared value, which a commit may have changed
-   * during the move.
+   * Removes the caps, except from topics with an offline partition. A declared topic gets its
+   * declared value, which a commit may have changed during the move.
    */
-  void removeCaps(DynamicConfigs configs) throws ExecutionException, InterruptedException {
-    for (Map.Entry<String, String> topic : originals.entrySet()) {
+  void removeCaps(Admin admin) throws ExecutionException, InterruptedException {
+    for (Map.Entry<String, String> topic : new TreeMap<>(originals).entrySet()) {
+      if (mustKeepMinIsr(admin, topic.getKey())) {
+        continue;
+      }
       String value = declared.getOrDefault(topic.getKey(), topic.getValue());
       Map<String, String> overrides = new HashMap<>();
       overrides.put(MIN_IN_SYNC_REPLICAS_CONFIG, value.equals(NO_OVERRIDE_VALUE) ? null : value);
       if (topicsWithSavedOriginal.contains(topic.getKey())) {
         overrides.put(Throttles.LEADER_REPLICAS, null);
       }
-      configs.alter(DynamicConfigs.topicResource(topic.getKey()), overrides);
+      new DynamicConfigs(admin).alter(DynamicConfigs.topicResource(topic.getKey()), overrides);
+      originals.remove(topic.getKey());
+      topicsWithSavedOriginal.remove(topic.getKey());
     }
-    originals.clear();
-    topicsWithSavedOriginal.clear();
+  }
+
+  /** Returns whether {@link EligibleLeaders} forbids a change, and logs the reason. */
+  private boolean mustKeepMinIsr(Admin admin, String topic)
+      throws ExecutionException, InterruptedException {
+    Optional<String> reason =
+        EligibleLeaders.reasonToKeepMinIsr(admin, DynamicConfigs.topicResource(topic));
+    reason.ifPresent(text -> log.printOnce("topic " + topic + " keeps its config: " + text));
+    return reason.isPresent();
   }
 }

@@ -55,11 +55,16 @@ enum Obstacle {
   }
 
   String message(List<TopicPartition> partitions) {
+    return String.format(message, namesOf(partitions));
+  }
+
+  /** Returns the names of the first few partitions, and the number of further partitions. */
+  static String namesOf(List<TopicPartition> partitions) {
     String names = partitions.stream()
         .limit(MAX_NAMED)
         .map(TopicPartition::toString)
         .collect(Collectors.joining(", "));
     int more = partitions.size() - MAX_NAMED;
-    return String.format(message, more > 0 ? names + " and " + more + " more" : names);
+    return more > 0 ? names + " and " + more + " more" : names;
   }
 }

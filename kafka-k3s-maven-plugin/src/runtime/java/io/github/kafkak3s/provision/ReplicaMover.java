@@ -111,13 +111,13 @@ final class ReplicaMover {
       previousAssignment = Map.of();
       log.allowRepeats();
       throttles.throttleNewReplicas(configs, plan);
-      minIsrCaps.capTopicsInPlan(configs, plan);
+      minIsrCaps.capTopicsInPlan(admin, plan);
       reassignments.start(admin, plan, disks);
       return Progress.BUSY;
     }
     // The copy of a partition without a leader resumes later, and then needs its overrides.
     if (layout.reassignments().isEmpty()) {
-      minIsrCaps.removeCaps(configs);
+      minIsrCaps.removeCaps(admin);
       throttles.removeAllThrottles(configs, layout.runningBrokerIds());
     }
     if (!plan.hasObstacleWithEffect(Effect.WAIT)) {
@@ -193,7 +193,7 @@ final class ReplicaMover {
       Admin admin, ClusterLayout layout, ReassignmentPlan plan, Set<Integer> stopped)
       throws ExecutionException, InterruptedException {
     Set<Integer> withReplicas = layout.replicaCounts().keySet();
-    boolean isWaiting = plan.hasObstacleWithEffect(Effect.WAIT);
+    boolean isWaiting = plan.hasObstacleWithEffect(Effect.WAIT) || minIsrCaps.hasActiveCaps();
     for (int id : goals.addedBrokers()) {
       if (stopped.contains(id) && !withReplicas.contains(id)) {
         log.printOnce("waiting for broker " + id + " to start");

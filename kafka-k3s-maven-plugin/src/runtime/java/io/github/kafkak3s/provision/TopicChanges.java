@@ -131,7 +131,8 @@ final class TopicChanges {
     }
   }
 
-  private void compareConfig(Item topic, Map<String, String> actual) {
+  private void compareConfig(Item topic, Map<String, String> actual)
+      throws ExecutionException, InterruptedException {
     String name = topic.name();
     Map<String, String> desired = topic.options();
     desired.remove(PARTITIONS);
