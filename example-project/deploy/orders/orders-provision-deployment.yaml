@@ -27,7 +27,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/provision: "true"
       annotations:
-        kafka-k3s/config-sha256: d5fcbf0b1142a5cb368a6c4a871d2b6817e9dc69959a8fbeea5276b6c19708d5
+        kafka-k3s/config-sha256: 4969cb6fb1a1a603e7525e2e20995141c1cf7f261107accf1b52e19cf816acc3
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
