@@ -40,6 +40,7 @@ class EligibleLeadersTest {
   private static final DesiredState CHANGED_MIN_ISR = new DesiredState(List.of(
       "default min.insync.replicas=2",
       "topic changed min.insync.replicas=2",
+      "topic inheriting",
       "topic online min.insync.replicas=2",
       "topic retained retention.ms=-1"));
 
@@ -57,6 +58,7 @@ class EligibleLeadersTest {
     stoppedBroker = cluster.startBroker(1).awaitPort(BareNodes.CLIENT_PORT);
     cluster.awaitBrokers(0, 1);
     cluster.createTopic("online", 0, Map.of());
+    cluster.createTopic("inheriting", 0, Map.of(MIN_ISR, "2"));
     cluster.createTopic("changed", 1, Map.of());
     cluster.createTopic("retained", 1, Map.of());
     cluster.createTopic("capped", 1, CAP);
@@ -83,6 +85,8 @@ class EligibleLeadersTest {
     assertEquals(
         List.of("topic online: min.insync.replicas=2", "topic retained: retention.ms=-1"),
         output.lines());
+    // Without its override, this topic would inherit the old default.
+    assertEquals(Map.of(MIN_ISR, "2"), cluster.overridesOf("inheriting"));
   }
 
   @Test
@@ -97,8 +101,9 @@ class EligibleLeadersTest {
     new MinIsrCaps(new DesiredState(List.of()), output.log()).capTopicsInPlan(admin, plan);
     assertEquals(Map.of(MIN_ISR, "2"), cluster.overridesOf("moving"));
     assertEquals(
-        List.of("topic moving keeps its config: changing min.insync.replicas now would keep"
-            + " moving-0 offline even after the brokers have restarted"),
+        List.of(
+            "topic moving keeps its config: changing min.insync.replicas now would keep"
+                + " moving-0 offline even after the brokers have restarted. Start the brokers that have their replicas, or delete their topics."),
         output.lines());
   }
 
@@ -121,6 +126,7 @@ class EligibleLeadersTest {
     cluster.awaitMetadataOnAllBrokers();
     assertEquals(List.of(), applyChangedMinIsr());
     assertEquals(Map.of(MIN_ISR, "2"), cluster.overridesOf("changed"));
+    assertEquals(Map.of(), cluster.overridesOf("inheriting"));
     ReplicaMover mover = moverFor();
     awaitUntil("the mover has settled", () -> mover.runRound(admin) == Progress.SETTLED);
     assertEquals(Map.of(MIN_ISR, "3"), cluster.overridesOf("capped"));

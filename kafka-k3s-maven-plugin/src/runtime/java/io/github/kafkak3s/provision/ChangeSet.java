@@ -44,7 +44,7 @@ final class ChangeSet {
     boolean hasPropagated() throws ExecutionException, InterruptedException;
   }
 
-  /** A change that Kafka has rejected, or a comparison that could not be made. */
+  /** A change that was rejected or postponed, or a comparison that could not be made. */
   static final class Failure {
     private final Stage stage;
     private final String change;
@@ -134,7 +134,7 @@ final class ChangeSet {
     changes.add(new Change(stage, description, request, check));
   }
 
-  /** Records a failed comparison. Changes that do not depend on it are still applied. */
+  /** Records a failed comparison or a postponed change. Other changes are still applied. */
   void recordFailure(Stage stage, String description, Throwable cause) {
     failures.add(new Failure(stage, description, cause));
   }

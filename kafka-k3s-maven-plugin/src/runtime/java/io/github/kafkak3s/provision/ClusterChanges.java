@@ -103,12 +103,13 @@ final class ClusterChanges {
       desired.put(
           MIN_IN_SYNC_REPLICAS_CONFIG, actual.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, "1"));
     }
-    new ConfigChanges(admin, changes).compare(brokers, "all brokers", desired, actual);
+    boolean isDefaultPostponed =
+        new ConfigChanges(admin, changes).compare(brokers, "all brokers", desired, actual);
     if (growing.isEmpty()) {
       compareInternalTopics(admin, changes);
     }
     String minIsr = desired.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, "1");
-    return new TopicChanges(admin, changes, goals, growing, minIsr);
+    return new TopicChanges(admin, changes, goals, growing, minIsr, isDefaultPostponed);
   }
 
   /**

@@ -32,8 +32,9 @@ final class ConfigChanges {
    *
    * @param owner the name of the resource, for log messages
    * @param actual the current overrides; those that are not in {@code desired} are removed
+   * @return whether the change was postponed
    */
-  void compare(
+  boolean compare(
       ConfigResource resource,
       String owner,
       Map<String, String> desired,
@@ -68,5 +69,6 @@ final class ConfigChanges {
           description,
           () -> admin.incrementalAlterConfigs(Map.of(resource, operations)).all());
     }
+    return reasonToWait.isPresent();
   }
 }

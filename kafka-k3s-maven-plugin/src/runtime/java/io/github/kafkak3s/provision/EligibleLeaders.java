@@ -41,7 +41,8 @@ final class EligibleLeaders {
     }
     return offline.isEmpty()
         ? Optional.empty()
-        : Optional.of("changing min.insync.replicas now would keep " + Obstacle.namesOf(offline)
-            + " offline even after the brokers have restarted");
+        : Optional.of(
+            "changing min.insync.replicas now would keep " + Obstacle.namesOf(offline)
+                + " offline even after the brokers have restarted. Start the brokers that have their replicas, or delete their topics.");
   }
 }

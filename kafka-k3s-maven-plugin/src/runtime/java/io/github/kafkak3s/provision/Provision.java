@@ -175,10 +175,11 @@ public final class Provision {
   private ExitStatus moveReplicas(ReplicaMover mover) throws InterruptedException, IOException {
     Progress progress = runMoverUntilIdle(mover);
     // The new replicas exist now, so apply the min.insync.replicas increases that were postponed.
-    ExitStatus exit = cluster.hasPostponedConfigs()
+    ExitStatus configs = cluster.hasPostponedConfigs()
         ? applyWithRetries(admin -> cluster.compareConfigs(admin, Map.of()))
         : ExitStatus.DONE;
-    exit = exit == ExitStatus.DONE ? reportMoveResult(progress, mover) : exit;
+    ExitStatus moves = reportMoveResult(progress, mover);
+    ExitStatus exit = configs == ExitStatus.DONE ? moves : configs;
     if (exit == ExitStatus.DONE) {
       log.printLine(SUCCESS_MESSAGE);
     }

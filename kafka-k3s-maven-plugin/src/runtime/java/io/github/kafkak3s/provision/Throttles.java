@@ -36,7 +36,7 @@ final class Throttles {
   private final Set<ConfigResource> brokers = new HashSet<>();
 
   /** The throttled replicas of each topic, each in the form {@code partition:broker}. */
-  private final Map<String, Set<String>> topics = new TreeMap<>();
+  private final Map<String, Set<String>> replicasByTopic = new TreeMap<>();
 
   Throttles(long bytesPerSecond, DesiredState state) {
     this.rate = Long.toString(bytesPerSecond);
@@ -73,7 +73,7 @@ final class Throttles {
       if (isMoversList(replicas, runningBrokers)
           && (!overrides.containsKey(LEADER_REPLICAS) || MinIsrCaps.isCapped(overrides))
           && !declaredTopics.contains(topic.name())) {
-        topics.put(topic.name(), new TreeSet<>(replicas));
+        replicasByTopic.put(topic.name(), new TreeSet<>(replicas));
       }
     });
   }
@@ -97,7 +97,7 @@ final class Throttles {
 
   /** Returns whether the mover has set any throttles, which means that a move is in progress. */
   boolean hasActiveThrottles() {
-    return !brokers.isEmpty() || !topics.isEmpty();
+    return !brokers.isEmpty() || !replicasByTopic.isEmpty();
   }
 
   /** Throttles the new replicas of a batch, replacing the throttles of the previous batch. */
@@ -117,7 +117,7 @@ final class Throttles {
       }
     }
     copies.keySet().removeAll(declaredTopics);
-    topics.putAll(copies);
+    replicasByTopic.putAll(copies);
     for (Map.Entry<String, Set<String>> topic : copies.entrySet()) {
       setThrottledReplicas(configs, topic.getKey(), topic.getValue());
     }
@@ -130,7 +130,7 @@ final class Throttles {
   void releaseInSyncReplicas(DynamicConfigs configs, ClusterLayout layout)
       throws ExecutionException, InterruptedException {
     Map<String, Set<String>> remaining = new TreeMap<>();
-    topics.forEach((topic, replicas) -> remaining.put(topic, new TreeSet<>(replicas)));
+    replicasByTopic.forEach((topic, replicas) -> remaining.put(topic, new TreeSet<>(replicas)));
     for (Partition partition : layout.partitions()) {
       Set<String> replicas = remaining.get(partition.id().topic());
       if (replicas != null) {
@@ -138,9 +138,9 @@ final class Throttles {
       }
     }
     for (Map.Entry<String, Set<String>> topic : remaining.entrySet()) {
-      if (!topic.getValue().equals(topics.get(topic.getKey()))) {
+      if (!topic.getValue().equals(replicasByTopic.get(topic.getKey()))) {
         setThrottledReplicas(configs, topic.getKey(), topic.getValue());
-        topics.put(topic.getKey(), topic.getValue());
+        replicasByTopic.put(topic.getKey(), topic.getValue());
       }
     }
   }
@@ -162,10 +162,10 @@ final class Throttles {
 
   private void removeFromTopics(DynamicConfigs configs)
       throws ExecutionException, InterruptedException {
-    for (String topic : topics.keySet()) {
+    for (String topic : replicasByTopic.keySet()) {
       setThrottledReplicas(configs, topic, Set.of());
     }
-    topics.clear();
+    replicasByTopic.clear();
   }
 
   private static void setThrottledReplicas(

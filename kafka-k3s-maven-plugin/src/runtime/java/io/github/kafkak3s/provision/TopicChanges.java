@@ -34,24 +34,28 @@ final class TopicChanges {
   private final PlacementGoals goals;
   private final Map<String, Integer> growing;
   private final String defaultMinIsr;
+  private final boolean isDefaultPostponed;
 
   /**
    * Creates a comparison.
    *
    * @param growing the topics that will get more replicas, each with its current number
    * @param defaultMinIsr the cluster-wide {@code min.insync.replicas}
+   * @param isDefaultPostponed whether that value cannot be applied yet
    */
   TopicChanges(
       Admin admin,
       ChangeSet changes,
       PlacementGoals goals,
       Map<String, Integer> growing,
-      String defaultMinIsr) {
+      String defaultMinIsr,
+      boolean isDefaultPostponed) {
     this.admin = admin;
     this.changes = changes;
     this.goals = goals;
     this.growing = growing;
     this.defaultMinIsr = defaultMinIsr;
+    this.isDefaultPostponed = isDefaultPostponed;
   }
 
   void compare(List<Item> declared) throws ExecutionException, InterruptedException {
@@ -146,6 +150,10 @@ final class TopicChanges {
       // Leave min.insync.replicas alone while the mover has lowered it, because raising it would
       // block writes until the new replicas are in sync. The mover restores the value afterwards.
       desired.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
+      actual.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
+    }
+    if (isDefaultPostponed && !desired.containsKey(MIN_IN_SYNC_REPLICAS_CONFIG)) {
+      // Keep the override, because without it the topic would inherit the old default.
       actual.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
     }
     // Keep undeclared throttle configs, because they were set by the mover or by another tool that
