@@ -53,7 +53,8 @@ public record Finding(
    *     if there is no object
    * @param pointer the JSON pointer in the object; empty for the object itself
    * @param fingerprint 32 hexadecimal digits, unique in a run and stable when lines move
-   * @param isInSecret whether the object is a Secret, whose source excerpts must be masked
+   * @param isInSecret whether the finding is in a Secret or in a patch of a Secret, so that source
+   *     excerpts must be masked
    */
   public record Identity(String object, String pointer, String fingerprint, boolean isInSecret) {
     /** The identity of a finding that the linter has not processed. */

@@ -10,7 +10,7 @@ public final class NumberFormat {
 
   /** Formats a count with thousands separators, such as {@code 12,480}. */
   public static String formatCount(long number) {
-    return String.format(Locale.ROOT, "%,d", number);
+    return java.text.NumberFormat.getIntegerInstance(Locale.ROOT).format(number);
   }
 
   /** Formats a count with a singular or plural noun, such as {@code 1 pod} or {@code 3 pods}. */

@@ -255,18 +255,12 @@ final class LaunchTracer {
     Map<String, EnvVariable> more = new LinkedHashMap<>();
     for (int at : invocation.assignmentIndexes()) {
       LocatedWord word = line.get(at);
-      String[] pair = word.displayName().split("=", 2);
-      ShellText value =
-          word.valueIfKnown().isPresent() ? ShellText.of(pair[1]) : ShellText.unknown();
+      String name = word.displayName().split("=", 2)[0];
+      ShellText written = ShellText.ofRaw(word.text().raw().split("=", 2)[1]);
+      ShellText value = word.valueIfKnown().isPresent() ? written : ShellText.unknown();
       more.put(
-          pair[0],
-          new EnvVariable(
-              pair[0],
-              value,
-              ShellText.of(pair[1]),
-              word.location(),
-              word.location(),
-              Source.SCRIPT));
+          name,
+          new EnvVariable(name, value, written, word.location(), word.location(), Source.SCRIPT));
     }
     environment = environment.retainOnly(left, invocation.unsetVariables()).withVariables(more);
   }

@@ -252,6 +252,17 @@ class ThirdPartyPodsTest {
   }
 
   @Test
+  void rejectsPartlyUnknownValueThatEnvPassesToEntrypoint() throws Exception {
+    ManifestModel bundle = LocalBundles.loadHandWritten(
+        "command",
+        directory.resolve("bundle"),
+        "exec /etc/confluent",
+        "exec env \"KAFKA_BROKER_RACK=zone-$(cat /mnt/zone)\" /etc/confluent");
+    String message = prepareErrorMessage(bundle);
+    assertTrue(message.contains("the value of broker.rack of pod"), message);
+  }
+
+  @Test
   void rejectsOnlyFormatArgumentsThatAreUnknown() throws Exception {
     try (LocalCluster cluster = prepare(withFormatArgument("'--feature=<unknown>'"))) {
       assertTrue(cluster.pods().get(0).plan().format().command().contains("--feature=<unknown>"));

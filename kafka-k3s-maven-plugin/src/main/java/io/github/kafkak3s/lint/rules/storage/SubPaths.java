@@ -44,7 +44,7 @@ final class SubPaths {
       };
       if (isCommon) {
         String placeholder =
-            "<%s of %s>".formatted(variable.name(), node.workload().object().displayName());
+            "<%s of %s>".formatted(variable.name(), node.workload().object().id());
         common.put(variable.name(), variable.value().orElse(placeholder));
       }
     }
