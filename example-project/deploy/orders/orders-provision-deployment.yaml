@@ -27,7 +27,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/provision: "true"
       annotations:
-        kafka-k3s/config-sha256: 4969cb6fb1a1a603e7525e2e20995141c1cf7f261107accf1b52e19cf816acc3
+        kafka-k3s/config-sha256: 89bf9e5397a372d8277f83457419e97c371af1d0f9c5c5b134c3f5963f31b3a6
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
