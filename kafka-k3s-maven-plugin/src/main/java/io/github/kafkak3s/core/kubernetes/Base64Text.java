@@ -30,7 +30,11 @@ public final class Base64Text {
 
   /** Returns the number of bytes that valid base64 text decodes to. */
   public static long decodedLength(String text) {
-    return text.chars().filter(c -> isBase64Character((char) c)).count() * 3 / 4;
+    long characters = 0;
+    for (char c : text.toCharArray()) {
+      characters += isBase64Character(c) ? 1 : 0;
+    }
+    return characters * 3 / 4;
   }
 
   private static boolean isBase64Character(char c) {
