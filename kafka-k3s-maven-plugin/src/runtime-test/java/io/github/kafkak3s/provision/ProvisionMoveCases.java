@@ -209,8 +209,10 @@ final class ProvisionMoveCases {
   private void cancelsMovesWhenDrainIsReverted() throws Exception {
     startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "drain 3", SLOW_THROTTLE_LINE)
         .killAfterLogLine("move ");
-    String log = startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0);
-    assertTrue(log.contains("cancel the copy of "), log);
+    // Keep the low throttle, or the copies could finish before they are cancelled.
+    startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, SLOW_THROTTLE_LINE)
+        .killAfterLogLine("cancel the copy of ");
+    startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE).awaitExit(0);
     assertBalanced();
     assertNoThrottlesOrMarkers();
   }
