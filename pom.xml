@@ -10,11 +10,20 @@
   <packaging>pom</packaging>
 
   <name>Kafka on K3s</name>
-  <description>Builds the plugin, and the example with it. The plugin has a POM of its own, without this one.</description>
+  <description>The versions, build plugins and checks of all modules. Only the Maven plugin is published.</description>
 
   <modules>
+    <module>modules/test-support</module>
+    <module>modules/core</module>
+    <module>modules/runtime</module>
+    <module>modules/manifests</module>
+    <module>modules/compiler</module>
+    <module>modules/lint</module>
+    <module>modules/local-brokers</module>
+    <module>modules/operations</module>
     <module>kafka-k3s-maven-plugin</module>
-    <module>example-project</module>
+    <!-- After the plugin, because the end-to-end tests run its goals. -->
+    <module>modules/system-tests</module>
   </modules>
 
   <properties>
@@ -22,7 +31,98 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <fabric8.version>8.0.0</fabric8.version>
+    <!-- The oldest supported release. Code compiled against it runs in pods and child processes with the jars of
+         any later release. Kafka is never on the plugin's class path. -->
+    <kafka.version>3.9.2</kafka.version>
+    <skipTests>false</skipTests>
+    <!-- -DskipTests also skips the builds in src/it. -->
+    <invoker.skip>${skipTests}</invoker.skip>
+    <surefire.forks>2</surefire.forks>
+    <!-- With -am, most modules do not contain the class that -Dtest names. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <!-- Tagged tests run in the profile of the same name. -->
+    <tests.included/>
+    <tests.excluded>slow,all-releases,cluster</tests.excluded>
+    <!-- Set by the coverage profile. -->
+    <coverage.agent/>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>2.7</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-common</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-core</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-apps</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-policy</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-networking</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>1.87</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.junit.jupiter</groupId>
+        <artifactId>junit-jupiter</artifactId>
+        <version>5.14.0</version>
+      </dependency>
+      <dependency>
+        <groupId>net.jqwik</groupId>
+        <artifactId>jqwik</artifactId>
+        <version>1.9.3</version>
+      </dependency>
+      <dependency>
+        <groupId>com.tngtech.archunit</groupId>
+        <artifactId>archunit-junit5</artifactId>
+        <version>1.4.1</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>3.0.9</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>1.3.1</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>4.15</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <build>
     <pluginManagement>
@@ -43,10 +143,36 @@
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
+          <configuration>
+            <showWarnings>true</showWarnings>
+            <compilerArgs>
+              <arg>-Xlint:all,-processing,-classfile,-requires-automatic</arg>
+              <arg>-Werror</arg>
+              <!-- A goal runs once in a cold JVM, where linking each string concatenation costs more than it saves. -->
+              <arg>-XDstringConcat=inline</arg>
+            </compilerArgs>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
+          <configuration>
+            <!-- An unusual locale exposes code that depends on the default locale. -->
+            <argLine>@{coverage.agent} -XX:+UseSerialGC -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
+            <forkCount>${surefire.forks}</forkCount>
+            <runOrder>alphabetical</runOrder>
+            <groups>${tests.included}</groups>
+            <excludedGroups>${tests.excluded}</excludedGroups>
+            <systemPropertyVariables>
+              <!-- A suffix for files that both test JVMs write. The hyphen stops Maven from resolving the
+                   placeholder as a property. -->
+              <kafka-k3s.fork>-${surefire.forkNumber}</kafka-k3s.fork>
+              <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
+              <!-- Tests use these to resolve the class paths of tools/testing on demand. -->
+              <maven.home>${maven.home}</maven.home>
+              <maven.repo.local>${settings.localRepository}</maven.repo.local>
+            </systemPropertyVariables>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
@@ -55,6 +181,29 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <configuration>
+            <archive>
+              <!-- Decompression would add about 10% to class loading, which dominates a goal's run time. -->
+              <compress>false</compress>
+            </archive>
+          </configuration>
+          <executions>
+            <execution>
+              <!-- A module whose test fixtures are used by other modules binds this execution to a phase. -->
+              <id>test-fixtures</id>
+              <phase>none</phase>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <!-- Other modules need the artifact even with -Dmaven.test.skip. -->
+                <skip>false</skip>
+                <includes>
+                  <include>**/*.class</include>
+                </includes>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
@@ -78,6 +227,12 @@
           <version>3.11.0</version>
           <configuration>
             <java>
+              <includes>
+                <include>src/**/*.java</include>
+              </includes>
+              <excludes>
+                <exclude>src/it/**</exclude>
+              </excludes>
               <palantirJavaFormat>
                 <version>2.103.0</version>
                 <style>GOOGLE</style>
@@ -90,4 +245,114 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Selecting any other profile leaves the example out of the build. -->
+      <id>example</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <modules>
+        <module>example-project</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- Only the slow tests: real brokers, killed processes and hostile inputs. -->
+      <id>slow</id>
+      <properties>
+        <tests.included>slow</tests.included>
+        <tests.excluded>all-releases,cluster</tests.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Only the tests that start real brokers of every supported Kafka release line. -->
+      <id>all-releases</id>
+      <properties>
+        <invoker.skip>true</invoker.skip>
+        <tests.included>all-releases</tests.included>
+        <tests.excluded/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Only the end-to-end tests, on the cluster of KUBECONFIG. -->
+      <id>cluster</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <tests.included>cluster</tests.included>
+        <tests.excluded/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Measures the test JVMs and the runtime programs that they start. Runs add up in target/site/jacoco. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <configuration>
+              <propertyName>coverage.agent</propertyName>
+              <includes>
+                <include>io/github/kafkak3s/**</include>
+              </includes>
+              <excludes>
+                <exclude>**/*.jar</exclude>
+              </excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Static analysis: mvn -Perrorprone test-compile -->
+      <id>errorprone</id>
+      <properties>
+        <errorprone.checks>-Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:InvalidParam:ERROR -Xep:RedundantControlFlow:ERROR -Xep:DefaultCharset:ERROR</errorprone.checks>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>true</fork>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>2.42.0</version>
+                </path>
+              </annotationProcessorPaths>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <!-- All errors, plus the warnings that have found bugs in this project. -->
+                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings ${errorprone.checks}</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -3,10 +3,13 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- No parent POM, so that the jar can be installed on its own. -->
-  <groupId>io.github.kafkak3s</groupId>
+  <parent>
+    <groupId>io.github.kafkak3s</groupId>
+    <artifactId>kafka-k3s-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
   <artifactId>kafka-k3s-maven-plugin</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <packaging>maven-plugin</packaging>
   <name>kafka-k3s Maven Plugin</name>
   <description>Compiles kafka.yaml into Kubernetes manifests for Kafka on K3s, and checks them in the build.</description>
@@ -37,20 +40,9 @@
   </prerequisites>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <maven.version>3.9.16</maven.version>
-    <fabric8.version>8.0.0</fabric8.version>
-    <skipTests>false</skipTests>
-    <!-- Set by the coverage profile. -->
-    <coverage.agent/>
-    <!-- -DskipTests also skips the integration tests. -->
-    <invoker.skip>${skipTests}</invoker.skip>
-    <!-- Tagged tests run in the profile of the same name. "slow" also runs the builds in src/it that start brokers. -->
-    <tests.included/>
-    <tests.excluded>slow,cluster</tests.excluded>
+    <jar.contents>${project.build.directory}/jar-contents</jar.contents>
     <builds.included>*/pom.xml,init</builds.included>
     <builds.excluded>killed/pom.xml,local/pom.xml,rehearse/pom.xml</builds.excluded>
   </properties>
@@ -74,105 +66,40 @@
       <version>3.15.2</version>
       <scope>provided</scope>
     </dependency>
-    <!-- In order of use: the class loader opens jars in this order, and only when it needs them. -->
+    <!-- The libraries of the modules, in order of use: the class loader opens jars in this order, and only when it needs them. -->
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <version>2.7</version>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-common</artifactId>
-      <version>${fabric8.version}</version>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-core</artifactId>
-      <version>${fabric8.version}</version>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-apps</artifactId>
-      <version>${fabric8.version}</version>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-policy</artifactId>
-      <version>${fabric8.version}</version>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-networking</artifactId>
-      <version>${fabric8.version}</version>
     </dependency>
     <dependency>
-      <!-- Encodes X.509 certificates. Only goals that sign certificates load it. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
-      <version>1.87</version>
     </dependency>
 
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <version>5.14.0</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.apache.maven.plugin-testing</groupId>
       <artifactId>maven-plugin-testing-harness</artifactId>
       <version>3.5.1</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <version>1.9.3</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <version>1.4.1</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Never on the plugin's class path. This is the oldest supported release; code compiled against it runs
-           in pods and child processes with the jars of any later release. -->
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-      <version>3.9.2</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <!-- Kafka's replica placement, against which the failure analysis is tested. -->
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-metadata</artifactId>
-      <version>3.9.2</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-server-common</artifactId>
-      <version>3.9.2</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <version>3.0.9</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -189,208 +116,137 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>com.google.jimfs</groupId>
-      <artifactId>jimfs</artifactId>
-      <version>1.3.1</version>
+      <groupId>io.github.kafkak3s</groupId>
+      <artifactId>kafka-k3s-test-support</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.kafkak3s</groupId>
+      <artifactId>kafka-k3s-manifests</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.kafkak3s</groupId>
+      <artifactId>kafka-k3s-compiler</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.kafkak3s</groupId>
+      <artifactId>kafka-k3s-lint</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.kafkak3s</groupId>
+      <artifactId>kafka-k3s-local-brokers</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 
   <build>
-    <pluginManagement>
-      <plugins>
-        <plugin>
-          <artifactId>maven-clean-plugin</artifactId>
-          <version>3.5.0</version>
-        </plugin>
-        <plugin>
-          <artifactId>maven-resources-plugin</artifactId>
-          <version>3.5.0</version>
-        </plugin>
-        <plugin>
-          <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.16.0</version>
-          <configuration>
-            <showWarnings>true</showWarnings>
-            <compilerArgs>
-              <arg>-Xlint:all,-processing,-classfile,-requires-automatic</arg>
-              <arg>-Werror</arg>
-              <!-- A goal runs once in a cold JVM, where linking each string concatenation costs more than it saves. -->
-              <arg>-XDstringConcat=inline</arg>
-            </compilerArgs>
-          </configuration>
-        </plugin>
-        <plugin>
-          <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
-        </plugin>
-        <plugin>
-          <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.1</version>
-          <configuration>
-            <archive>
-              <!-- Decompression would add about 10% to class loading, which dominates a goal's run time. -->
-              <compress>false</compress>
-            </archive>
-          </configuration>
-        </plugin>
-        <plugin>
-          <artifactId>maven-install-plugin</artifactId>
-          <version>3.2.0</version>
-        </plugin>
-        <plugin>
-          <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.2.0</version>
-        </plugin>
-        <plugin>
-          <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
-        </plugin>
-        <plugin>
-          <artifactId>maven-invoker-plugin</artifactId>
-          <version>3.10.1</version>
-        </plugin>
-        <plugin>
-          <artifactId>maven-plugin-plugin</artifactId>
-          <version>3.15.2</version>
-        </plugin>
-        <plugin>
-          <groupId>com.diffplug.spotless</groupId>
-          <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
-          <configuration>
-            <java>
-              <includes>
-                <include>src/**/*.java</include>
-              </includes>
-              <palantirJavaFormat>
-                <version>2.103.0</version>
-                <style>GOOGLE</style>
-                <formatJavadoc>true</formatJavadoc>
-              </palantirJavaFormat>
-              <removeUnusedImports/>
-            </java>
-          </configuration>
-        </plugin>
-      </plugins>
-    </pluginManagement>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- The front matter of each page declares a rule. The explain goal prints the rest. -->
-        <directory>../docs/rules</directory>
-        <targetPath>io/github/kafkak3s/core/diagnostics/pages</targetPath>
-        <includes>
-          <include>KK*.md</include>
-        </includes>
-      </resource>
-      <resource>
-        <directory>../docs</directory>
-        <targetPath>io/github/kafkak3s/lint/pages</targetPath>
-        <includes>
-          <include>*.md</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
-        <!-- javac compiles the runtime too: for its warnings, for unit tests, and for local brokers. -->
+        <!-- The published POM has no parent and names no internal module, so the jar can be installed on its own. -->
         <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
         <executions>
           <execution>
-            <id>runtime-sources</id>
+            <id>flatten</id>
+            <phase>process-resources</phase>
             <goals>
-              <goal>add-source</goal>
+              <goal>flatten</goal>
             </goals>
             <configuration>
-              <sources>src/runtime/java</sources>
+              <flattenMode>oss</flattenMode>
+              <outputDirectory>${project.build.directory}</outputDirectory>
             </configuration>
           </execution>
+        </executions>
+      </plugin>
+      <!-- The next four plugins pack the classes of all modules into one uncompressed jar. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
           <execution>
-            <id>runtime-tests</id>
+            <id>jar-contents</id>
+            <phase>prepare-package</phase>
             <goals>
-              <goal>add-test-source</goal>
+              <goal>clean</goal>
             </goals>
             <configuration>
-              <sources>src/runtime-test/java</sources>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${jar.contents}</directory>
+                </fileset>
+              </filesets>
             </configuration>
           </execution>
         </executions>
       </plugin>
       <plugin>
-        <!-- Builds the jars that run in the cluster. Changing a version here may change their bytes. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.1</version>
+        <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>runtime-jars</id>
-            <phase>compile</phase>
+            <id>jar-contents</id>
+            <phase>prepare-package</phase>
             <goals>
-              <goal>exec</goal>
+              <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <includePluginDependencies>true</includePluginDependencies>
-              <classpathScope>compile</classpathScope>
-              <addOutputToClasspath>false</addOutputToClasspath>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-classpath</argument>
-                <classpath/>
-                <argument>src/packaging/RuntimeJars.java</argument>
-                <argument>src/runtime/java</argument>
-                <argument>${project.build.directory}/runtime-classes</argument>
-                <argument>${project.build.outputDirectory}</argument>
-              </arguments>
+              <includeGroupIds>${project.groupId}</includeGroupIds>
+              <includeScope>provided</includeScope>
+              <excludes>META-INF/**</excludes>
+              <overWriteReleases>true</overWriteReleases>
+              <overWriteSnapshots>true</overWriteSnapshots>
+              <outputDirectory>${jar.contents}</outputDirectory>
             </configuration>
           </execution>
         </executions>
-        <dependencies>
-          <dependency>
-            <groupId>org.eclipse.jdt</groupId>
-            <artifactId>ecj</artifactId>
-            <version>3.41.0</version>
-          </dependency>
-          <dependency>
-            <groupId>com.jcraft</groupId>
-            <artifactId>jzlib</artifactId>
-            <version>1.1.3</version>
-          </dependency>
-          <dependency>
-            <groupId>org.apache.commons</groupId>
-            <artifactId>commons-compress</artifactId>
-            <version>1.28.0</version>
-          </dependency>
-        </dependencies>
       </plugin>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jar-contents</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${jar.contents}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.build.outputDirectory}</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- An unusual locale exposes code that depends on the default locale. -->
-          <argLine>@{coverage.agent} -XX:+UseSerialGC -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
-          <!-- Tests with brokers mostly wait. Alphabetical order starts them early, beside the other tests. -->
-          <forkCount>2</forkCount>
-          <runOrder>alphabetical</runOrder>
-          <groups>${tests.included}</groups>
-          <excludedGroups>${tests.excluded}</excludedGroups>
-          <systemPropertyVariables>
-            <!-- A suffix for files that both test JVMs write. The hyphen stops Maven from resolving the
-                 placeholder as a property. -->
-            <kafka-k3s.fork>-${surefire.forkNumber}</kafka-k3s.fork>
-            <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
-            <!-- Tests use these to resolve the class paths of tools/lab on demand. -->
-            <maven.home>${maven.home}</maven.home>
-            <maven.repo.local>${settings.localRepository}</maven.repo.local>
-          </systemPropertyVariables>
+          <classesDirectory>${jar.contents}</classesDirectory>
         </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-invoker-plugin</artifactId>
+        <version>3.10.1</version>
         <executions>
           <execution>
             <id>it</id>
@@ -410,9 +266,11 @@
               <parallelThreads>2</parallelThreads>
               <!-- These builds take seconds, so the optimizing JIT compiler would only waste CPU time. -->
               <mavenOpts>-XX:TieredStopAtLevel=1</mavenOpts>
-              <!-- In CI, the check goal would warn that these builds have no target branch. -->
+              <!-- These builds have no target branch, so the check goal must not look for one. -->
               <environmentVariables>
                 <CI>false</CI>
+                <GITHUB_BASE_REF/>
+                <GITHUB_EVENT_PATH/>
               </environmentVariables>
               <streamLogs>false</streamLogs>
               <showErrors>false</showErrors>
@@ -422,6 +280,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-plugin-plugin</artifactId>
+        <version>3.15.2</version>
         <configuration>
           <goalPrefix>kafka-k3s</goalPrefix>
           <requiredJavaVersion>17</requiredJavaVersion>
@@ -440,117 +299,38 @@
 
   <profiles>
     <profile>
-      <!-- Measures the test JVMs and the runtime programs that they start. Runs add up in target/site/jacoco. -->
-      <id>coverage</id>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- JaCoCo identifies a class by its bytes, so unit tests must load the classes of the runtime jars. -->
-            <artifactId>maven-resources-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>runtime-classes</id>
-                <phase>process-classes</phase>
-                <goals>
-                  <goal>copy-resources</goal>
-                </goals>
-                <configuration>
-                  <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-                  <overwrite>true</overwrite>
-                  <resources>
-                    <resource>
-                      <directory>${project.build.directory}/runtime-classes</directory>
-                    </resource>
-                  </resources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.14</version>
-            <configuration>
-              <propertyName>coverage.agent</propertyName>
-              <includes>
-                <include>io/github/kafkak3s/**</include>
-              </includes>
-              <excludes>
-                <exclude>**/*.jar</exclude>
-              </excludes>
-            </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>prepare-agent</goal>
-                  <goal>report</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <!-- Always active in a checkout. The published POM omits the dependencies of a profile. -->
+      <id>internal-modules</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../modules</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.github.kafkak3s</groupId>
+          <artifactId>kafka-k3s-local-brokers</artifactId>
+          <version>${project.version}</version>
+          <scope>provided</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.github.kafkak3s</groupId>
+          <artifactId>kafka-k3s-operations</artifactId>
+          <version>${project.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <profile>
-      <!-- Static analysis: mvn -Perrorprone test-compile -pl kafka-k3s-maven-plugin -->
-      <id>errorprone</id>
-      <properties>
-        <errorprone.checks>-Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:InvalidParam:ERROR -Xep:RedundantControlFlow:ERROR -Xep:DefaultCharset:ERROR</errorprone.checks>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <fork>true</fork>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>2.42.0</version>
-                </path>
-              </annotationProcessorPaths>
-              <compilerArgs>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <!-- All errors, plus the warnings that have found bugs in this project. -->
-                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings ${errorprone.checks}</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Only the slow tests: real brokers, killed processes and hostile inputs. -->
+      <!-- The builds in src/it that start brokers. -->
       <id>slow</id>
       <properties>
-        <tests.included>slow</tests.included>
-        <tests.excluded>cluster</tests.excluded>
         <builds.included>killed/pom.xml,local/pom.xml,rehearse/pom.xml</builds.included>
         <builds.excluded/>
       </properties>
     </profile>
     <profile>
-      <!-- Only the end-to-end tests, on the cluster of KUBECONFIG: mvn -Pcluster verify -pl kafka-k3s-maven-plugin -->
       <id>cluster</id>
-      <properties>
-        <tests.included>cluster</tests.included>
-        <tests.excluded/>
-        <invoker.skip>true</invoker.skip>
-        <kafka-k3s.e2e.build>${maven.build.timestamp}</kafka-k3s.e2e.build>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -563,27 +343,6 @@
                 <goals>
                   <goal>install</goal>
                 </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <!-- These JVMs mostly wait. -->
-              <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
-              <includes>
-                <include>**/*E2E.java</include>
-              </includes>
-              <systemPropertyVariables>
-                <kafka-k3s.e2e>true</kafka-k3s.e2e>
-                <kafka-k3s.e2e.version>${project.version}</kafka-k3s.e2e.version>
-                <kafka-k3s.e2e.build>${kafka-k3s.e2e.build}</kafka-k3s.e2e.build>
-              </systemPropertyVariables>
-            </configuration>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <phase>integration-test</phase>
               </execution>
             </executions>
           </plugin>
@@ -627,6 +386,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.1</version>
             <executions>
               <execution>
                 <id>fuzz-tests</id>

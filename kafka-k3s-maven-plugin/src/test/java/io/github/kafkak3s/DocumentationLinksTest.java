@@ -53,12 +53,7 @@ class DocumentationLinksTest {
   @Test
   void pagesNamedInSourcesAndDocsExist() throws IOException {
     List<Path> files = new ArrayList<>(markdownFiles());
-    for (Path file : filesUnder(ROOT.resolve("kafka-k3s-maven-plugin/src"))) {
-      Path sourceRoot = ROOT.relativize(file).getName(2);
-      if (Set.of("main", "runtime").contains(sourceRoot.toString())) {
-        files.add(file);
-      }
-    }
+    files.addAll(CaseFiles.mainSources());
     List<String> missing = new ArrayList<>();
     for (Path file : files) {
       missingPages(readLeniently(file))

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the main sources for constructs whose output would differ between machines. */
@@ -36,12 +35,10 @@ class LocaleIndependenceTest {
   }
 
   private static List<Path> listMainSources() throws IOException {
-    try (Stream<Path> files = Stream.concat(
-        Files.walk(Path.of("src/main/java")), Files.walk(Path.of("src/runtime/java")))) {
-      List<Path> sources =
-          files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
-      assertFalse(sources.isEmpty());
-      return sources;
-    }
+    List<Path> sources = CaseFiles.mainSources().stream()
+        .filter(file -> file.toString().endsWith(".java"))
+        .toList();
+    assertFalse(sources.isEmpty());
+    return sources;
   }
 }

@@ -3,41 +3,33 @@ package io.github.kafkak3s;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Checks the dependencies between packages against the table in CONTRIBUTING.md, and the use of
- * libraries.
+ * Checks the dependencies between the packages of a module, and the use of libraries. The POMs
+ * define the dependencies between modules.
  */
-@AnalyzeClasses(packages = "io.github.kafkak3s", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(
+    packages = "io.github.kafkak3s",
+    importOptions = PackageDependenciesTest.ProductClasses.class)
 class PackageDependenciesTest {
   private static final String ROOT_PACKAGE_PREFIX = "io.github.kafkak3s.";
-  private static final Pattern ROW = Pattern.compile("\\| `([a-z]+)` \\|.*\\| ([^|]+) \\|");
 
-  /** A row of the table: a top-level package and the packages that it may use. */
-  private record Layer(String name, String mayUse) {}
-
-  @ArchTest
-  static final ArchRule onlyMojoUsesMaven = noClasses()
-      .that()
-      .resideOutsideOfPackages(
-          ROOT_PACKAGE_PREFIX + "mojo..", ROOT_PACKAGE_PREFIX + "kafka_k3s_maven_plugin..")
-      .should()
-      .dependOnClassesThat()
-      .resideInAnyPackage("org.apache.maven..", "org.codehaus.plexus..");
+  /** Excludes tests and test fixtures. */
+  static final class ProductClasses implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return !location.contains("/test-classes/")
+          && !location.contains("-tests.jar")
+          && !location.contains("test-support");
+    }
+  }
 
   @ArchTest
   static final ArchRule onlyRenderersUseKubernetesModel = noClasses()
@@ -158,34 +150,4 @@ class PackageDependenciesTest {
       .should()
       .dependOnClassesThat()
       .resideInAPackage(ROOT_PACKAGE_PREFIX + "manifests");
-
-  @ArchTest
-  static void dependenciesMatchContributingGuide(JavaClasses classes) throws IOException {
-    buildLayerRule().check(classes);
-  }
-
-  private static List<Layer> readDependencyTable() throws IOException {
-    return Files.readAllLines(CaseFiles.repositoryRoot().resolve("CONTRIBUTING.md")).stream()
-        .map(ROW::matcher)
-        .filter(Matcher::matches)
-        .map(row -> new Layer(row.group(1), row.group(2)))
-        .toList();
-  }
-
-  private static ArchRule buildLayerRule() throws IOException {
-    LayeredArchitecture layers = layeredArchitecture()
-        .consideringOnlyDependenciesInLayers()
-        .ensureAllClassesAreContainedInArchitectureIgnoring(
-            ROOT_PACKAGE_PREFIX + "kafka_k3s_maven_plugin..");
-    List<Layer> table = readDependencyTable();
-    for (Layer layer : table) {
-      layers = layers.layer(layer.name()).definedBy(ROOT_PACKAGE_PREFIX + layer.name() + "..");
-    }
-    for (Layer layer : table) {
-      layers = layer.mayUse().equals("–")
-          ? layers.whereLayer(layer.name()).mayNotAccessAnyLayer()
-          : layers.whereLayer(layer.name()).mayOnlyAccessLayers(layer.mayUse().split(", "));
-    }
-    return layers;
-  }
 }

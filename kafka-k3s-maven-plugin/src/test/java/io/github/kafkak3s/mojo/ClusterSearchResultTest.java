@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which clusters are found in a manifest directory, and how other content is reported. */
 class ClusterSearchResultTest {
-  private static final String SAMPLE_BUNDLE_DIRECTORY = "src/test/resources/lint/bases/environment";
+  private static final String SAMPLE_BUNDLE_DIRECTORY =
+      "../modules/lint/src/test/resources/lint/bases/environment";
   private static final String NO_CLUSTER_MESSAGE_SUFFIX =
       "\nNothing was started. A pod counts as Kafka if its image is apache/kafka,"
           + " confluentinc/cp-kafka or bitnami/kafka, or if a command or script in the manifests"

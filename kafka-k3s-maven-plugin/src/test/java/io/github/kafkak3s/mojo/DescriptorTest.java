@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.CaseFiles;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,14 +62,20 @@ class DescriptorTest {
   }
 
   /**
-   * The plugin's POM must not have a parent, because installing the jar by itself does not install
-   * a parent POM.
+   * The published POM must not refer to a parent or to an internal module, because installing the
+   * jar by itself installs neither.
    */
   @Test
-  void pluginPomHasNoParent() throws Exception {
-    String pom =
-        Files.readString(CaseFiles.repositoryRoot().resolve("kafka-k3s-maven-plugin/pom.xml"));
+  void publishedPomHasNoParentAndNoInternalModules() throws Exception {
+    String pom = Files.readString(Path.of("target/.flattened-pom.xml"));
     assertFalse(pom.contains("<parent>"));
+    assertEquals(
+        List.of("kafka-k3s-maven-plugin"),
+        Pattern.compile("<artifactId>(kafka-k3s-.*)</")
+            .matcher(pom)
+            .results()
+            .map(id -> id.group(1))
+            .toList());
   }
 
   @Test

@@ -77,7 +77,7 @@ class FixCasesTest {
 
   @Test
   void everyRuleWithAFixHasACase() throws IOException {
-    Path classes = CaseFiles.repositoryRoot().resolve("kafka-k3s-maven-plugin/src/main/java");
+    Path classes = CaseFiles.repositoryRoot().resolve("modules/lint/src/main/java");
     Set<String> fixed = new TreeSet<>(Set.of(InputRules.UNUSED_SUPPRESSION.id()));
     for (RegisteredRule rule : RegisteredRule.all()) {
       Path file = classes.resolve(rule.check().getClass().getName().replace('.', '/') + ".java");

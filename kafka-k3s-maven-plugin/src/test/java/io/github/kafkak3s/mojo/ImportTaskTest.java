@@ -42,7 +42,7 @@ class ImportTaskTest {
   Stream<DynamicTest> importsEveryStyleWithoutLintErrors() throws IOException {
     List<Path> styles = new ArrayList<>(CaseFiles.cases("lint/foreign"));
     styles.addAll(CaseFiles.cases("import"));
-    styles.add(CaseFiles.groupDirectory("lint/seed").resolve("manifests"));
+    styles.add(CaseFiles.groupDirectory("lint/hand-written").resolve("manifests"));
     return styles.stream()
         .map(style -> dynamicTest(
             style.getFileName().toString(), () -> assertImportMatchesGoldenFile(style)));

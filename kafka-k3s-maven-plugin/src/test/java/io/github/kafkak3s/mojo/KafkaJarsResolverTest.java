@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.brokers.local.KafkaJars;
+import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
-import io.github.kafkak3s.lab.LabBundles;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class KafkaJarsResolverTest {
   private RepositorySystem system;
 
   static List<String> releases() {
-    return LabBundles.RELEASES;
+    return SampleBundles.RELEASES;
   }
 
   @ParameterizedTest

@@ -48,7 +48,7 @@ final class ManifestInputGenerator {
     for (Path directory : CaseFiles.cases("lint/foreign")) {
       bundles.add(CaseFiles.readFiles(directory));
     }
-    bundles.add(CaseFiles.readFiles(CaseFiles.groupDirectory("lint/seed")));
+    bundles.add(CaseFiles.readFiles(CaseFiles.groupDirectory("lint/hand-written")));
     for (Path directory : CaseFiles.cases("bundles")) {
       bundles.add(CaseFiles.readFiles(
           GoldenBundles.compileToDirectory(directory.getFileName().toString())));

@@ -1,0 +1,97 @@
+package io.github.kafkak3s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarInputStream;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** Tests the jars that the build makes from the runtime module. */
+class RuntimeJarsTest {
+  private static final int JAVA_11_CLASS_VERSION = 55;
+
+  /**
+   * The size limit for a Base64-encoded jar. {@code kubectl apply} copies each object into an
+   * annotation, which is limited to 256 KiB.
+   */
+  private static final int MAX_BASE64_LENGTH = 250_000;
+
+  @ParameterizedTest
+  @EnumSource
+  void containsOnlyItsOwnPackageCompiledForJava11(BundledProgram program) throws IOException {
+    int classes = 0;
+    try (JarInputStream jar = open(program)) {
+      for (JarEntry entry = jar.getNextJarEntry(); entry != null; entry = jar.getNextJarEntry()) {
+        String name = entry.getName();
+        assertTrue(name.startsWith("io/github/kafkak3s/" + program.packageName() + "/"), name);
+        assertEquals(JAVA_11_CLASS_VERSION, ByteBuffer.wrap(jar.readAllBytes()).getShort(6), name);
+        classes++;
+      }
+    }
+    assertNotEquals(0, classes);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void fitsIntoLastAppliedAnnotation(BundledProgram program) {
+    assertTrue(program.jar().base64().length() < MAX_BASE64_LENGTH);
+  }
+
+  @Test
+  void nodeJarDeclaresReadinessAgent() throws IOException {
+    try (JarInputStream jar = open(BundledProgram.NODE)) {
+      assertEquals(
+          "io.github.kafkak3s.node.ReadinessAgent",
+          jar.getManifest().getMainAttributes().getValue("Premain-Class"));
+    }
+  }
+
+  /**
+   * Compiles the sources of {@code node.jar} against each Kafka release, because they use Kafka
+   * internals, which can move between releases.
+   */
+  @Tag("slow")
+  @ParameterizedTest
+  @FieldSource("io.github.kafkak3s.compiler.SampleBundles#RELEASES")
+  void nodePackageCompilesAgainstEachKafkaRelease(String release, @TempDir Path output)
+      throws IOException {
+    String classPath = Classpath.of("kafka-" + release).jars().stream()
+        .map(Path::toString)
+        .collect(Collectors.joining(File.pathSeparator));
+    List<String> arguments = new ArrayList<>(
+        List.of("--release", "11", "-proc:none", "-cp", classPath, "-d", output.toString()));
+    try (Stream<Path> sources = Files.list(CaseFiles.repositoryRoot()
+        .resolve("modules/runtime/src/main/java/io/github/kafkak3s/node"))) {
+      sources.forEach(source -> arguments.add(source.toString()));
+    }
+    assertEquals(
+        0,
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, arguments.toArray(String[]::new)));
+  }
+
+  private static JarInputStream open(BundledProgram program) throws IOException {
+    return new JarInputStream(
+        new ByteArrayInputStream(Base64.getDecoder().decode(program.jar().base64())));
+  }
+}

@@ -1,0 +1,98 @@
+package io.github.kafkak3s.compiler.render;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import io.github.kafkak3s.compiler.Manifest;
+import io.github.kafkak3s.compiler.SampleBundles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Validates every generated manifest against the strict JSON schemas of seven Kubernetes releases.
+ *
+ * <p>The schemas are not part of this project, so the tests are skipped unless the system property
+ * {@code kafka-k3s.schemas} points to a directory with them. It must contain {@code k8s-1.30} to
+ * {@code k8s-1.36}, each with {@code <group>_<version>_<kind>.json} files, plus such files for
+ * custom resources.
+ */
+class SchemaTest {
+  private static final SchemaRegistry REGISTRY =
+      SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
+
+  @BeforeEach
+  void assumeSchemasAreAvailable() {
+    assumeTrue(
+        Files.isDirectory(schemaDirectory().resolve("k8s-1.36")),
+        "-Dkafka-k3s.schemas names no folder");
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.github.kafkak3s.compiler.SampleBundles#allBundleDirectories")
+  void acceptsEveryGeneratedManifest(Path bundle) throws Exception {
+    for (Manifest manifest : Manifest.readAll(bundle)) {
+      for (Path release : listReleaseDirectories()) {
+        assertEquals(
+            List.of(),
+            validateManifest(release, manifest, manifest.text()),
+            release + " " + manifest.path());
+      }
+    }
+  }
+
+  @Test
+  void rejectsDeeplyNestedUnknownField() throws Exception {
+    Manifest statefulSet = Manifest.readAll(SampleBundles.bundle("three-combined")).stream()
+        .filter(manifest -> manifest.hasKind("StatefulSet"))
+        .findFirst()
+        .orElseThrow();
+    String broken = statefulSet.text().replace("fieldPath:", "fieldpath:");
+    assertNotEquals(statefulSet.text(), broken);
+    for (Path release : listReleaseDirectories()) {
+      assertFalse(validateManifest(release, statefulSet, broken).isEmpty(), release.toString());
+    }
+  }
+
+  private static Path schemaDirectory() {
+    return Path.of(System.getProperty("kafka-k3s.schemas", "no-folder-given"));
+  }
+
+  private static List<Path> listReleaseDirectories() throws IOException {
+    try (Stream<Path> folders = Files.list(schemaDirectory())) {
+      List<Path> releases = folders
+          .filter(path -> path.getFileName().toString().startsWith("k8s-"))
+          .sorted()
+          .toList();
+      assertEquals(7, releases.size(), "Kubernetes 1.30 to 1.36");
+      return releases;
+    }
+  }
+
+  private static List<String> validateManifest(Path release, Manifest manifest, String text)
+      throws IOException {
+    String apiVersion = manifest.root().textAt("apiVersion");
+    String group = apiVersion.contains("/") ? apiVersion : "core/" + apiVersion;
+    String kind = manifest.root().textAt("kind").toLowerCase(Locale.ROOT);
+    String name = group.replace('/', '_') + "_" + kind + ".json";
+    Path ofRelease = release.resolve(name);
+    Path file = Files.exists(ofRelease) ? ofRelease : schemaDirectory().resolve(name);
+    Schema schema = REGISTRY.getSchema(Files.readString(file), InputFormat.JSON);
+    return schema.validate(text, InputFormat.YAML).stream()
+        .map(Object::toString)
+        .toList();
+  }
+}

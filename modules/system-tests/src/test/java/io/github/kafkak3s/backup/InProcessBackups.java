@@ -1,0 +1,252 @@
+package io.github.kafkak3s.backup;
+
+import static io.github.kafkak3s.backup.BackupCluster.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.kafkak3s.PropertiesLines;
+import io.github.kafkak3s.compiler.SampleBundles;
+import io.github.kafkak3s.loopback.BareNode;
+import io.github.kafkak3s.loopback.BareNodes;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.function.Executable;
+
+/**
+ * Runs {@link Backup} and {@link Restore} in the test JVM, against real brokers and real restic.
+ * Each broker has one disk, and broker 0 is also the controller.
+ */
+final class InProcessBackups implements AutoCloseable {
+  /** Receives each log line of a restore. The restore pauses until the listener returns. */
+  interface LogListener {
+    void onLine(String line) throws Exception;
+  }
+
+  private final BareNodes nodes;
+  private final Path restic;
+  private final List<BareNode> brokers = new ArrayList<>();
+  private final Admin admin;
+
+  /** Creates the environment without starting a broker. Skips the test if restic is missing. */
+  InProcessBackups() throws Exception {
+    assumeTrue(BackupCluster.findRestic().isPresent(), "restic is not on the PATH");
+    nodes = BareNodes.of(SampleBundles.RELEASE);
+    // restic reads its password from the environment, which a JVM cannot change for itself.
+    restic = Files.writeString(
+        nodes.workingDirectory().resolve("restic"),
+        "#!/bin/sh\nRESTIC_PASSWORD=" + BackupCluster.PASSWORD + " exec '"
+            + BackupCluster.findRestic().orElseThrow() + "' --no-cache \"$@\"\n");
+    Files.setPosixFilePermissions(restic, PosixFilePermissions.fromString("rwx------"));
+    admin = Admin.create(clientConfig());
+  }
+
+  void startBrokers(int count) throws Exception {
+    for (int id = 0; id < count; id++) {
+      PropertiesLines config = (id == 0
+              ? nodes.combinedNodeConfig(0, 0)
+              : nodes.brokerConfig(id, 0))
+          .with("advertised.listeners", nodes.formatListener("PLAINTEXT", id))
+          .with("log.dirs", disk(id).logDirectory().toString())
+          .with("metadata.log.dir", nodes.workingDirectory() + "/metadata-" + id)
+          .with("auto.create.topics.enable", "false")
+          .with("offsets.topic.replication.factor", "1")
+          .with("broker.session.timeout.ms", "18000")
+          // Followers fetch one batch at a time, so that a replication throttle can hold them back.
+          .with("replica.fetch.max.bytes", "1");
+      brokers.add(nodes.createNode(id, config).format().start());
+    }
+    for (BareNode broker : brokers) {
+      broker.awaitLog("Kafka Server started");
+    }
+    awaitBrokerCount(count);
+  }
+
+  void awaitBrokerCount(int count) throws Exception {
+    await(count + " brokers", () -> admin.describeCluster().nodes().get().size() == count);
+  }
+
+  Admin admin() {
+    return admin;
+  }
+
+  BareNode broker(int id) {
+    return brokers.get(id);
+  }
+
+  Disk disk(int broker) {
+    Path volume = nodes.workingDirectory().resolve("volume-" + broker);
+    return new Disk(volume, volume.resolve("kraft"));
+  }
+
+  /** Backs up a broker, and returns the log. If a setting occurs twice, the later value is used. */
+  String backUp(int broker, String... settings) throws Exception {
+    StringBuilder log = new StringBuilder();
+    Report report = createReport(log, line -> {});
+    try {
+      new Backup(admin, settings(settings), "kafka-" + broker, List.of(disk(broker)), report).run();
+    } finally {
+      Disk.deleteRecursively(disk(broker).linksDirectory());
+    }
+    // A restore point is the next full second after its snapshot, and must not be in the future.
+    long second = Instant.now().getEpochSecond();
+    await("the restore point", () -> Instant.now().getEpochSecond() > second);
+    return log.toString();
+  }
+
+  /** Restores the newest backups through broker 0, and returns the log with its warnings. */
+  String restore(String... settings) throws Exception {
+    return restore(line -> {}, settings);
+  }
+
+  String restore(LogListener listener, String... settings) throws Exception {
+    StringBuilder log = new StringBuilder();
+    Report report = createReport(log, listener);
+    new Restore(admin, settings(settings), List.of(disk(0)), report).run();
+    report.markSucceeded("The restore is complete.");
+    return log.toString();
+  }
+
+  private Settings settings(String... overrides) throws IOException {
+    PropertyTree tree = new PropertyTree();
+    tree.put("restic", restic);
+    tree.put("repository", nodes.workingDirectory().resolve("repository"));
+    tree.put("cluster", "test/kafka");
+    tree.put("firstBroker", "kafka-0");
+    tree.put("brokers", brokers.stream().filter(BareNode::isRunning).count());
+    tree.put("keepHours", 24);
+    tree.put("restore/id", UUID.randomUUID());
+    tree.put("restore/before", Instant.now());
+    PropertyTree.parse(String.join("\n", overrides)).toMap().forEach(tree::put);
+    return new Settings(tree, Map.of("bootstrap.servers", bootstrapServers()));
+  }
+
+  private Report createReport(StringBuilder log, LogListener listener) throws IOException {
+    PrintStream out = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8) {
+      @Override
+      public void println(String line) {
+        log.append(line).append('\n');
+        try {
+          listener.onLine(line);
+        } catch (Exception e) {
+          throw new AssertionError("the listener failed on: " + line, e);
+        }
+      }
+    };
+    return new Report(nodes.workingDirectory().resolve("report"), "", out);
+  }
+
+  /** Creates a topic, and writes {@link #records} to each partition, one record per batch. */
+  void createTopic(NewTopic topic, int recordsPerPartition) throws Exception {
+    int partitions =
+        admin.createTopics(List.of(topic)).numPartitions(topic.name()).get();
+    await("the creation of " + topic.name(), () -> topicNames().contains(topic.name()));
+    for (int partition = 0; partition < partitions; partition++) {
+      write(new TopicPartition(topic.name(), partition), records(recordsPerPartition));
+    }
+  }
+
+  /** Returns the record values that {@link #createTopic} writes to a partition. */
+  static List<String> records(int count) {
+    return IntStream.range(0, count).mapToObj(offset -> "record " + offset).toList();
+  }
+
+  void write(TopicPartition partition, List<String> values) throws Exception {
+    Map<String, Object> config = clientConfig();
+    config.put("enable.idempotence", "false");
+    try (Producer<String, String> producer =
+        new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+      for (String value : values) {
+        producer
+            .send(new ProducerRecord<>(partition.topic(), partition.partition(), null, value))
+            .get();
+      }
+    }
+  }
+
+  /** Returns the values of all records in a partition. */
+  List<String> read(String topic, int number) throws Exception {
+    TopicPartition partition = new TopicPartition(topic, number);
+    List<String> values = new ArrayList<>();
+    try (Consumer<String, String> consumer = createConsumer(Map.of("fetch.max.wait.ms", "10"))) {
+      consumer.assign(List.of(partition));
+      consumer.seekToBeginning(List.of(partition));
+      long end = consumer.endOffsets(List.of(partition)).get(partition);
+      await("the records of " + partition, () -> {
+        consumer.poll(Duration.ofMillis(10)).forEach(each -> values.add(each.value()));
+        return consumer.position(partition) >= end;
+      });
+    }
+    return values;
+  }
+
+  Consumer<String, String> createConsumer(Map<String, String> overrides) {
+    Map<String, Object> config = clientConfig();
+    config.put("enable.auto.commit", "false");
+    config.putAll(overrides);
+    return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+  }
+
+  Set<String> topicNames() throws Exception {
+    return admin.listTopics().names().get();
+  }
+
+  /** Deletes topics, and waits until broker 0 has released their partition directories. */
+  void deleteTopics(String... topics) throws Exception {
+    admin.deleteTopics(List.of(topics)).all().get();
+    for (String topic : topics) {
+      await(
+          "the deletion of " + topic,
+          () -> !topicNames().contains(topic)
+              && Disk.list(disk(0).logDirectory()).stream()
+                  .noneMatch(each -> each.getFileName().toString().matches(topic + "-[0-9]+")));
+    }
+  }
+
+  /** Asserts that an action fails permanently, with a message that contains the given text. */
+  static void assertRefused(String expected, Executable action) {
+    assertContains(expected, assertThrows(BackupException.class, action).getMessage());
+  }
+
+  static void assertContains(String expected, String text) {
+    assertTrue(text.contains(expected), text);
+  }
+
+  private String bootstrapServers() {
+    return nodes.address(0) + ":" + BareNodes.CLIENT_PORT;
+  }
+
+  private Map<String, Object> clientConfig() {
+    return new HashMap<>(Map.of("bootstrap.servers", bootstrapServers()));
+  }
+
+  @Override
+  public void close() throws IOException {
+    admin.close(Duration.ZERO);
+    nodes.close();
+  }
+}

@@ -1,0 +1,111 @@
+package io.github.kafkak3s.compiler.render;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.compiler.SampleBundles;
+import io.github.kafkak3s.loopback.GeneratedCluster;
+import io.github.kafkak3s.loopback.Runbook;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * Tests that the generated files and Secrets give users exactly the access declared in kafka.yaml.
+ */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+@Tag("slow")
+public class SecuredClusterTest {
+  private static final String SINGLE_NODE_KAFKA_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: orders}
+      spec:
+        version: 4.3.1
+        nodePools: {orders: {replicas: 1, storage: {size: 10Gi}}}
+        tls: {secret: orders-tls}
+        authentication: scram-sha-512
+        topics: {orders.placed: {}, orders.audit: {}, totals-app-sum-changelog: {}}
+        users:
+          shop: {writes: [orders.placed], transactions: [lab]}
+          billing: {reads: [orders.*]}
+          totals: {streams: totals-app}
+      """;
+
+  @Test
+  void grantsOnlyDeclaredAccess() throws Exception {
+    try (GeneratedCluster cluster =
+        GeneratedCluster.of(SampleBundles.RELEASE, SINGLE_NODE_KAFKA_YAML)) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
+      assertAccessControl(cluster);
+      Path totals = cluster.clientConfigFromSecret("orders-user-totals");
+      assertEquals(5, cluster.connectWithConfig(totals).produce("totals-app-sum-changelog", 5));
+      assertEquals(
+          5,
+          cluster.connectWithConfig(totals).consume("totals-app-sum-changelog", "totals-app", 5));
+      assertRefused("TopicAuthorization", cluster, totals, "produce", "orders.placed", "1");
+      String list = Runbook.of("docs/kafka-tools.md")
+          .findBlock("--command-config", "kafka-0.kafka.kafka", "orders-0.orders.orders");
+      String topics = cluster.kubectl().run(list);
+      assertTrue(topics.contains("orders.placed"), topics);
+    }
+  }
+
+  /**
+   * A fresh Git clone has no Secret files, so the Secrets that it generates for a new user must be
+   * compatible with the running cluster.
+   */
+  @Test
+  void acceptsUserAddedFromFreshClone() throws Exception {
+    try (GeneratedCluster cluster =
+        GeneratedCluster.of(SampleBundles.RELEASE, SINGLE_NODE_KAFKA_YAML)) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
+      cluster.simulateFreshClone();
+      cluster.switchKafkaYaml(SINGLE_NODE_KAFKA_YAML + "    audit: {writes: [orders.audit]}\n");
+      cluster.runProvisioner();
+      Path audit = cluster.clientConfigFromSecret("orders-user-audit");
+      assertEquals(5, cluster.connectWithConfig(audit).produce("orders.audit", 5));
+      assertAccessControl(cluster);
+    }
+  }
+
+  /** Asserts the allowed and denied operations for the topics and users in {@code ONE_NODE}. */
+  static void assertAccessControl(GeneratedCluster cluster) throws Exception {
+    String topic = "orders.placed";
+    Path shop = cluster.clientConfigFromSecret("orders-user-shop");
+    Path billing = cluster.clientConfigFromSecret("orders-user-billing");
+    assertEquals(5, cluster.connectWithConfig(shop).produce(topic, 5));
+    assertEquals(5, cluster.connectWithConfig(billing).consume(topic, "billing", 5));
+
+    assertRefused("TopicAuthorization", cluster, shop, "produce", "orders.audit", "1");
+    // The error is a cluster authorization error, because a user without any write permission
+    // cannot even obtain a producer ID.
+    assertRefused("ClusterAuthorization", cluster, billing, "produce", topic, "1");
+    assertRefused("GroupAuthorization", cluster, billing, "consume", topic, "others", "1");
+    Path wrong = cluster.clientConfigWithWrongPassword("orders-user-shop");
+    assertRefused("SaslAuthentication", cluster, wrong, "reach", topic);
+    assertRefused("Timeout", cluster, cluster.plaintextClientConfig(9095), "reach", topic);
+    assertAcceptsOnlyClusterCaCertificates(cluster, "orders", topic);
+  }
+
+  /** Asserts that the internal listener accepts only certificates signed by the cluster's CA. */
+  static void assertAcceptsOnlyClusterCaCertificates(
+      GeneratedCluster cluster, String name, String topic) throws Exception {
+    cluster
+        .connectWithConfig(cluster.clientConfigWithCertificate(name, 9094, false))
+        .describeTopic(topic);
+    assertRefused(
+        "Ssl", cluster, cluster.clientConfigWithCertificate(name, 9094, true), "reach", topic);
+  }
+
+  static void assertRefused(
+      String expectedError, GeneratedCluster cluster, Path client, String... request)
+      throws Exception {
+    String refusal = cluster.connectWithConfig(client).expectFailure(request);
+    assertTrue(refusal.contains(expectedError), () -> expectedError + " expected: " + refusal);
+  }
+}

@@ -1,0 +1,261 @@
+package io.github.kafkak3s.e2e;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.backup.BackupWorkload;
+import io.github.kafkak3s.backup.RestoreAudit;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.function.Executable;
+
+/**
+ * The fixture of the backup tests: a Kafka cluster with {@code backup} enabled, an S3 server in
+ * another namespace, and the test clients.
+ */
+final class BackupFixture {
+  static final String PASSWORD_FILE = "target/kafka-k3s/secrets/kafka/kafka-backup-password.yaml";
+
+  private static final int IMAGES_UNAVAILABLE_EXIT_CODE = 3;
+
+  private static final String S3_SERVER = """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: s3, labels: {app: s3}}
+      spec:
+        terminationGracePeriodSeconds: 1
+        containers:
+          - name: s3
+            image: docker.io/rclone/rclone:1.71.0
+            args: [serve, s3, /data, --addr, ":9000", --auth-key, "test-key,test-secret"]
+            volumeMounts: [{name: data, mountPath: /data/backups}]
+        volumes: [{name: data, emptyDir: {}}]
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: s3}
+      spec: {selector: {app: s3}, ports: [{port: 9000}]}
+      """;
+
+  private static final String WORKLOAD = """
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: %1$s}
+      binaryData: {program: %2$s}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: %1$s}
+      spec:
+        restartPolicy: Never
+        terminationGracePeriodSeconds: 1
+        securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
+        containers:
+          - name: client
+            image: docker.io/apache/kafka:%3$s
+            command: [/opt/kafka/bin/kafka-run-class.sh, %4$s]
+            args: [/etc/kafka-client/client.properties, %6$s]
+            env:
+              - {name: CLASSPATH, value: /program}
+              - {name: LOG_DIR, value: /tmp}
+              - {name: KAFKA_JVM_PERFORMANCE_OPTS, value: -XX:+UseSerialGC -XX:TieredStopAtLevel=1}
+            resources: {requests: {cpu: 50m, memory: 128Mi}}
+            securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+            volumeMounts:
+              - {name: program, mountPath: /program}
+              - {name: kafka, mountPath: /etc/kafka-client, readOnly: true}
+        volumes:
+          - {name: program, configMap: {name: %1$s, items: [{key: program, path: %5$s}]}}
+          - {name: kafka, secret: {secretName: kafka-user-shop}}
+      """;
+
+  private final TestCluster testCluster;
+  private boolean hasFailed;
+  private int pods;
+
+  BackupFixture(TestCluster testCluster) {
+    this.testCluster = testCluster;
+  }
+
+  /**
+   * Runs a test scenario. If the scenario fails, this method prints the cluster's state, and all
+   * later scenarios are skipped.
+   */
+  void runScenario(Executable scenario) throws Throwable {
+    assumeTrue(!hasFailed, "an earlier scenario has failed or was skipped");
+    hasFailed = true;
+    try {
+      scenario.execute();
+      hasFailed = false;
+    } catch (AssertionError | IllegalStateException e) {
+      System.out.println(namespace().collectDiagnostics());
+      throw e;
+    }
+  }
+
+  /**
+   * Starts the S3 server, and deploys a cluster with TLS, ACLs and the given additional kafka.yaml
+   * fields.
+   */
+  void deploy(String fields) {
+    String script =
+        CaseFiles.repositoryRoot().resolve("tools/testing/backup-images").toString();
+    Command.Result images = project().start(List.of(script)).awaitExit();
+    assumeTrue(images.status() != IMAGES_UNAVAILABLE_EXIT_CODE, images::toString);
+    images.outputOrFail();
+    TestNamespace storage = testCluster.createNamespace("s3");
+    project().write("s3.yaml", S3_SERVER);
+    storage.kubectl("create", "-f", "s3.yaml");
+    project().write("kafka.yaml", """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka, namespace: %s}
+        spec:
+        %s  version: %s
+          tls: {secret: kafka-tls}
+          authentication: scram-sha-512
+          config: {offsets.topic.num.partitions: 2, transaction.state.log.num.partitions: 2}
+          users:
+            shop: {superUser: true}
+          topics:
+            orders: {partitions: 4}
+            payments: {partitions: 4, config: {segment.ms: 20000}}
+            customers:
+              partitions: 4
+              config: {cleanup.policy: compact, segment.ms: 10000, min.cleanable.dirty.ratio: 0.01}
+          backup:
+            repository: s3:http://s3.%s.svc:9000/backups
+            secret: storage
+            every: 24h
+        """.formatted(
+            namespace().name(), fields.indent(2), TestCluster.KAFKA_VERSION, storage.name()));
+    testCluster.deploy();
+    testCluster.applySecrets();
+    createStorageSecret();
+    awaitProvisioner();
+  }
+
+  void createStorageSecret() {
+    namespace()
+        .kubectl(
+            "create",
+            "secret",
+            "generic",
+            "storage",
+            "--from-literal=AWS_ACCESS_KEY_ID=test-key",
+            "--from-literal=AWS_SECRET_ACCESS_KEY=test-secret");
+  }
+
+  /**
+   * Waits until the provisioner has finished. The provisioner's pod becomes ready only after any
+   * restore declared in kafka.yaml is complete.
+   */
+  void awaitProvisioner() {
+    Wait.until("the provisioner is done", () -> {
+      abortIfJobFailed();
+      namespace().kubectl("rollout", "status", "deployment/kafka-provision", "--timeout=20s");
+      return true;
+    });
+  }
+
+  private void abortIfJobFailed() {
+    String conditions = "-o=jsonpath={.items[*].status.conditions[*].type}";
+    if (namespace().kubectl("get", "jobs", conditions).contains("Failed")) {
+      throw new IllegalStateException("a Job has failed");
+    }
+  }
+
+  /**
+   * Starts a pod that writes to the topics, waits until its consumer group has committed offsets,
+   * and returns the pod name.
+   */
+  String startWriter(List<String> topics) {
+    String pod = startWorkload("write", topics);
+    Wait.until(
+        pod + " writes", () -> podLog(pod).lines().anyMatch(BackupWorkload.READY_MESSAGE::equals));
+    return pod;
+  }
+
+  String podLog(String pod) {
+    return namespace().kubectl("logs", pod);
+  }
+
+  /**
+   * Backs up the given brokers with the manual procedure from docs/backup.md, and returns a time
+   * just after the backups finished.
+   */
+  Instant backUp(String... brokers) {
+    for (String broker : brokers) {
+      namespace().kubectl("create", "job", "--from=cronjob/" + broker + "-backup", broker + "-now");
+    }
+    for (String broker : brokers) {
+      Wait.until("the backup of " + broker + " has succeeded", () -> {
+        abortIfJobFailed();
+        String lastSuccess = "-o=jsonpath={.status.lastSuccessfulTime}";
+        return !namespace()
+            .kubectl("get", "cronjob", broker + "-backup", lastSuccess)
+            .isBlank();
+      });
+    }
+    return Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+  }
+
+  /**
+   * Reads the topics, compares their records with the writer's earlier output, prints the
+   * comparison, and asserts that nothing was lost.
+   */
+  void assertNoRecordsLost(String scenario, String writerOutput, List<String> topics) {
+    String pod = startWorkload("read", topics);
+    Wait.until(
+        pod + " has read the topics",
+        () -> namespace()
+            .kubectl("get", "pod", pod, "-o=jsonpath={.status.phase}")
+            .matches("Succeeded|Failed"));
+    RestoreAudit audit = RestoreAudit.of(writerOutput, podLog(pod), topics);
+    System.out.println(scenario + ": " + audit);
+    audit.assertNothingLost();
+  }
+
+  /** Runs kafka-topics in a broker's pod, as a superuser. */
+  String runKafkaTopics(String arguments) {
+    return namespace()
+        .exec(
+            "kafka-0",
+            "kafka",
+            "KAFKA_JVM_PERFORMANCE_OPTS=-XX:TieredStopAtLevel=1 /opt/kafka/bin/kafka-topics.sh"
+                + " --bootstrap-server kafka-0.kafka." + namespace().name()
+                + ".svc:9094 --command-config /etc/kafka-k3s/client.properties " + arguments);
+  }
+
+  private String startWorkload(String command, List<String> topics) {
+    pods++;
+    String name = command + "-" + pods;
+    String type = BackupWorkload.class.getName();
+    String path = type.replace('.', '/') + ".class";
+    try (InputStream bytes = BackupWorkload.class.getResourceAsStream("/" + path)) {
+      String program = Base64.getEncoder().encodeToString(bytes.readAllBytes());
+      String arguments = command + ", " + String.join(", ", topics);
+      project()
+          .write(
+              name + ".yaml",
+              WORKLOAD.formatted(name, program, TestCluster.KAFKA_VERSION, type, path, arguments));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    namespace().kubectl("create", "-f", name + ".yaml");
+    return name;
+  }
+
+  private TestProject project() {
+    return testCluster.project();
+  }
+
+  private TestNamespace namespace() {
+    return testCluster.namespace();
+  }
+}

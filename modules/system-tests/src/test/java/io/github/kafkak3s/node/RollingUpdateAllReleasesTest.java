@@ -1,0 +1,119 @@
+package io.github.kafkak3s.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.brokers.local.LocalBundles;
+import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
+import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
+import io.github.kafkak3s.compiler.GoldenBundles;
+import io.github.kafkak3s.loopback.LoopbackClient;
+import io.github.kafkak3s.loopback.Reproduces;
+import io.github.kafkak3s.loopback.RollingUpdateCluster;
+import io.github.kafkak3s.manifests.ManifestModel;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Starts a rolling update while a broker that lost its disk is still catching up and a client
+ * produces with acks=all. It compares the generated readiness probe with a plain TCP probe.
+ */
+@Tag("all-releases")
+class RollingUpdateAllReleasesTest {
+  private static final String IN_SYNC_PROBE_YAML = "readinessProbe:\n            exec:\n"
+      + "              command:\n                - /bin/sh\n                - -c\n"
+      + "                - read -r state </tmp/readiness; echo \"$state\"; [ \"$state\" = 'in sync' ]";
+
+  /**
+   * A replication throttle, in bytes per second, that practically stops a replica from catching up.
+   */
+  private static final int SLOW_THROTTLE = 1_000;
+
+  private static final int FAST_THROTTLE = 100_000_000;
+  private static final int SECONDS = 60;
+
+  @Reproduces({})
+  void brokerIsReadyOnlyWhenReplicasAreInSync(String release) throws Exception {
+    RollingUpdateTest.assertReadinessWaitsForReplicas(release);
+  }
+
+  @Reproduces("KK7003")
+  void writesStopWithTcpReadinessProbe(String release) throws Exception {
+    Path bundle = Path.of("target", "test-bundles", "port-probe").toAbsolutePath();
+    ManifestModel byPort = LocalBundles.loadWithChange(
+        CaseFiles.readFiles(GoldenBundles.compileToDirectory("smallest")),
+        bundle,
+        text -> text.replace(
+            IN_SYNC_PROBE_YAML,
+            "readinessProbe:\n            tcpSocket:\n              port: replication"));
+    assertEquals(1, smallestIsrDuringUpdate("by port", byPort, release, false));
+  }
+
+  @Reproduces({})
+  void writesContinueWithInSyncReadinessProbe(String release) throws Exception {
+    assertEquals(
+        2, smallestIsrDuringUpdate("in sync", LocalBundles.loadGolden("smallest"), release, true));
+  }
+
+  @Reproduces({})
+  void writesContinueOnASecuredCluster(String release) throws Exception {
+    assertEquals(
+        2, smallestIsrDuringUpdate("secured", LocalBundles.loadGolden("secured"), release, true));
+  }
+
+  /**
+   * Runs a rolling update and returns the smallest ISR size that any partition has while a pod is
+   * down.
+   *
+   * @param waitsForLaggingBroker whether the update waits for the lagging broker. If true, the
+   *     replication throttle is lifted after a minute. If false, it is lifted when the last pod
+   *     goes down.
+   */
+  private static int smallestIsrDuringUpdate(
+      String name, ManifestModel bundle, String release, boolean waitsForLaggingBroker)
+      throws Exception {
+    try (RollingUpdateCluster cluster = RollingUpdateCluster.startFromBundle(bundle, release);
+        LiveTraffic traffic = cluster.startTraffic("live")) {
+      cluster.fillTopic("live", 12);
+      cluster.throttleReplication(SLOW_THROTTLE, "live");
+      cluster.restartWithEmptyDisk(cluster.pods().get(2));
+      LoopbackClient client = cluster.client();
+      client.awaitQuorum(3, 3);
+      traffic.awaitWrites();
+      traffic.takeLongestGapMillis();
+      long begin = System.nanoTime();
+      AtomicInteger fewest = new AtomicInteger(3);
+      AtomicInteger downs = new AtomicInteger();
+      CompletableFuture<Void> copying = waitsForLaggingBroker
+          ? cluster.changeThrottleRateAfter(SECONDS, FAST_THROTTLE)
+          : CompletableFuture.completedFuture(null);
+      RollingUpdateCluster.runRollingUpdate(
+          cluster.pods(), waitsForLaggingBroker ? 10_000 : 30_000, () -> {
+            for (LoopbackClient.Partition partition : client.partitions("live")) {
+              fewest.accumulateAndGet(partition.inSync().size(), Math::min);
+            }
+            if (!waitsForLaggingBroker
+                && downs.incrementAndGet() == cluster.pods().size()) {
+              cluster.throttleReplication(FAST_THROTTLE);
+            }
+          });
+      copying.join();
+      traffic.awaitWrites();
+      long pause = traffic.takeLongestGapMillis();
+      Traffic seen = traffic.stopAndVerify();
+      System.out.printf(
+          "Kafka %s, ready %s: longest pause %s ms, %s of %s records failed, %s lost, update %s s%n",
+          release,
+          name,
+          pause,
+          seen.failed(),
+          seen.sent(),
+          seen.lost(),
+          (System.nanoTime() - begin) / 1_000_000_000);
+      assertEquals(0, seen.lost());
+      return fewest.get();
+    }
+  }
+}

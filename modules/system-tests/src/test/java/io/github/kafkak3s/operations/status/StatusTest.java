@@ -1,0 +1,154 @@
+package io.github.kafkak3s.operations.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Classpath;
+import io.github.kafkak3s.Coverage;
+import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
+import io.github.kafkak3s.compiler.SampleBundles;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.loopback.GeneratedCluster;
+import io.github.kafkak3s.operations.kubectl.Kubectl;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the {@code status} goal against real brokers, with a stub script in place of kubectl. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+@Tag("slow")
+class StatusTest {
+  private static final String KAFKA_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: kafka}
+      spec:
+        version: 4.3.1
+        nodePools: {kafka: {replicas: 1, storage: {size: 10Gi}}}
+        topics: {orders: {partitions: 3}}
+      """;
+
+  private static final String FAKE_KUBECTL_SCRIPT = """
+      #!/bin/sh
+      here=$(dirname "$0")
+      case " $* " in
+        *" exec "*) ;;
+        *" current-context "*) echo lab; exit ;;
+        *" get pods,"* | *" get pods "*json* | *" get statefulsets,"*) cat "$here/objects.json"; exit ;;
+        *) exit 1 ;;
+      esac
+      while [ "$1" != -- ]; do shift; done
+      shift
+      for word in "$@"; do
+        shift
+        case $word in /opt/kafka/*) word=$here${word#/opt} ;; esac
+        set -- "$@" "$word"
+      done
+      JAVA_HOME=$here exec "$@"
+      """;
+
+  private static final String PODS = """
+      {"kind": "List", "items": [
+        {"kind": "StatefulSet", "metadata": {"name": "kafka"}, "spec": {"replicas": 1}},
+        {"kind": "Pod",
+         "metadata": {"name": "kafka-0", "ownerReferences": [{"kind": "StatefulSet", "name": "kafka"}]},
+         "spec": {"nodeName": "node-1"},
+         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}],
+                    "containerStatuses": [{"name": "kafka", "ready": true}]}}]}
+      """;
+
+  @TempDir
+  private Path directory;
+
+  private void writeScript(String name, String text) throws IOException {
+    Path file = directory.resolve(name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, text);
+    assertTrue(file.toFile().setExecutable(true));
+  }
+
+  /** Creates the parts of the image that the goal needs: Java and Kafka's libraries. */
+  private void createFakeImage(BareNodeEnvironment machine) throws IOException {
+    List<String> java = machine.buildCommandLine("-Xmx64m", "", List.of());
+    writeScript(
+        "bin/java",
+        "#!/bin/sh\necho \"$*\" >> \"$(dirname \"$0\")/started\"\nexec '" + java.get(0) + "' '"
+            + java.get(1) + "' " + String.join(" ", Coverage.jvmOptions()) + " \"$@\"\n");
+    Path libraries = Files.createDirectories(directory.resolve("kafka/libs"));
+    Files.createDirectories(directory.resolve("kafka/bin"));
+    for (Path library : Classpath.of("kafka-" + SampleBundles.RELEASE).jars()) {
+      String name = library.getFileName().toString();
+      if (name.startsWith("kafka-clients") || name.startsWith("slf4j-api")) {
+        Files.copy(library, libraries.resolve(name));
+      }
+    }
+  }
+
+  @Test
+  void queriesKafkaWithSingleJvm() throws Exception {
+    try (GeneratedCluster cluster = GeneratedCluster.of(SampleBundles.RELEASE, KAFKA_YAML)) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
+      writeScript("kubectl", FAKE_KUBECTL_SCRIPT);
+      createFakeImage(cluster.machine());
+      Files.writeString(directory.resolve("objects.json"), PODS);
+      Path deploy = directory.resolve("deploy");
+      CaseFiles.replaceContents(deploy, cluster.bundle().files());
+      CommittedManifests committed =
+          CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
+      Kubectl kubectl = new Kubectl(directory.resolve("kubectl").toString(), "", "kafka");
+      List<String> lines = new ArrayList<>();
+      Status.queryAndDiagnose(committed, kubectl, lines::add);
+      String text = String.join("\n", lines);
+      assertTrue(text.contains("clients can write"), text);
+      assertTrue(text.contains("quorum: leader kafka-0, 1 voter"), text);
+      assertTrue(text.contains("partitions: 3, all in sync"), text);
+      List<String> started = Files.readAllLines(directory.resolve("bin/started"));
+      assertEquals(1, started.size(), started::toString);
+      String program = started.get(0).replaceFirst(".* ", "");
+      assertFalse(Files.exists(Path.of(program)), program);
+    }
+  }
+
+  /** When kubectl exits, the program in the pod loses its stdin and must exit too. */
+  @Test
+  void inspectorExitsWhenStdinCloses() throws Exception {
+    try (BareNodeEnvironment machine =
+        BareNodeEnvironment.of(SampleBundles.RELEASE, List.of("kafka-0"))) {
+      Path jar = directory.resolve("program.jar");
+      Files.copy(Kubectl.class.getResourceAsStream("/io/github/kafkak3s/inspect/inspect.jar"), jar);
+      createFakeImage(machine);
+      Process program = new ProcessBuilder(
+              directory.resolve("bin/java").toString(),
+              "-cp",
+              jar + ":" + directory.resolve("kafka/libs") + "/*",
+              "io.github.kafkak3s.inspect.Inspect",
+              jar.toString())
+          .redirectErrorStream(true)
+          .start();
+      program
+          .getOutputStream()
+          .write("bootstrap.servers=kafka-0:9092\ndefault.api.timeout.ms=600000\n\n"
+              .getBytes(StandardCharsets.UTF_8));
+      program.getOutputStream().flush();
+      while (Files.exists(jar) && program.isAlive()) {
+        TimeUnit.MILLISECONDS.sleep(100);
+      }
+      program.getOutputStream().close();
+      String output = program.inputReader().lines().collect(Collectors.joining("\n"));
+      assertEquals(3, program.waitFor(), output);
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package io.github.kafkak3s.provision;
+
+import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.loopback.BareNode;
+import io.github.kafkak3s.loopback.BareNodes;
+import io.github.kafkak3s.provision.ChangeSet.Failure;
+import io.github.kafkak3s.provision.ReplicaMover.Progress;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * Tests that {@code min.insync.replicas} stays unchanged while partitions are offline, so that they
+ * recover. Broker 1 has the only replica of those partitions, and is stopped until the last test.
+ */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class EligibleLeadersTest {
+  private static final String MIN_ISR = "min.insync.replicas";
+
+  /** The overrides that an interrupted mover has left on a topic whose original value is 3. */
+  private static final Map<String, String> CAP =
+      Map.of(MIN_ISR, "1", Throttles.LEADER_REPLICAS, "2147483647:3");
+
+  private static final DesiredState CHANGED_MIN_ISR = new DesiredState(List.of(
+      "default min.insync.replicas=2",
+      "topic changed min.insync.replicas=2",
+      "topic inheriting",
+      "topic online min.insync.replicas=2",
+      "topic retained retention.ms=-1"));
+
+  private static PlaintextCluster cluster;
+  private static Admin admin;
+  private static BareNode stoppedBroker;
+
+  private final RecordedLog output = new RecordedLog();
+
+  @BeforeAll
+  static void takePartitionsOffline() throws Exception {
+    cluster = new PlaintextCluster();
+    admin = cluster.admin();
+    cluster.startBroker(0);
+    stoppedBroker = cluster.startBroker(1).awaitPort(BareNodes.CLIENT_PORT);
+    cluster.awaitBrokers(0, 1);
+    cluster.createTopic("online", 0, Map.of());
+    cluster.createTopic("inheriting", 0, Map.of(MIN_ISR, "2"));
+    cluster.createTopic("changed", 1, Map.of());
+    cluster.createTopic("retained", 1, Map.of());
+    cluster.createTopic("capped", 1, CAP);
+    cluster.createTopic("moving", 1, Map.of(MIN_ISR, "2"));
+    stoppedBroker.stop();
+    cluster.awaitBrokers(0);
+    cluster.awaitMetadataOnAllBrokers();
+  }
+
+  @AfterAll
+  static void stopCluster() throws IOException {
+    cluster.close();
+  }
+
+  @Test
+  @Order(1)
+  void postponesOnlyMinIsrChangesThatAffectOfflinePartitions() throws Exception {
+    List<Failure> failures = applyChangedMinIsr();
+    assertEquals(
+        List.of(
+            "all brokers: min.insync.replicas=2 (was 1)", "topic changed: min.insync.replicas=2"),
+        failures.stream().map(Failure::changeDescription).toList());
+    assertTrue(failures.stream().allMatch(Failure::isTemporary));
+    assertEquals(
+        List.of("topic online: min.insync.replicas=2", "topic retained: retention.ms=-1"),
+        output.lines());
+    // Without its override, this topic would inherit the old default.
+    assertEquals(Map.of(MIN_ISR, "2"), cluster.overridesOf("inheriting"));
+  }
+
+  @Test
+  @Order(2)
+  void doesNotCapTopicWithOfflinePartition() throws Exception {
+    ClusterLayout layout = ClusterLayout.read(admin);
+    ReassignmentPlan plan = new ReassignmentPlan(
+        layout, DiskUsage.read(admin, layout.runningBrokerIds()), ReplicaMover.BATCH_LIMIT);
+    layout.partitions().stream()
+        .filter(partition -> partition.id().topic().equals("moving"))
+        .forEach(partition -> plan.assignReplicas(partition, List.of(0)));
+    new MinIsrCaps(new DesiredState(List.of()), output.log()).capTopicsInPlan(admin, plan);
+    assertEquals(Map.of(MIN_ISR, "2"), cluster.overridesOf("moving"));
+    assertEquals(
+        List.of(
+            "topic moving keeps its config: changing min.insync.replicas now would keep"
+                + " moving-0 offline even after the brokers have restarted. Start the brokers that have their replicas, or delete their topics."),
+        output.lines());
+  }
+
+  /** The mover does not wait for a stopped broker if that broker is declared as removed. */
+  @Test
+  @Order(3)
+  void keepsCapOfTopicWithOfflinePartition() throws Exception {
+    ReplicaMover mover = moverFor("removed 1");
+    awaitUntil("the mover is blocked", () -> mover.runRound(admin) == Progress.BLOCKED);
+    assertEquals(CAP, cluster.overridesOf("capped"));
+  }
+
+  @Test
+  @Order(4)
+  void appliesPostponedChangesAfterPartitionsHaveRecovered() throws Exception {
+    stoppedBroker.startAndAwaitClientPort();
+    awaitUntil(
+        "every partition has a leader",
+        () -> ClusterLayout.read(admin).partitions().stream().allMatch(Partition::hasLeader));
+    cluster.awaitMetadataOnAllBrokers();
+    assertEquals(List.of(), applyChangedMinIsr());
+    assertEquals(Map.of(MIN_ISR, "2"), cluster.overridesOf("changed"));
+    assertEquals(Map.of(), cluster.overridesOf("inheriting"));
+    ReplicaMover mover = moverFor();
+    awaitUntil("the mover has settled", () -> mover.runRound(admin) == Progress.SETTLED);
+    assertEquals(Map.of(MIN_ISR, "3"), cluster.overridesOf("capped"));
+  }
+
+  private List<Failure> applyChangedMinIsr() throws Exception {
+    PlacementGoals goals = new PlacementGoals(CHANGED_MIN_ISR);
+    return new ClusterChanges(CHANGED_MIN_ISR, goals, new Properties(), null, null)
+        .compareAll(admin)
+        .apply(output.log());
+  }
+
+  private ReplicaMover moverFor(String... lines) {
+    DesiredState state = new DesiredState(List.of(lines));
+    return new ReplicaMover(state, new PlacementGoals(state), output.log());
+  }
+}

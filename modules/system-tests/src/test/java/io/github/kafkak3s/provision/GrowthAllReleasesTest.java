@@ -1,0 +1,296 @@
+package io.github.kafkak3s.provision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
+import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
+import io.github.kafkak3s.loopback.GeneratedCluster;
+import io.github.kafkak3s.loopback.LoopbackClient;
+import io.github.kafkak3s.loopback.LoopbackKubectl;
+import io.github.kafkak3s.loopback.Reproduces;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+
+/** Tests scaling a cluster while a client produces and consumes. */
+@Tag("all-releases")
+public class GrowthAllReleasesTest {
+  private static final String KAFKA_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: kafka}
+      spec:
+        version: %s
+        bootstrap: %s
+        nodePools: {kafka: {replicas: %s, storage: {size: 10Gi}}}
+      """;
+
+  private static final List<String> TOPICS =
+      List.of("old", "live", "__consumer_offsets", "__transaction_state");
+
+  private static final String SECURITY_YAML = """
+        tls: {secret: kafka-tls}
+        authentication: scram-sha-512
+        users: {ops: {superUser: true}}
+      """;
+
+  /**
+   * Returns a kafka.yaml with the given number of Kafka nodes. It has {@code bootstrap: true} only
+   * if that number is 1.
+   */
+  public static String yaml(String release, int nodes) {
+    return KAFKA_YAML.formatted(release, nodes == 1, nodes);
+  }
+
+  private static double secondsSince(long since) {
+    return (System.nanoTime() - since) / 100_000_000 / 10.0;
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void scalesFromOneNodeToThree(String release) throws Exception {
+    scaleUp(release, "", cluster -> cluster.plaintextClientConfig(9092));
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void scalesSecuredClusterFromOneNodeToThree(String release) throws Exception {
+    scaleUp(release, SECURITY_YAML, cluster -> cluster.clientConfigFromSecret("kafka-user-ops"));
+  }
+
+  /** Supplies the config file of a client with full permissions. */
+  private interface ClientConfigSupplier {
+    Path configFileFor(GeneratedCluster cluster) throws IOException;
+  }
+
+  private static void scaleUp(String release, String extraYaml, ClientConfigSupplier options)
+      throws Exception {
+    String three = yaml(release, 3) + extraYaml;
+    try (GeneratedCluster cluster =
+        GeneratedCluster.forScaleUp(release, yaml(release, 1) + extraYaml, three)) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
+      LoopbackClient client = cluster.connectWithConfig(options.configFileFor(cluster));
+      client.createTopic("old", 12, 1);
+      client.produce("old", 1000);
+      client.produceInTransaction("old", 10);
+      assertEquals(1000, client.consume("old", "readers", 1000));
+      LiveTraffic traffic = cluster.startTraffic("live", options.configFileFor(cluster));
+      traffic.takeLongestGapMillis();
+
+      long begin = System.nanoTime();
+      cluster.switchKafkaYaml(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      cluster.startNewPods(List.of("kafka-1", "kafka-2"));
+      for (String pod : List.of("kafka-1", "kafka-2")) {
+        GeneratedCluster.awaitReady(cluster.node(pod));
+      }
+      double ready = secondsSince(begin);
+      final long join = traffic.takeLongestGapMillis();
+      cluster.node("kafka-0").stop().start();
+      GeneratedCluster.awaitReady(cluster.node("kafka-0"));
+      traffic.awaitWrites();
+      final long restart = traffic.takeLongestGapMillis();
+      final String said = program.join();
+      double done = secondsSince(begin);
+      traffic.awaitWrites();
+      final long copy = traffic.takeLongestGapMillis();
+
+      client = cluster.connectWithConfig(options.configFileFor(cluster));
+      assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+      Map<Integer, Integer> firsts = new TreeMap<>();
+      for (String topic : TOPICS) {
+        for (LoopbackClient.Partition partition : client.partitions(topic)) {
+          assertEquals(Set.of(0, 1, 2), partition.replicas(), topic);
+          firsts.merge(partition.replicas().iterator().next(), 1, Integer::sum);
+        }
+        assertEquals("2", client.topicConfigs(topic).get("min.insync.replicas").value(), topic);
+      }
+      // Check that the preferred leaders, which are the first replica of each partition, are evenly
+      // spread over the brokers.
+      assertTrue(
+          Collections.max(firsts.values()) - Collections.min(firsts.values()) <= 2,
+          firsts::toString);
+      String again = cluster.runProvisioner();
+      assertEquals("The cluster matches the declared state.\n", again);
+
+      cluster.node("kafka-0").kill();
+      traffic.awaitWrites();
+      final long kill = traffic.takeLongestGapMillis();
+      assertEquals(1000, client.consume("old", "others", 1000));
+      Traffic seen = stopTrafficAndAssertNoRecordsLost(traffic);
+      System.out.printf(
+          "Kafka %s%s: new pods ready after %s s, all replicas after %s s; acknowledged %s, lost 0;"
+              + " longest pause while they joined %s ms, in the restart of the old node %s ms, while"
+              + " replicas were copied %s ms, after its kill %s ms%n%s%n",
+          release,
+          extraYaml.isEmpty() ? "" : " secured",
+          ready,
+          done,
+          seen.acknowledged(),
+          join,
+          restart,
+          copy,
+          kill,
+          said);
+    }
+  }
+
+  /** Starts the new pods and, once they are ready, restarts the old pods, as Kubernetes does. */
+  private static void rollOutNewPods(
+      GeneratedCluster cluster, LiveTraffic traffic, int from, int to) throws Exception {
+    for (int pod = from; pod < to; pod++) {
+      cluster.formatDisk("kafka-" + pod);
+      cluster.node("kafka-" + pod).start();
+    }
+    for (int pod = from; pod < to; pod++) {
+      GeneratedCluster.awaitReady(cluster.node("kafka-" + pod));
+    }
+    for (int pod = from - 1; pod >= 0; pod--) {
+      cluster.node("kafka-" + pod).stop().start();
+      GeneratedCluster.awaitReady(cluster.node("kafka-" + pod));
+      traffic.awaitWrites();
+      traffic.awaitReplicasAndVotersInSync(30_000);
+    }
+  }
+
+  /** Stops the traffic and asserts that no acknowledged record was lost. */
+  static Traffic stopTrafficAndAssertNoRecordsLost(LiveTraffic traffic) {
+    Traffic seen = traffic.stopAndVerify();
+    assertTrue(seen.acknowledged() > 0, seen::toString);
+    assertEquals(0, seen.lost(), seen::toString);
+    return seen;
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void scalesFromThreeNodesToFive(String release) throws Exception {
+    String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
+    try (GeneratedCluster cluster = GeneratedCluster.forScaleUp(release, three, yaml(release, 5))) {
+      cluster.formatAndStartAll();
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
+      cluster.switchKafkaYaml(yaml(release, 5));
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      rollOutNewPods(cluster, traffic, 3, 5);
+      program.join();
+      LoopbackClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
+      assertEquals(Set.of(0, 1, 2, 3, 4), client.awaitQuorum(5, 5).voters());
+      cluster.node("kafka-0").kill();
+      cluster.node("kafka-3").kill();
+      assertEquals(3, client.createTopic("later").replicationFactor());
+      stopTrafficAndAssertNoRecordsLost(traffic);
+    }
+  }
+
+  /** Scales down with the command that {@code generate} prints, adapted to a local address. */
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void scalesBackFromFiveNodesToThree(String release) throws Exception {
+    LoopbackKubectl.assumeToolsAvailable(release);
+    String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
+    try (GeneratedCluster cluster = GeneratedCluster.forScaleUp(release, three, yaml(release, 5))) {
+      cluster.formatAndStartAll();
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
+      cluster.switchKafkaYaml(yaml(release, 5));
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      cluster.startNewPods(List.of("kafka-3", "kafka-4"));
+      LoopbackClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
+      client.awaitQuorum(5, 5);
+      program.join();
+
+      cluster.switchKafkaYaml(yaml(release, 3));
+      cluster.node("kafka-3").stop();
+      cluster.node("kafka-4").stop();
+      String tool =
+          "kubectl -n kafka exec kafka-0 -c kafka -- /opt/kafka/bin/kafka-metadata-quorum.sh"
+              + " --bootstrap-server kafka-0:9092 ";
+      cluster
+          .kubectl()
+          .run("for id in 3 4; do " + tool
+              + "remove-controller --controller-id $id --controller-directory-id $(" + tool
+              + "describe --replication | awk \"\\$1 == $id {print \\$2}\"); done");
+      assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+      cluster.node("kafka-0").kill();
+      assertEquals(3, client.createTopic("later").replicationFactor());
+      stopTrafficAndAssertNoRecordsLost(traffic);
+    }
+  }
+
+  /** Returns a kafka.yaml with dedicated controllers and brokers. */
+  private static String dedicatedRolesYaml(
+      String release, boolean bootstrap, int controllers, int brokers) {
+    return yaml(release, 1)
+        .replace("bootstrap: true", "bootstrap: " + bootstrap)
+        .replace(
+            "kafka: {replicas: 1, storage: {size: 10Gi}}",
+            ("controllers: {roles: [controller], firstNodeId: 0, replicas: %s, storage: {size: 1Gi}},"
+                    + " brokers: {roles: [broker], firstNodeId: 100, replicas: %s, storage: {size: 10Gi}}")
+                .formatted(controllers, brokers));
+  }
+
+  @Reproduces(
+      value = {},
+      from = "4.1")
+  void scalesDedicatedControllersToThree(String release) throws Exception {
+    String three = dedicatedRolesYaml(release, false, 3, 3);
+    try (GeneratedCluster cluster =
+        GeneratedCluster.forScaleUp(release, dedicatedRolesYaml(release, true, 1, 3), three)) {
+      cluster.formatAndStartAll();
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
+      cluster.switchKafkaYaml(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      cluster.startNewPods(List.of("kafka-controllers-1", "kafka-controllers-2"));
+      LoopbackClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
+      client.awaitQuorum(3, 3);
+      program.join();
+      cluster.runRollingUpdate(traffic);
+      assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+      cluster.node("kafka-controllers-0").kill();
+      assertEquals(3, client.createTopic("later").replicationFactor());
+      stopTrafficAndAssertNoRecordsLost(traffic);
+    }
+  }
+
+  /**
+   * Adding dedicated brokers does not change the controller quorum, so this test runs on every
+   * Kafka release.
+   */
+  @Reproduces({})
+  void scalesDedicatedBrokersToThree(String release) throws Exception {
+    String three = dedicatedRolesYaml(release, false, 1, 3);
+    try (GeneratedCluster cluster =
+        GeneratedCluster.forScaleUp(release, dedicatedRolesYaml(release, true, 1, 1), three)) {
+      cluster.formatAndStartAll();
+      LoopbackClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
+      client.createTopic("old", 12, 1);
+      client.produce("old", 1000);
+      assertEquals(1000, client.consume("old", "readers", 1000));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
+      cluster.switchKafkaYaml(three);
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      cluster.startNewPods(List.of("kafka-brokers-1", "kafka-brokers-2"));
+      program.join();
+      for (String topic : List.of("old", "live", "__consumer_offsets")) {
+        for (LoopbackClient.Partition partition : client.partitions(topic)) {
+          assertEquals(Set.of(100, 101, 102), partition.replicas(), topic);
+        }
+      }
+      cluster.runRollingUpdate(traffic);
+      cluster.node("kafka-brokers-0").kill();
+      traffic.awaitWrites();
+      assertEquals(1000, client.consume("old", "others", 1000));
+      stopTrafficAndAssertNoRecordsLost(traffic);
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.github.kafkak3s.provision;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.PropertiesLines;
+import io.github.kafkak3s.brokers.local.LocalException;
+import io.github.kafkak3s.compiler.SampleBundles;
+import io.github.kafkak3s.loopback.BareNode;
+import io.github.kafkak3s.loopback.BareNodes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * A cluster that clients in the test JVM can reach. Kafka node 0 is a broker and the only voter of
+ * a static quorum; tests may add more nodes.
+ */
+final class PlaintextCluster {
+  private static final long TIMEOUT_SECONDS = 180;
+
+  private final BareNodes nodes;
+  private final Admin admin;
+  private int markers;
+
+  /** Prepares the cluster without starting a node. */
+  PlaintextCluster() throws IOException, LocalException {
+    nodes = BareNodes.of(SampleBundles.RELEASE);
+    admin = Admin.create(Map.of("bootstrap.servers", addressOf(0)));
+  }
+
+  /** Polls until the condition holds. */
+  static void awaitUntil(String description, Callable<Boolean> condition) throws Exception {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    while (!condition.call()) {
+      assertTrue(System.nanoTime() - end < 0, "timed out waiting until " + description);
+      Thread.sleep(100);
+    }
+  }
+
+  BareNodes nodes() {
+    return nodes;
+  }
+
+  Admin admin() {
+    return admin;
+  }
+
+  String addressOf(int broker) {
+    return nodes.address(broker) + ":" + BareNodes.CLIENT_PORT;
+  }
+
+  /** Formats and starts a broker without waiting for it. */
+  BareNode startBroker(int id) throws IOException, InterruptedException {
+    PropertiesLines config = id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(id, 0);
+    return nodes
+        .createNode(id, config.with("advertised.listeners", "PLAINTEXT://" + addressOf(id)))
+        .format()
+        .start();
+  }
+
+  /** Waits until exactly the given brokers are running. */
+  void awaitBrokers(Integer... ids) throws Exception {
+    awaitUntil(
+        "the running brokers are " + List.of(ids),
+        () -> admin.describeCluster().nodes().get().stream()
+            .map(broker -> broker.id())
+            .collect(Collectors.toSet())
+            .equals(Set.of(ids)));
+  }
+
+  /** Creates a topic with a single replica, and waits until every running broker has the topic. */
+  void createTopic(String name, int broker, Map<String, String> overrides) throws Exception {
+    admin
+        .createTopics(List.of(new NewTopic(name, Map.of(0, List.of(broker))).configs(overrides)))
+        .all()
+        .get();
+    awaitMetadataOnAllBrokers();
+  }
+
+  /**
+   * Waits until every running broker has applied all earlier metadata changes. Brokers apply
+   * changes in order, so this method changes a harmless broker config and waits for the new value.
+   */
+  void awaitMetadataOnAllBrokers() throws Exception {
+    String name = "log.cleaner.backoff.ms";
+    markers++;
+    String value = Integer.toString(15_000 + markers);
+    DynamicConfigs configs = new DynamicConfigs(admin);
+    for (Node broker : admin.describeCluster().nodes().get()) {
+      ConfigResource resource = DynamicConfigs.brokerResource(broker.id());
+      configs.set(resource, name, value);
+      awaitUntil(
+          "broker " + broker.id() + " has the latest metadata",
+          () -> value.equals(configs.effectiveConfigEntry(resource, name).value()));
+    }
+  }
+
+  /** Returns the config overrides of a topic, including all earlier changes. */
+  Map<String, String> overridesOf(String topic) throws Exception {
+    awaitMetadataOnAllBrokers();
+    ConfigResource resource = DynamicConfigs.topicResource(topic);
+    return new DynamicConfigs(admin).fetchOverrides(List.of(resource)).get(resource);
+  }
+
+  void close() throws IOException {
+    admin.close(Duration.ZERO);
+    nodes.close();
+  }
+}
