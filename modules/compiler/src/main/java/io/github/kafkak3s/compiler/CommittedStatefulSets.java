@@ -30,7 +30,8 @@ import java.util.TreeMap;
  *
  * @param texts the StatefulSet manifests by file name, without the generated-file header
  * @param provisioner the manifest of the provisioner's Job or Deployment; empty if there is neither
- * @param configMaps the ConfigMap manifests of the pools and the provisioner
+ * @param backup the manifests for backup and restore by file name, with the generated-file header
+ * @param configMaps all ConfigMap manifests of the bundle
  * @param hasLegacyAdmissionPolicy whether the bundle has the first version of the admission policy
  * @param quorum the KRaft quorum that the pods are configured with
  * @param acceptedRuleIds the breaking changes that users have accepted
@@ -38,6 +39,7 @@ import java.util.TreeMap;
 record CommittedStatefulSets(
     Map<String, String> texts,
     String provisioner,
+    Map<String, String> backup,
     List<String> configMaps,
     boolean hasLegacyAdmissionPolicy,
     CommittedQuorumState quorum,
@@ -110,7 +112,8 @@ record CommittedStatefulSets(
     return new CommittedStatefulSets(
         texts,
         provisioner,
-        configMaps,
+        committed.readFilesNamed(directory, name -> isBackupFile(cluster, name)),
+        allConfigMaps,
         committed
             .readGeneratedFile(directory, cluster + "-validatingadmissionpolicy.yaml")
             .filter(text -> !text.contains("\n  finalizers:\n"))
@@ -143,11 +146,7 @@ record CommittedStatefulSets(
     if (!wasDeployment) {
       return defaults.withProvisionerAndJars(ProvisionerVersion.JOB, jars);
     }
-    return defaults.withProvisionerAndJars(
-        jars.containsKey(BundledProgram.PROVISION)
-            ? ProvisionerVersion.INIT_CONTAINER
-            : ProvisionerVersion.CURRENT,
-        jars);
+    return defaults.withProvisionerAndJars(ReleasedJars.provisionerVersionOf(jars), jars);
   }
 
   /** Returns whether the compiled files add or change a StatefulSet. */
@@ -174,6 +173,19 @@ record CommittedStatefulSets(
   /** Returns whether the compiled files contain the committed provisioner unchanged. */
   boolean hasSameProvisioner(Map<String, String> compiled) {
     return compiled.containsValue(provisioner);
+  }
+
+  /** Returns whether the compiled files neither add nor change an object for backup or restore. */
+  boolean hasSameBackup(String cluster, Map<String, String> compiled) {
+    return compiled.entrySet().stream()
+        .filter(file -> isBackupFile(cluster, file.getKey()))
+        .allMatch(file -> (HEADER + file.getValue()).equals(backup.get(file.getKey())));
+  }
+
+  private static boolean isBackupFile(String cluster, String name) {
+    return name.endsWith("-cronjob.yaml")
+        || name.startsWith(cluster + "-backup-")
+        || name.startsWith(cluster + "-restore-");
   }
 
   private static String namespaceOf(String text) {

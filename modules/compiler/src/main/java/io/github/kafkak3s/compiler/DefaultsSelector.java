@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler;
 
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.DefaultRetention;
 import io.github.kafkak3s.compiler.cluster.Defaults;
@@ -20,10 +21,10 @@ import java.util.Set;
  * is thread-safe.
  *
  * <p>A new cluster gets the newest defaults. A cluster with a committed bundle keeps its defaults,
- * so that a plugin upgrade alone does not change any file. The Kafka pods, the provisioner and the
- * admission policy are each upgraded only when a change to kafka.yaml affects them anyway. To
- * detect such a change, the cluster is first rendered with its existing defaults, and then rendered
- * again with the newer defaults if needed.
+ * so that a plugin upgrade alone does not change any file. The Kafka pods, the provisioner with the
+ * backup, and the admission policy are each upgraded only when a change to kafka.yaml affects them
+ * anyway. To detect such a change, the cluster is first rendered with its existing defaults, and
+ * then rendered again with the newer defaults if needed.
  */
 final class DefaultsSelector {
   private final Optional<CommittedBundles> bundles;
@@ -91,9 +92,7 @@ final class DefaultsSelector {
       now = next.get();
     }
     Cluster cluster = now.cluster().orElseThrow();
-    if (cluster.needsProvisioner()
-        && defaults(now).provisioner() != Defaults.ProvisionerVersion.CURRENT
-        && !committed.hasSameProvisioner(now.texts())) {
+    if (changesReleasedProvisionerOrBackup(now, committed)) {
       now = tryRenderWith(
               defaults(now).withCurrentProvisioner(), "the current provisioner", now, committed)
           .orElse(now);
@@ -114,6 +113,19 @@ final class DefaultsSelector {
               + level.describeChangesUpTo(defaults(now).level()));
     }
     return now;
+  }
+
+  /** Returns whether a rendering changes provisioner or backup objects of an earlier release. */
+  private static boolean changesReleasedProvisionerOrBackup(
+      RenderedCluster rendering, CommittedStatefulSets committed) {
+    Cluster cluster = rendering.cluster().orElseThrow();
+    Defaults defaults = cluster.defaults();
+    boolean isReleased = defaults.provisioner() != Defaults.ProvisionerVersion.CURRENT
+        || defaults.keepsReleasedJar(BundledProgram.BACKUP);
+    return isReleased
+        && (cluster.needsProvisioner() && !committed.hasSameProvisioner(rendering.texts())
+            || cluster.backup().isPresent()
+                && !committed.hasSameBackup(cluster.name(), rendering.texts()));
   }
 
   /**

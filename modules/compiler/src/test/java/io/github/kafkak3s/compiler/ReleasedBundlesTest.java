@@ -38,6 +38,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -62,6 +63,9 @@ class ReleasedBundlesTest {
   private static final String PATCHED_VARIABLE_CASE = "patched-variable";
 
   private static final String END_TO_END_CASE = "end-to-end";
+
+  private static final String BACKUP_CASE = "backup";
+  private static final String SEVERAL_POOLS_CASE = "several-pools";
 
   private static final String OVERRIDDEN_VARIABLE_MESSAGE =
       "the variable KAFKA_OPTS has no effect: the command of the container kafka replaces it";
@@ -100,6 +104,7 @@ class ReleasedBundlesTest {
         case ADMISSION_POLICY_CASE -> Defaults.Level.IN_SYNC_READINESS;
         case PATCHED_VARIABLE_CASE, "drill" -> Defaults.Level.READINESS_AGENT;
         case END_TO_END_CASE -> Defaults.Level.CERTIFICATE_RELOAD;
+        case BACKUP_CASE, SEVERAL_POOLS_CASE -> Defaults.Level.PROGRAM_CONFIG_MAPS;
         default -> Defaults.Level.INITIAL;
       };
       return level == whole && Files.exists(directory().resolve("deploy/images.txt"));
@@ -420,6 +425,42 @@ class ReleasedBundlesTest {
     assertTrue(after
         .get("kafka/kafka-provision-program-configmap.yaml")
         .contains(BundledProgram.PROVISION.jar().sha256()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'every: 2h', 'every: 3h'",
+    "'keep: 30d', 'keep: 60d'",
+    "'customers.copy', 'customers.old'",
+    "'partitions: 6', 'partitions: 9'",
+  })
+  void backupOrTopicChangeReplacesBothJarsWithoutRestart(String text, String replacement)
+      throws IOException {
+    SortedMap<String, String> before = writeReleasedProject(
+        new ReleasedBundle(BACKUP_CASE, Defaults.Level.PROGRAM_CONFIG_MAPS), project);
+    editKafkaYaml(project, yaml -> yaml.replace(text, replacement));
+
+    SortedMap<String, String> after = compileToFiles(project);
+
+    for (BundledProgram program : List.of(BundledProgram.BACKUP, BundledProgram.PROVISION)) {
+      String file = "kafka/kafka-" + program.packageName() + "-program-configmap.yaml";
+      assertTrue(after.get(file).contains(program.jar().sha256()), file);
+    }
+    for (String file : List.of("kafka-statefulset.yaml", "kafka-node.jar-configmap.yaml")) {
+      assertEquals(before.get("kafka/" + file), after.get("kafka/" + file));
+    }
+    CaseFiles.replaceContents(project.resolve("deploy"), after);
+    assertEquals(after, compileToFiles(project));
+  }
+
+  @Test
+  void unrelatedChangeKeepsReleasedJars() throws IOException {
+    SortedMap<String, String> before = writeReleasedProject(
+        new ReleasedBundle(BACKUP_CASE, Defaults.Level.PROGRAM_CONFIG_MAPS), project);
+    editKafkaYaml(project, text -> text + "  networkPolicy: {clients: [{namespace: kafka}]}\n");
+
+    assertEquals(
+        List.of("kafka/kafka-networkpolicy.yaml"), changedFiles(before, compileToFiles(project)));
   }
 
   @Test

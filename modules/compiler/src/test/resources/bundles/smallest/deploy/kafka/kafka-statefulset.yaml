@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/defaults: "8"
+    kafka-k3s/defaults: "9"
 spec:
   serviceName: kafka
   replicas: 3
@@ -62,6 +62,9 @@ spec:
                 matchLabels:
                   kafka-k3s/cluster: kafka
                   kafka-k3s/broker: "true"
+                matchExpressions:
+                  - key: kafka-k3s/spread
+                    operator: DoesNotExist
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists

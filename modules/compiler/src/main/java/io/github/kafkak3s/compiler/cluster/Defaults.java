@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The versions of the generated output that a bundle uses. A committed bundle keeps these versions,
@@ -46,7 +47,9 @@ public record Defaults(
     CERTIFICATE_RELOAD("a renewed certificate needs no restart, and a container that restarts "
         + "during a rolling update keeps the configuration of its pod"),
     PROGRAM_CONFIG_MAPS("node.jar has a ConfigMap of its own, with its SHA-256, pods on the host "
-        + "network can connect, and the certificate alert outlasts a new exporter pod");
+        + "network can connect, and the certificate alert outlasts a new exporter pod"),
+    LIVE_READINESS("a broker or controller that falls behind is no longer ready, and a pool with "
+        + "spread: preferred or none can share Kubernetes nodes with the other pools");
 
     private final String change;
 
@@ -101,6 +104,8 @@ public record Defaults(
      * in defaults versions 4 to 7.
      */
     INIT_CONTAINER,
+    /** The first provisioner with the {@code mover} container, as in defaults version 8. */
+    FIRST_MOVER,
 
     CURRENT
   }
@@ -152,19 +157,31 @@ public record Defaults(
         level, initialLevel, newProvisioner, quorum, hasLegacyAdmissionPolicy, Map.copyOf(jars));
   }
 
+  /**
+   * Returns a copy with the current provisioner and the current backup objects. They are upgraded
+   * together, because the provisioner must recognize the topics that a restore is creating.
+   */
   public Defaults withCurrentProvisioner() {
     return withProvisionerAndJars(
-        ProvisionerVersion.CURRENT, releasedJarsWithout(BundledProgram.PROVISION));
+        ProvisionerVersion.CURRENT,
+        releasedJarsWithout(BundledProgram.PROVISION, BundledProgram.BACKUP));
   }
 
   public Defaults withLegacyAdmissionPolicy(boolean isFirst) {
     return new Defaults(level, initialLevel, provisioner, quorum, isFirst, releasedJars);
   }
 
-  private Map<BundledProgram, BundledProgram.Jar> releasedJarsWithout(BundledProgram program) {
+  private Map<BundledProgram, BundledProgram.Jar> releasedJarsWithout(BundledProgram... programs) {
     Map<BundledProgram, BundledProgram.Jar> jars = new HashMap<>(releasedJars);
-    jars.remove(program);
+    jars.keySet().removeAll(Set.of(programs));
     return Map.copyOf(jars);
+  }
+
+  /**
+   * Returns whether the bundle keeps the jar of an earlier release, and the objects that run it.
+   */
+  public boolean keepsReleasedJar(BundledProgram program) {
+    return releasedJars.containsKey(program);
   }
 
   /** Returns whether the bundle uses the given defaults version or a later one. */

@@ -18,6 +18,7 @@ record BeforeStableAntiAffinity(Cluster cluster) implements Downgrade {
     if (cluster.pools().stream().anyMatch(each -> !each.has(Role.CONTROLLER))) {
       List<Role> roles = List.copyOf(new TreeSet<>(pool.roles()));
       Downgrade.podSpecOf(set).setAffinity(SchedulingRenderer.renderAffinity(cluster, pool, roles));
+      BeforeLiveReadiness.removeSpreadExemption(set);
     }
   }
 }

@@ -33,7 +33,7 @@ public final class DowngradeChain implements LegacyOutputHooks {
         && defaults.isAtLeast(Level.IN_SYNC_READINESS)) {
       downgrades.add(new ReadinessScript(cluster));
     }
-    if (defaults.provisioner() != ProvisionerVersion.CURRENT) {
+    if (defaults.provisioner().compareTo(ProvisionerVersion.FIRST_MOVER) < 0) {
       downgrades.add(new ReleasedProvisioner(cluster));
     }
     if (defaults.hasLegacyAdmissionPolicy()) {
@@ -43,6 +43,7 @@ public final class DowngradeChain implements LegacyOutputHooks {
 
   private Downgrade downgradeFor(Level level) {
     return switch (level) {
+      case LIVE_READINESS -> new BeforeLiveReadiness();
       case PROGRAM_CONFIG_MAPS -> new BeforeProgramConfigMaps(cluster);
       case CERTIFICATE_RELOAD -> new BeforeCertificateReload(cluster);
       case READINESS_AGENT -> new BeforeReadinessAgent(cluster);

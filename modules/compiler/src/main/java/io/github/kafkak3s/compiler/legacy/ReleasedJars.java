@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.legacy;
 
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Defaults.Level;
+import io.github.kafkak3s.compiler.cluster.Defaults.ProvisionerVersion;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -23,6 +24,9 @@ public final class ReleasedJars {
    */
   private record ReleasedJar(BundledProgram program, Level newestLevel, String sha256) {}
 
+  private static final String FIRST_MOVER_SHA256 =
+      "466e668cbaea27f38cfa0261888198d1efc22fb18b73d0cdbf4c0353f17d1972";
+
   private static final List<ReleasedJar> RELEASED_JARS = List.of(
       new ReleasedJar(
           BundledProgram.NODE,
@@ -43,7 +47,16 @@ public final class ReleasedJars {
       new ReleasedJar(
           BundledProgram.PROVISION,
           Level.CERTIFICATE_RELOAD,
-          "049f51145bbd5c6af2367ed951a77f1b5a6dfb68ed3174030f0036838c5717c2"));
+          "049f51145bbd5c6af2367ed951a77f1b5a6dfb68ed3174030f0036838c5717c2"),
+      new ReleasedJar(
+          BundledProgram.NODE,
+          Level.PROGRAM_CONFIG_MAPS,
+          "6f8ec952bf063fbd94bc360d47fd754808a4ce5861db8ead5b21edfbc7bd3588"),
+      new ReleasedJar(BundledProgram.PROVISION, Level.PROGRAM_CONFIG_MAPS, FIRST_MOVER_SHA256),
+      new ReleasedJar(
+          BundledProgram.BACKUP,
+          Level.PROGRAM_CONFIG_MAPS,
+          "41ea3a36e4045fd30fa1af8c07432dce18b731487645b72dd2bd984e0be51e93"));
 
   private ReleasedJars() {}
 
@@ -70,6 +83,22 @@ public final class ReleasedJars {
       }
     }
     return jars;
+  }
+
+  /**
+   * Returns the version of a provisioner Deployment.
+   *
+   * @param jars the released jars that the bundle keeps
+   */
+  public static ProvisionerVersion provisionerVersionOf(
+      Map<BundledProgram, BundledProgram.Jar> jars) {
+    BundledProgram.Jar jar = jars.get(BundledProgram.PROVISION);
+    if (jar == null) {
+      return ProvisionerVersion.CURRENT;
+    }
+    return jar.sha256().equals(FIRST_MOVER_SHA256)
+        ? ProvisionerVersion.FIRST_MOVER
+        : ProvisionerVersion.INIT_CONTAINER;
   }
 
   /**

@@ -9,6 +9,7 @@ import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,6 +28,12 @@ public final class Labels {
 
   /** The label of the pods that back up, prune and restore. */
   static final String BACKUP_LABEL = "kafka-k3s/backup";
+
+  /**
+   * The label of Kafka pods that may share a Kubernetes node. Its value is the pool's
+   * {@code spread}.
+   */
+  public static final String SPREAD_LABEL = "kafka-k3s/spread";
 
   private static final String POOL_LABEL = "kafka-k3s/pool";
   private static final String KAFKA_NODE_LABEL = "kafka-k3s/node";
@@ -63,6 +70,10 @@ public final class Labels {
     labels.put(KAFKA_NODE_LABEL, YES);
     for (Role role : pool.roles()) {
       labels.put(roleLabelKey(role), YES);
+    }
+    PoolSpec.Spread spread = pool.spec().value(PoolSpec.SPREAD);
+    if (spread != PoolSpec.Spread.REQUIRED) {
+      labels.put(SPREAD_LABEL, spread.name().toLowerCase(Locale.ROOT));
     }
     return withUserEntries(
         labels, Located.withoutLocations(pool.spec().value(PoolSpec.POD_LABELS)));

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
@@ -100,6 +101,12 @@ public final class SchedulingRenderer {
     }
     PodAntiAffinity affinity = new PodAntiAffinity();
     if (spread == PoolSpec.Spread.REQUIRED) {
+      // The scheduler also enforces a running pod's terms against new pods, so exempt the pools
+      // that
+      // allow sharing. The exemption is unconditional, so that adding such a pool restarts no pod.
+      LabelSelectorRequirement exemption =
+          new LabelSelectorRequirement(Labels.SPREAD_LABEL, "DoesNotExist", List.of());
+      terms.forEach(term -> term.getLabelSelector().setMatchExpressions(List.of(exemption)));
       affinity.setRequiredDuringSchedulingIgnoredDuringExecution(terms);
     } else {
       affinity.setPreferredDuringSchedulingIgnoredDuringExecution(

@@ -18,9 +18,10 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "metadataVersion",
       ValueTypes.text("a metadata version such as 4.3-IV0 or 4.3", "[0-9]+\\.[0-9]+(?:-IV[0-9]+)?"),
       "the default of the Kafka release",
-      "The `metadata.version` for newly formatted disks. If the cluster has `topics`, a running"
-          + " cluster is also upgraded to this version, but never downgraded. Without `topics`,"
-          + " disks that are already formatted keep their version.");
+      "The `metadata.version` for newly formatted disks. If the cluster has a provisioner (it has"
+          + " `topics` or `users`, or was scaled), the running cluster is also upgraded to this"
+          + " version, **which cannot be undone**. Otherwise, disks that are already formatted keep"
+          + " their version.");
   public static final Field<KafkaSpec, String> CLUSTER_ID = SECTION_TYPE.optional(
       "clusterId",
       ValueTypes.text(),

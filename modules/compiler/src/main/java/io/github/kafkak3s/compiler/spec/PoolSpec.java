@@ -68,7 +68,8 @@ public final class PoolSpec extends SpecSection<PoolSpec> {
       "required",
       "Pod anti-affinity between pods with the same role. `required` never schedules two such"
           + " pods on the same Kubernetes node, `preferred` does so only if no other node is"
-          + " available, and `none` disables anti-affinity.");
+          + " available, and `none` disables anti-affinity. With `preferred` or `none`, the pods may"
+          + " also share a node with the pods of pools that have `required`.");
   public static final Field<PoolSpec, Integer> TERMINATION_GRACE_PERIOD = SECTION_TYPE.optional(
       "terminationGracePeriodSeconds",
       ValueTypes.integer(1, 3600),

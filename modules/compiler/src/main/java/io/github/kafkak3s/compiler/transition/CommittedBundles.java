@@ -171,6 +171,15 @@ public final class CommittedBundles {
         .toList();
   }
 
+  /** Returns the contents of the generated files in a directory whose names match, by name. */
+  public Map<String, String> readFilesNamed(String directory, Predicate<String> name) {
+    Map<String, String> files = new TreeMap<>();
+    for (String file : listFileNames(directory, name)) {
+      readGeneratedFile(directory, file).ifPresent(text -> files.put(file, text));
+    }
+    return files;
+  }
+
   /** Returns the text of a generated file, given its display name. */
   public Optional<String> readByDisplayName(String displayName) {
     return displayName.startsWith(name + "/")

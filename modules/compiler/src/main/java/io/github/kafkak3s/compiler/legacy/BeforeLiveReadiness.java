@@ -1,0 +1,30 @@
+package io.github.kafkak3s.compiler.legacy;
+
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.render.Labels;
+import java.util.List;
+
+/**
+ * Undoes defaults version 9. In earlier versions, the required anti-affinity of one pool also
+ * excludes the pods of pools with {@code spread: preferred} or {@code none}.
+ */
+record BeforeLiveReadiness() implements Downgrade {
+
+  @Override
+  public void downgradeStatefulSet(StatefulSet set, Pool pool) {
+    set.getSpec().getTemplate().getMetadata().getLabels().remove(Labels.SPREAD_LABEL);
+    removeSpreadExemption(set);
+  }
+
+  static void removeSpreadExemption(StatefulSet set) {
+    Affinity affinity = Downgrade.podSpecOf(set).getAffinity();
+    if (affinity != null && affinity.getPodAntiAffinity() != null) {
+      affinity
+          .getPodAntiAffinity()
+          .getRequiredDuringSchedulingIgnoredDuringExecution()
+          .forEach(term -> term.getLabelSelector().setMatchExpressions(List.of()));
+    }
+  }
+}
