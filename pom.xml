@@ -21,6 +21,7 @@
     <module>modules/lint</module>
     <module>modules/local-brokers</module>
     <module>modules/operations</module>
+    <module>modules/tasks</module>
     <module>kafka-k3s-maven-plugin</module>
     <!-- After the plugin, because the end-to-end tests run its goals. -->
     <module>modules/system-tests</module>
@@ -281,6 +282,13 @@
         <skipTests>true</skipTests>
         <tests.included>cluster</tests.included>
         <tests.excluded/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Only the fuzzers, which the tasks module configures. -->
+      <id>fuzz</id>
+      <properties>
+        <skipTests>true</skipTests>
       </properties>
     </profile>
     <profile>

@@ -26,6 +26,13 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <!-- The version in the image of the oldest supported Kafka release. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>2.16.2</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.github.kafkak3s</groupId>
       <artifactId>kafka-k3s-core</artifactId>
       <version>${project.version}</version>

@@ -20,13 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>io.github.kafkak3s</groupId>
-      <artifactId>kafka-k3s-local-brokers</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.github.kafkak3s</groupId>
-      <artifactId>kafka-k3s-operations</artifactId>
+      <artifactId>kafka-k3s-tasks</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

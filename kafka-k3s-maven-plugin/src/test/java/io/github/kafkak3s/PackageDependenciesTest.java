@@ -120,11 +120,11 @@ class PackageDependenciesTest {
   @ArchTest
   static final ArchRule buildGatesDoNotLoadBrokersPackage = noClasses()
       .that()
-      .haveSimpleName("GenerateMojo")
+      .haveSimpleName("GenerateTask")
       .or()
-      .haveSimpleName("CheckMojo")
+      .haveSimpleName("CheckTask")
       .or()
-      .haveSimpleName("LintMojo")
+      .haveSimpleName("LintTask")
       .should()
       .transitivelyDependOnClassesThat()
       .resideInAPackage(ROOT_PACKAGE_PREFIX + "brokers..");

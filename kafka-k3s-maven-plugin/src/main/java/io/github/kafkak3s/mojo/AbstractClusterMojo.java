@@ -1,9 +1,9 @@
 package io.github.kafkak3s.mojo;
 
+import io.github.kafkak3s.tasks.CompileStep;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
-import java.util.Optional;
-import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /** Base class with the parameters of the goals that compile kafka.yaml. */
@@ -33,29 +33,13 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
    */
   final void forEachKafkaYaml(
       String goal, boolean isSkipped, File outputDirectory, GoalAction<CompileStep> work)
-      throws MojoExecutionException, MojoFailureException {
+      throws TaskExecutionException, TaskFailureException {
     forEachModule(goal, isSkipped, module -> {
       CompileStep step = createCompileStep(module, outputDirectory);
-      if (!belongsToOtherModule(step)) {
+      if (!step.belongsToOtherModule()) {
         work.runOn(step);
       }
     });
-  }
-
-  /**
-   * Returns whether the kafka.yaml belongs to another module, and logs a message if so. A parent
-   * POM may configure the same kafka.yaml for the tests of all modules, but the manifests are
-   * generated only in the module that contains the file.
-   */
-  final boolean belongsToOtherModule(CompileStep step) {
-    Optional<String> owner = step.findOwningModule();
-    if (owner.isPresent()) {
-      String goal = step.module().execution().getGoal();
-      getLog()
-          .info("Skipping %s: %s belongs to %s"
-              .formatted(goal, step.kafkaYamlDisplayPath(), owner.get()));
-    }
-    return owner.isPresent();
   }
 
   /**
@@ -63,7 +47,7 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
    *
    * @param outputDirectory the {@code outputDirectory} parameter, or null for the default
    */
-  final CompileStep createCompileStep(BuildModule module, File outputDirectory) {
+  final CompileStep createCompileStep(MavenModule module, File outputDirectory) {
     return new CompileStep(module, file, outputDirectory, environment);
   }
 }

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.mojo;
 
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,10 +43,29 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   @Parameter(property = "kafka-k3s.skip", defaultValue = "false")
   private boolean skip;
 
-  /** An action that a goal performs on a module, a kafka.yaml or a lint task. */
+  /** An action that a goal performs on a module or a kafka.yaml. */
   interface GoalAction<T> {
-    void runOn(T subject) throws MojoExecutionException, MojoFailureException;
+    void runOn(T subject) throws TaskExecutionException, TaskFailureException;
   }
+
+  @Override
+  public final void execute() throws MojoExecutionException, MojoFailureException {
+    // Keep the original cause, because Maven prints the messages of all causes.
+    try {
+      run();
+    } catch (TaskFailureException e) {
+      MojoFailureException failure = new MojoFailureException(e.getMessage(), e.getCause());
+      failure.addSuppressed(e);
+      throw failure;
+    } catch (TaskExecutionException e) {
+      MojoExecutionException failure = new MojoExecutionException(e.getMessage(), e.getCause());
+      failure.addSuppressed(e);
+      throw failure;
+    }
+  }
+
+  /** Passes the goal's parameters to its task. */
+  abstract void run() throws TaskExecutionException, TaskFailureException;
 
   /**
    * Returns whether this goal is skipped. If it is, logs the property that caused the skip.
@@ -69,7 +90,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
    * @param isGoalSkipped reads {@code kafka-k3s.<goal>.skip} from an instance of the goal
    */
   final <T extends AbstractGoalMojo> boolean isSkippedInAllModules(
-      String goal, Class<T> type, Predicate<T> isGoalSkipped) throws MojoExecutionException {
+      String goal, Class<T> type, Predicate<T> isGoalSkipped) throws TaskExecutionException {
     boolean isSkippedHere = isGoalSkipped.test(type.cast(this));
     if (skip || isSkippedHere) {
       for (ModuleInvocation call : moduleCalls()) {
@@ -89,7 +110,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
    */
   final <T extends AbstractGoalMojo> boolean isSkippedIn(
       ModuleInvocation call, Class<T> type, Predicate<T> isGoalSkipped)
-      throws MojoExecutionException {
+      throws TaskExecutionException {
     MojoExecution its = executionOf(call);
     AbstractGoalMojo goal = createConfiguredMojo(call, its);
     try {
@@ -105,14 +126,14 @@ abstract class AbstractGoalMojo extends AbstractMojo {
    * delegate, because it then runs in its own module only.
    */
   final List<ModuleInvocation> moduleCalls() {
-    BuildModule called = module();
+    MavenModule called = module();
     return isDelegate || !called.isCommandLineInvocation()
         ? List.of()
         : ModuleInvocation.expandPerModule(called);
   }
 
-  final BuildModule module() {
-    return new BuildModule(getLog(), session, project, execution);
+  final MavenModule module() {
+    return new MavenModule(new MavenLog(getLog()), session, project, execution);
   }
 
   /**
@@ -124,9 +145,9 @@ abstract class AbstractGoalMojo extends AbstractMojo {
    *
    * @param isGoalSkipped the value of {@code kafka-k3s.<goal>.skip}
    */
-  final void forEachModule(String goal, boolean isGoalSkipped, GoalAction<BuildModule> work)
-      throws MojoExecutionException, MojoFailureException {
-    BuildModule called = module();
+  final void forEachModule(String goal, boolean isGoalSkipped, GoalAction<MavenModule> work)
+      throws TaskExecutionException, TaskFailureException {
+    MavenModule called = module();
     List<ModuleInvocation> calls = moduleCalls();
     if (calls.isEmpty() || calls.size() == 1 && calls.get(0).isCurrentInvocation(called)) {
       if (!isSkipped(goal, goal, isGoalSkipped)) {
@@ -138,12 +159,12 @@ abstract class AbstractGoalMojo extends AbstractMojo {
     for (ModuleInvocation call : calls) {
       try {
         executeInModule(call);
-      } catch (MojoFailureException e) {
+      } catch (TaskFailureException e) {
         failures.add(e.getMessage());
       }
     }
     if (!failures.isEmpty()) {
-      throw new MojoFailureException(String.join("\n", failures));
+      throw new TaskFailureException(String.join("\n", failures));
     }
   }
 
@@ -162,8 +183,8 @@ abstract class AbstractGoalMojo extends AbstractMojo {
       File manifests,
       Class<T> type,
       Predicate<T> isGoalSkipped,
-      GoalAction<BuildModule> work)
-      throws MojoExecutionException, MojoFailureException {
+      GoalAction<MavenModule> work)
+      throws TaskExecutionException, TaskFailureException {
     boolean isSkippedHere = isGoalSkipped.test(type.cast(this));
     if (manifests != null && !skip && !isSkippedHere) {
       work.runOn(module());
@@ -179,11 +200,11 @@ abstract class AbstractGoalMojo extends AbstractMojo {
 
   /** Executes this goal for one module, using the parameters from that module's POM. */
   final void executeInModule(ModuleInvocation call)
-      throws MojoExecutionException, MojoFailureException {
+      throws TaskExecutionException, TaskFailureException {
     MojoExecution its = executionOf(call);
     AbstractGoalMojo goal = createConfiguredMojo(call, its);
     try {
-      goal.execute();
+      goal.run();
     } finally {
       plugins.releaseMojo(goal, its);
     }
@@ -198,7 +219,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
 
   /** Creates an instance of this goal with a module's parameters. The caller must release it. */
   private AbstractGoalMojo createConfiguredMojo(
-      ModuleInvocation call, MojoExecution moduleExecution) throws MojoExecutionException {
+      ModuleInvocation call, MojoExecution moduleExecution) throws TaskExecutionException {
     MavenSession within = session.clone();
     within.setCurrentProject(call.project());
     try {
@@ -207,7 +228,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
       goal.isDelegate = true;
       return goal;
     } catch (PluginConfigurationException | PluginContainerException e) {
-      throw new MojoExecutionException(
+      throw new TaskExecutionException(
           "The parameters of " + call.project().getArtifactId() + " cannot be used: "
               + e.getMessage(),
           e);

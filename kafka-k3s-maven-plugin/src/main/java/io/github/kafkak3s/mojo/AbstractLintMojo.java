@@ -1,9 +1,7 @@
 package io.github.kafkak3s.mojo;
 
+import io.github.kafkak3s.tasks.LintInput;
 import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /** Base class with the parameters of the goals that check kafka.yaml or other manifests. */
@@ -21,7 +19,7 @@ abstract class AbstractLintMojo extends AbstractClusterMojo {
    * Defaults to {@code deploy}.
    */
   @Parameter(property = "kafka-k3s.outputDirectory")
-  File outputDirectory;
+  private File outputDirectory;
 
   /**
    * The number of K3s server and agent nodes in the target Kubernetes cluster, for example
@@ -29,7 +27,7 @@ abstract class AbstractLintMojo extends AbstractClusterMojo {
    * If neither is set, the lint rules that need this information are skipped.
    */
   @Parameter(property = "kafka-k3s.nodes")
-  String nodes;
+  private String nodes;
 
   /**
    * The lowest severity at which a lint finding fails the build. Valid values are {@code error}
@@ -38,25 +36,16 @@ abstract class AbstractLintMojo extends AbstractClusterMojo {
    * lints the manifests before it starts any brokers.
    */
   @Parameter(property = "kafka-k3s.failOn")
-  String failOn;
+  private String failOn;
 
   /**
    * The path of the baseline file, relative to the project directory. Findings that are listed in
    * this file do not fail the build.
    */
   @Parameter(property = "kafka-k3s.baseline")
-  File baseline;
+  private File baseline;
 
-  /**
-   * Returns the module's baseline file. Falls back to the root project's baseline, which earlier
-   * plugin versions wrote for all modules.
-   */
-  final Optional<Path> findBaselineFile(BuildModule module) {
-    if (baseline == null) {
-      return Optional.empty();
-    }
-    ProjectPaths paths = module.paths();
-    Path atRoot = paths.root().resolve(paths.relativeToProject(baseline.toPath()));
-    return Optional.of(!baseline.exists() && Files.exists(atRoot) ? atRoot : baseline.toPath());
+  final LintInput lintInput() {
+    return new LintInput(file, outputDirectory, environment, manifests, nodes, failOn, baseline);
   }
 }

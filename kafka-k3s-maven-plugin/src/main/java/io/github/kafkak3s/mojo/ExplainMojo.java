@@ -1,16 +1,12 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.core.diagnostics.NearestName;
-import io.github.kafkak3s.core.diagnostics.RuleTable;
-import io.github.kafkak3s.operations.status.CommittedManifests;
+import io.github.kafkak3s.tasks.CompileStep;
+import io.github.kafkak3s.tasks.ExplainTask;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
@@ -53,57 +49,28 @@ public final class ExplainMojo extends AbstractClusterMojo {
   private boolean skipExplain;
 
   @Override
-  public void execute() throws MojoExecutionException, MojoFailureException {
+  void run() throws TaskExecutionException, TaskFailureException {
     if (isSkippedInAllModules("explain", ExplainMojo.class, goal -> goal.skipExplain)) {
       return;
     }
-    if (page != null) {
-      printPage(page);
-      return;
-    }
-    if (rule == null) {
-      throw new MojoFailureException("name the rule, by its id or its name: -Drule=KK3501");
-    }
-    Optional<RuleTable.Row> found = RuleTable.find(rule);
-    if (found.isEmpty()) {
-      String hint = NearestName.didYouMeanHint(rule, RuleTable.slugs());
-      throw new MojoFailureException(
-          "no rule is named \"" + rule + "\"" + (hint.isEmpty() ? "" : "; " + hint));
-    }
-    printPage(found.get().rule().pageFileName());
-  }
-
-  private void printPage(String givenName) throws MojoFailureException {
-    String name = ManualPages.canonicalName(givenName);
-    String text = ManualPages.readPage(name);
-    printEvenIfQuiet(
-        GitOpsPage.NAME.equals(name + ".md")
-            ? GitOpsPage.fillForCurrentBuild(text, module())
-            : new ClusterPage(module(), name, environment, pod)
-                .fillInClusterNames(text, this::findClustersOfAllModules));
-  }
-
-  /** Returns the clusters of all modules, from the committed manifests or else from kafka.yaml. */
-  private List<CommittedManifests> findClustersOfAllModules() {
-    Map<Path, List<CommittedManifests>> clusters = new LinkedHashMap<>();
+    List<CompileStep> modules = new ArrayList<>();
+    List<CompileStep> clusters = new ArrayList<>();
     for (MavenProject project : module().session().getProjects()) {
-      BuildModule module = module().forProject(project);
-      File output = project == module().project()
-          ? outputDirectory
-          : module.pom().outputDirectoryOf(PomConfiguration.CLI_EXECUTION_ID).toFile();
-      CompileStep step =
-          new CompileStep(module, project == module().project() ? file : null, output, null);
-      clusters.computeIfAbsent(
-          step.outputDirectory(), path -> ClusterPage.findGeneratedClusters(step));
+      MavenModule module = module().forProject(project);
+      PomConfiguration pom = module.pom();
+      modules.add(
+          project == module().project()
+              ? new CompileStep(module, file, outputDirectory, null)
+              : new CompileStep(
+                  module,
+                  null,
+                  pom.outputDirectoryOf(PomConfiguration.CLI_EXECUTION_ID).toFile(),
+                  null));
+      for (String id : pom.executionIdsPerCluster()) {
+        clusters.add(new CompileStep(
+            module, pom.kafkaYamlPath(id).toFile(), pom.outputDirectoryOf(id).toFile(), null));
+      }
     }
-    return clusters.values().stream().flatMap(List::stream).toList();
-  }
-
-  /**
-   * Prints the text even if Maven runs in quiet mode ({@code -q}), because the text is the only
-   * result of this goal.
-   */
-  private void printEvenIfQuiet(String text) {
-    text.lines().forEach(getLog().isInfoEnabled() ? getLog()::info : Console.stdout()::println);
+    new ExplainTask(module(), environment, pod, modules, clusters).run(rule, page);
   }
 }

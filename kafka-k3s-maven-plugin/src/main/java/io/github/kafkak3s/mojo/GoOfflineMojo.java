@@ -1,15 +1,10 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.compiler.Compilation;
-import io.github.kafkak3s.core.kafka.KafkaRelease;
+import io.github.kafkak3s.tasks.GoOfflineTask;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import javax.inject.Inject;
-import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
@@ -41,36 +36,16 @@ public final class GoOfflineMojo extends AbstractGoalMojo {
   private File file;
 
   @Override
-  public void execute() throws MojoExecutionException, MojoFailureException {
+  void run() throws TaskExecutionException, TaskFailureException {
     forManifestsOrEachModule(
         "go-offline",
         manifests,
         GoOfflineMojo.class,
         goal -> false,
-        module -> downloadReleases(module, findClusters(module)));
-  }
-
-  private List<RunnableCluster> findClusters(BuildModule module) throws MojoFailureException {
-    if (manifests != null) {
-      return ClusterSearchResult.findOrFail(
-              module, module.resolveManifestsPath(manifests), Optional.empty())
-          .clusters();
-    }
-    CompileStep step = new CompileStep(module, file, null, null);
-    Optional<Compilation> compilation = step.compileAndPrintFindings("fetch");
-    return compilation.isEmpty()
-        ? List.of()
-        : RunnableCluster.fromCompilation(step, compilation.get(), Optional.empty());
-  }
-
-  private void downloadReleases(BuildModule module, List<RunnableCluster> clusters)
-      throws MojoExecutionException {
-    Set<KafkaRelease> releases = new LinkedHashSet<>();
-    clusters.forEach(cluster -> releases.add(cluster.release(getLog())));
-    KafkaJarsResolver resolver = KafkaJarsResolver.of(repositorySystem, module, file, manifests);
-    for (KafkaRelease release : releases) {
-      KafkaRelease fetched = resolver.resolve(release, getLog()).release();
-      getLog().info("Kafka " + fetched.version() + " is in the local repository");
-    }
+        module -> new GoOfflineTask(
+                KafkaJarsResolver.provider(repositorySystem, module, file, manifests),
+                file,
+                manifests)
+            .run(module));
   }
 }

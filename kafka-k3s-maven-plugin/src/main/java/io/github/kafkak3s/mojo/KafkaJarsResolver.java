@@ -4,6 +4,10 @@ import io.github.kafkak3s.brokers.local.KafkaJars;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
+import io.github.kafkak3s.tasks.KafkaJarsProvider;
+import io.github.kafkak3s.tasks.ProjectPaths;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskLog;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -14,8 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.logging.Log;
 import org.eclipse.aether.DefaultRepositorySystemSession;
 import org.eclipse.aether.RepositorySystem;
 import org.eclipse.aether.RepositorySystemSession;
@@ -75,13 +77,18 @@ record KafkaJarsResolver(
   }
 
   /**
-   * Creates a resolver for a module.
+   * Returns a provider that uses the repositories of a module.
    *
    * @param file the configured kafka.yaml, or null for the default
    * @param manifests the configured manifests, or null if there are none
    */
-  static KafkaJarsResolver of(
-      RepositorySystem system, BuildModule module, File file, File manifests) {
+  static KafkaJarsProvider provider(
+      RepositorySystem system, MavenModule module, File file, File manifests) {
+    return (release, log) -> of(system, module, file, manifests).resolve(release, log);
+  }
+
+  private static KafkaJarsResolver of(
+      RepositorySystem system, MavenModule module, File file, File manifests) {
     ProjectPaths paths = module.paths();
     Map<String, String> options = new LinkedHashMap<>();
     if (manifests != null) {
@@ -93,19 +100,19 @@ record KafkaJarsResolver(
         system,
         module.session().getRepositorySession(),
         module.project().getRemoteProjectRepositories(),
-        module.mavenCommand("go-offline", options));
+        module.goalCommand("go-offline", options));
   }
 
   /**
    * Resolves a release. If a patch release that is unknown to this plugin is unavailable, falls
    * back to the latest known patch of the same minor version.
    *
-   * @throws MojoExecutionException if neither release is available
+   * @throws TaskExecutionException if neither release is available
    */
-  KafkaJars resolve(KafkaRelease release, Log log) throws MojoExecutionException {
+  KafkaJars resolve(KafkaRelease release, TaskLog log) throws TaskExecutionException {
     try {
       return resolve(release);
-    } catch (MojoExecutionException e) {
+    } catch (TaskExecutionException e) {
       if (release.hasExactCatalogue()) {
         throw e;
       }
@@ -115,7 +122,7 @@ record KafkaJarsResolver(
         log.warn("Kafka " + release.version() + " is not in the Maven repositories; running "
             + known.version() + " instead");
         return jars;
-      } catch (MojoExecutionException unavailable) {
+      } catch (TaskExecutionException unavailable) {
         throw e;
       }
     }
@@ -125,10 +132,10 @@ record KafkaJarsResolver(
    * Resolves a Kafka release, its dependencies, and the logging backend that ships with that
    * release. The backend is needed for the bundle's logging configuration to take effect.
    *
-   * @throws MojoExecutionException if an artifact is unavailable; the message names the artifact
+   * @throws TaskExecutionException if an artifact is unavailable; the message names the artifact
    *     and suggests a fix
    */
-  KafkaJars resolve(KafkaRelease release) throws MojoExecutionException {
+  KafkaJars resolve(KafkaRelease release) throws TaskExecutionException {
     Artifact kafka = new DefaultArtifact("org.apache.kafka:kafka_2.13:" + release.version());
     try {
       List<Artifact> roots = new ArrayList<>(List.of(kafka));
@@ -145,8 +152,8 @@ record KafkaJarsResolver(
           pluginClassesLocation(),
           Optional.of(repository.resolve(CDS_ARCHIVE_DIRECTORY)));
     } catch (DependencyCollectionException | DependencyResolutionException e) {
-      MojoExecutionException failure =
-          new MojoExecutionException(resolutionFailureMessage(release, kafka, e));
+      TaskExecutionException failure =
+          new TaskExecutionException(resolutionFailureMessage(release, kafka, e));
       // Attach the exception as suppressed, not as the cause. Maven would append the message of a
       // cause, including any credentials, to the command that the failure message suggests.
       failure.addSuppressed(e);

@@ -1,17 +1,10 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.compiler.Compilation;
-import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.lint.report.ReportFormat;
+import io.github.kafkak3s.tasks.LintTask;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -72,85 +65,9 @@ public final class LintMojo extends AbstractLintMojo {
   private boolean skipLint;
 
   @Override
-  public void execute() throws MojoExecutionException, MojoFailureException {
-    forManifestsOrEachModule("lint", manifests, LintMojo.class, goal -> goal.skipLint, this::lint);
-  }
-
-  private void lint(BuildModule module) throws MojoExecutionException, MojoFailureException {
-    if (updateBaseline && baseline == null) {
-      throw new MojoFailureException(
-          "kafka-k3s.updateBaseline: name the file to write with kafka-k3s.baseline");
-    }
-    if (manifests == null) {
-      lintKafkaYaml(module);
-      return;
-    }
-    if (fix) {
-      throw new MojoFailureException(
-          "kafka-k3s.fix edits kafka.yaml only; leave out kafka-k3s.manifests");
-    }
-    Path directory = module.resolveManifestsPath(manifests);
-    new LintTask(module, buildLintOptions(module), false).lintManifests(directory);
-  }
-
-  private void lintKafkaYaml(BuildModule module)
-      throws MojoExecutionException, MojoFailureException {
-    CompileStep step = createCompileStep(module, outputDirectory);
-    if (belongsToOtherModule(step)) {
-      return;
-    }
-    LintOptions options = buildLintOptions(module);
-    if (fix) {
-      new FixTask(step, options).run();
-    }
-    Findings findings = new Findings();
-    Optional<Compilation> compilation = step.compile("lint", findings);
-    if (compilation.isPresent()) {
-      new LintTask(step.module(), options, false)
-          .lintAndCompareWithCommitted(step, compilation.get(), findings);
-    } else if (findings.hasErrors()) {
-      new LintTask(step.module(), options, false).reportCompileErrors(step, findings);
-    }
-  }
-
-  private LintOptions buildLintOptions(BuildModule module) throws MojoFailureException {
-    return new LintOptions(
-        GoalParameters.parseNodes(nodes),
-        GoalParameters.parseFailOn(failOn),
-        updateBaseline ? Optional.of(baseline.toPath()) : findBaselineFile(module),
-        updateBaseline,
-        parseReportFormats(),
-        reportDirectory == null
-            ? module.executionDirectory()
-            : module.reportDirectory(reportDirectory, "reportDirectory", manifests != null),
-        reportLabel(module.paths()),
-        details);
-  }
-
-  /** Returns a label that distinguishes this run's reports from other lint runs in the module. */
-  private String reportLabel(ProjectPaths paths) {
-    if (manifests != null) {
-      return "manifests=" + paths.relativeToProject(manifests.toPath());
-    }
-    List<String> subject = new ArrayList<>();
-    if (file != null
-        && !paths.relativeToProject(file.toPath()).equals(KafkaYaml.DEFAULT_FILE_NAME)) {
-      subject.add("file=" + paths.relativeToProject(file.toPath()));
-    }
-    if (environment != null) {
-      subject.add("environment=" + environment);
-    }
-    return String.join("/", subject);
-  }
-
-  private List<ReportFormat> parseReportFormats() throws MojoFailureException {
-    List<ReportFormat> all = List.of(ReportFormat.values());
-    if (formats == null || formats.isEmpty()) {
-      return all;
-    }
-    List<String> known =
-        Stream.concat(all.stream().map(ReportFormat::label), Stream.of("none")).toList();
-    GoalParameters.checkAllowedValues("formats", formats, known);
-    return all.stream().filter(format -> formats.contains(format.label())).toList();
+  void run() throws TaskExecutionException, TaskFailureException {
+    LintTask task =
+        new LintTask(lintInput(), updateBaseline, fix, details, formats, reportDirectory);
+    forManifestsOrEachModule("lint", manifests, LintMojo.class, goal -> goal.skipLint, task::run);
   }
 }

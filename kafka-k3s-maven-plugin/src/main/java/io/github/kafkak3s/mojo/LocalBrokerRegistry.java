@@ -1,5 +1,6 @@
 package io.github.kafkak3s.mojo;
 
+import io.github.kafkak3s.tasks.TaskFailureException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Map;
 import org.apache.maven.execution.ExecutionEvent;
 import org.apache.maven.execution.ExecutionListener;
 import org.apache.maven.execution.MavenExecutionRequest;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
 
 /**
@@ -31,14 +31,14 @@ record LocalBrokerRegistry(Map<Object, Object> context, String clusterName) {
    * Returns whether the brokers are already running.
    *
    * @param requestedCluster a description of the requested cluster
-   * @throws MojoFailureException if the running brokers belong to a different cluster
+   * @throws TaskFailureException if the running brokers belong to a different cluster
    */
-  boolean areRunning(String requestedCluster) throws MojoFailureException {
+  boolean areRunning(String requestedCluster) throws TaskFailureException {
     if (!context.containsKey(key())) {
       return false;
     }
     if (!requestedCluster.equals(context.get(DESCRIPTION_KEY_PREFIX + key()))) {
-      throw new MojoFailureException("The brokers of " + context.get(DESCRIPTION_KEY_PREFIX + key())
+      throw new TaskFailureException("The brokers of " + context.get(DESCRIPTION_KEY_PREFIX + key())
           + " are already running, so those of " + requestedCluster
           + " are not started: call kafka-k3s:stop"
           + " first, or start the other cluster in an execution of its own.");
@@ -51,7 +51,7 @@ record LocalBrokerRegistry(Map<Object, Object> context, String clusterName) {
    *
    * @param clusterDescription a description of their cluster
    */
-  void register(AutoCloseable brokers, String clusterDescription, BuildModule module) {
+  void register(AutoCloseable brokers, String clusterDescription, MavenModule module) {
     context.put(DESCRIPTION_KEY_PREFIX + key(), clusterDescription);
     context.put(key(), brokers);
     // Synchronize on the request, because several modules of a parallel build may start brokers at
@@ -83,7 +83,7 @@ record LocalBrokerRegistry(Map<Object, Object> context, String clusterName) {
   }
 
   private ExecutionListener createBrokerStoppingListener(
-      ExecutionListener delegate, BuildModule module) {
+      ExecutionListener delegate, MavenModule module) {
     MavenProject project = module.project();
     return (ExecutionListener) Proxy.newProxyInstance(
         ExecutionListener.class.getClassLoader(),

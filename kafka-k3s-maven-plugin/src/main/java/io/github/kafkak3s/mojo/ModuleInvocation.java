@@ -1,5 +1,6 @@
 package io.github.kafkak3s.mojo;
 
+import io.github.kafkak3s.tasks.KafkaYaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ record ModuleInvocation(MavenProject project, String executionId) {
   private static final String FILE_PROPERTY = "kafka-k3s.file";
 
   /** Expands a command-line invocation into one invocation per module and kafka.yaml. */
-  static List<ModuleInvocation> expandPerModule(BuildModule invokingModule) {
+  static List<ModuleInvocation> expandPerModule(MavenModule invokingModule) {
     String id = invokingModule.execution().getExecutionId();
     String file = invokingModule.session().getUserProperties().getProperty(FILE_PROPERTY);
     List<MavenProject> modules = invokingModule.session().getProjects();
@@ -53,7 +54,7 @@ record ModuleInvocation(MavenProject project, String executionId) {
   }
 
   /** Returns whether this is the invocation that Maven itself has already configured. */
-  boolean isCurrentInvocation(BuildModule invokingModule) {
+  boolean isCurrentInvocation(MavenModule invokingModule) {
     return project == invokingModule.project()
         && executionId.equals(invokingModule.execution().getExecutionId());
   }

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.mojo;
 
+import io.github.kafkak3s.tasks.CompileStep;
+import io.github.kafkak3s.tasks.KafkaYaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,18 +1,10 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.brokers.rehearse.RehearsalSettings;
-import io.github.kafkak3s.brokers.rehearse.Step;
-import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.tasks.RehearseTask;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
-import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import javax.inject.Inject;
-import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
@@ -67,80 +59,19 @@ public final class RehearseMojo extends AbstractLintMojo {
   private boolean skipRehearse;
 
   @Override
-  public void execute() throws MojoExecutionException, MojoFailureException {
+  void run() throws TaskExecutionException, TaskFailureException {
     forManifestsOrEachModule(
-        "rehearse", manifests, RehearseMojo.class, goal -> goal.skipRehearse, this::rehearse);
-  }
-
-  private void rehearse(BuildModule module) throws MojoExecutionException, MojoFailureException {
-    RehearsalSettings settings = new RehearsalSettings(
-        parseSteps(), GoalParameters.parseSeconds("rehearse.timeout", rehearseTimeout));
-    Optional<String> heap = GoalParameters.parseHeapSize("rehearse.heap", rehearseHeap);
-    List<RunnableCluster> clusters = manifests == null
-        ? clustersFromKafkaYaml(module, buildLintOptions(module))
-        : clustersFromManifests(buildLintOptions(module));
-    KafkaJarsResolver jars = KafkaJarsResolver.of(repositorySystem, module, file, manifests);
-    Path directory = rehearseDirectory == null
-        ? module.executionDirectory().resolve("rehearsal")
-        : module.reportDirectory(rehearseDirectory, "rehearse.directory", manifests != null);
-    new RehearseTask(module, jars, heap, settings).rehearseAll(clusters, directory);
-  }
-
-  private LintOptions buildLintOptions(BuildModule module) throws MojoFailureException {
-    return LintOptions.withoutReports(
-        GoalParameters.parseNodes(nodes),
-        GoalParameters.parseFailOn(failOn),
-        findBaselineFile(module));
-  }
-
-  private List<RunnableCluster> clustersFromManifests(LintOptions options)
-      throws MojoExecutionException, MojoFailureException {
-    Path directory = module().resolveManifestsPath(manifests);
-    lintBeforeRehearsal(module(), options, lint -> lint.lintManifests(directory));
-    ClusterSearchResult found =
-        ClusterSearchResult.findOrFail(module(), directory, options.hosts());
-    found.skippedDirectoriesMessage().ifPresent(getLog()::info);
-    return found.clusters();
-  }
-
-  private List<RunnableCluster> clustersFromKafkaYaml(BuildModule module, LintOptions options)
-      throws MojoExecutionException, MojoFailureException {
-    CompileStep step = createCompileStep(module, outputDirectory);
-    Optional<Compilation> compilation = step.compileAndPrintFindings("rehearse");
-    if (compilation.isEmpty()) {
-      return List.of();
-    }
-    lintBeforeRehearsal(
-        module, options, lint -> lint.lintCompiledManifests(step, compilation.get()));
-    return RunnableCluster.fromCompilation(step, compilation.get(), options.hosts());
-  }
-
-  private static void lintBeforeRehearsal(
-      BuildModule module, LintOptions options, GoalAction<LintTask> lint)
-      throws MojoExecutionException, MojoFailureException {
-    LintTask task = new LintTask(module, options, true);
-    try {
-      lint.runOn(task);
-    } catch (MojoFailureException e) {
-      throw new MojoFailureException(
-          e.getMessage() + "\nNothing was started. To rehearse it anyway, add"
-              + " -Dkafka-k3s.failOn=never",
-          e);
-    }
-  }
-
-  private Set<Step> parseSteps() throws MojoFailureException {
-    if (rehearseDrill == null) {
-      return RehearsalSettings.DEFAULT_STEPS;
-    }
-    List<String> known = Arrays.stream(Step.values()).map(Step::label).toList();
-    List<String> wanted =
-        Arrays.stream(rehearseDrill.split(",")).map(String::strip).toList();
-    // A value of only commas splits into an empty list, so validate the raw value in that case.
-    GoalParameters.checkAllowedValues(
-        "rehearse.drill", wanted.isEmpty() ? List.of(rehearseDrill) : wanted, known);
-    return Arrays.stream(Step.values())
-        .filter(step -> wanted.contains(step.label()))
-        .collect(Collectors.toSet());
+        "rehearse",
+        manifests,
+        RehearseMojo.class,
+        goal -> goal.skipRehearse,
+        module -> new RehearseTask(
+                lintInput(),
+                KafkaJarsResolver.provider(repositorySystem, module, file, manifests),
+                rehearseDrill,
+                rehearseHeap,
+                rehearseTimeout,
+                rehearseDirectory)
+            .run(module));
   }
 }

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.mojo;
 
+import io.github.kafkak3s.tasks.BuildModule;
+import io.github.kafkak3s.tasks.ProjectPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -29,15 +31,15 @@ final class RepairCommand {
       String pom =
           pomFileArgument(cwd.toAbsolutePath().normalize(), project.getFile().toPath());
       if (!pom.isEmpty()) {
-        command.append(" -f ").append(quoteIfNeeded(pom));
+        command.append(" -f ").append(BuildModule.quoteIfNeeded(pom));
       }
     }
     boolean isDeclared =
         new PomConfiguration(project, plugin.getPluginLookupKey()).isPluginDeclared();
     command.append(' ').append(isDeclared ? plugin.getGoalPrefix() : plugin.getId());
     command.append(':').append(goal);
-    options.forEach(
-        (name, value) -> command.append(' ').append(quoteIfNeeded("-D" + name + "=" + value)));
+    options.forEach((name, value) ->
+        command.append(' ').append(BuildModule.quoteIfNeeded("-D" + name + "=" + value)));
     return command.toString();
   }
 
@@ -49,9 +51,5 @@ final class RepairCommand {
     boolean ordinary = Files.isRegularFile(directory.resolve("pom.xml"));
     return ProjectPaths.relativePath(
         cwd, ordinary ? directory : directory.resolve(file.getFileName()));
-  }
-
-  static String quoteIfNeeded(String argument) {
-    return argument.matches("[\\w./:=,@%+~-]+") ? argument : '"' + argument + '"';
   }
 }

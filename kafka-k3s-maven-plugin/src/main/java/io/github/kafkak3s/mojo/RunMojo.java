@@ -1,12 +1,12 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.compiler.Compilation;
-import java.nio.file.Path;
+import io.github.kafkak3s.tasks.KafkaYaml;
+import io.github.kafkak3s.tasks.RunTask;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 
 /**
@@ -17,10 +17,8 @@ import org.apache.maven.plugins.annotations.Mojo;
  */
 @Mojo(name = "run", requiresProject = false, threadSafe = true)
 public final class RunMojo extends AbstractLocalMojo {
-  private static final long RESTART_DELAY_MILLIS = 3_000;
-
   @Override
-  public void execute() throws MojoExecutionException, MojoFailureException {
+  void run() throws TaskExecutionException, TaskFailureException {
     Optional<ModuleInvocation> other = findModuleToDelegateTo();
     if (other.isPresent()) {
       executeInModule(other.get());
@@ -30,38 +28,7 @@ public final class RunMojo extends AbstractLocalMojo {
       return;
     }
     rejectManifestsProperty(module());
-    CompileStep step = createCompileStep(module(), null);
-    Optional<Compilation> compilation = step.compileAndPrintFindings("run");
-    if (compilation.isEmpty()) {
-      return;
-    }
-    try {
-      while (!runUntilStopped(step, compilation.get())) {
-        // Wait before restarting the brokers, because mvn clean may still be deleting their files.
-        Thread.sleep(RESTART_DELAY_MILLIS);
-        getLog().info("Restarting the brokers");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    getLog().info("Stopped the brokers");
-  }
-
-  /**
-   * Runs the brokers. Returns true if the user stopped them, or false if {@code mvn clean} deleted
-   * their files.
-   */
-  private boolean runUntilStopped(CompileStep step, Compilation compilation)
-      throws MojoExecutionException, MojoFailureException, InterruptedException {
-    try (LocalBrokers brokers = startLocalBrokers(step, compilation, "run")) {
-      Path client = step.module().executionDirectory().resolve("run/client.properties");
-      getLog().info("For clients: " + step.paths().displayPath(client));
-      Optional<String> users =
-          brokers.cluster().userConfigDirectory().map(step.paths()::displayPath);
-      users.ifPresent(
-          each -> getLog().info("As a user of kafka.yaml: " + each + "/<name>.properties"));
-      return ForegroundWaiter.awaitUserStop(module(), () -> !brokers.cluster().isClosed());
-    }
+    new RunTask(createStartTask(module())).run(createCompileStep(module(), null));
   }
 
   /**
@@ -70,8 +37,8 @@ public final class RunMojo extends AbstractLocalMojo {
    * Returns empty if no delegation is needed.
    */
   private Optional<ModuleInvocation> findModuleToDelegateTo()
-      throws MojoExecutionException, MojoFailureException {
-    BuildModule called = module();
+      throws TaskExecutionException, TaskFailureException {
+    MavenModule called = module();
     if (file != null) {
       return Optional.empty();
     }
@@ -84,13 +51,13 @@ public final class RunMojo extends AbstractLocalMojo {
       }
     }
     if (calls.size() > 1) {
-      throw new MojoFailureException(multipleClustersMessage(called, calls));
+      throw new TaskFailureException(multipleClustersMessage(called, calls));
     }
     return calls.stream().filter(each -> !each.isCurrentInvocation(called)).findFirst();
   }
 
   private static String multipleClustersMessage(
-      BuildModule invokingModule, List<ModuleInvocation> calls) {
+      MavenModule invokingModule, List<ModuleInvocation> calls) {
     List<String> files = calls.stream()
         .map(each -> invokingModule
             .paths()

@@ -1,11 +1,13 @@
 package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.tasks.CompileStep;
+import io.github.kafkak3s.tasks.LocalBrokers;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -49,8 +51,8 @@ public final class StartMojo extends AbstractLocalMojo {
   private boolean mavenTestSkip;
 
   @Override
-  public void execute() throws MojoExecutionException, MojoFailureException {
-    BuildModule module = module();
+  void run() throws TaskExecutionException, TaskFailureException {
+    MavenModule module = module();
     TestProperties properties =
         new TestProperties(module.project().getProperties(), module.executionSubdirectoryName());
     properties.setArgLineIfAbsent();
@@ -80,7 +82,7 @@ public final class StartMojo extends AbstractLocalMojo {
     if (compilation.isEmpty()) {
       return;
     }
-    LocalBrokers brokers = startLocalBrokers(step, compilation.get(), "local");
+    LocalBrokers brokers = createStartTask(module).start(step, compilation.get(), "local");
     kept.register(brokers, subject, module);
     Optional<Path> users = brokers.cluster().userConfigDirectory();
     properties.publishConnectionProperties(brokers.cluster().bootstrapServers(), users);

@@ -1,26 +1,9 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.operations.kubectl.ClusterQueries;
-import io.github.kafkak3s.operations.kubectl.Kubectl;
-import io.github.kafkak3s.operations.kubectl.SavedKubectlOutput;
-import io.github.kafkak3s.operations.status.ClusterUnreachableException;
-import io.github.kafkak3s.operations.status.CommittedManifests;
-import io.github.kafkak3s.operations.status.Problem;
-import io.github.kafkak3s.operations.status.RolloutWatcher;
-import io.github.kafkak3s.operations.status.Status;
+import io.github.kafkak3s.tasks.StatusTask;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
@@ -83,129 +66,11 @@ public final class StatusMojo extends AbstractGoalMojo {
   private boolean skipStatus;
 
   @Override
-  public void execute() throws MojoFailureException {
-    if (isSkipped("status", "status", skipStatus)) {
-      return;
+  void run() throws TaskExecutionException, TaskFailureException {
+    if (!isSkipped("status", "status", skipStatus)) {
+      new StatusTask(
+              module(), outputDirectory, manifests, environment, context, status, wait, failOn)
+          .run();
     }
-    Optional<Severity> lowest = GoalParameters.parseFailOn(failOn).orElse(Optional.empty());
-    Optional<Duration> timeout =
-        wait == null ? Optional.empty() : Optional.of(GoalParameters.parseSeconds("wait", wait));
-    if (status != null && !status.isDirectory()) {
-      throw new MojoFailureException("kafka-k3s.status: "
-          + module().paths().displayPath(status.toPath()) + " is not a directory of saved answers");
-    }
-    for (CommittedManifests committed : findCommittedManifests(lowest)) {
-      reportClusterStatus(committed, timeout, lowest);
-    }
-  }
-
-  private void reportClusterStatus(
-      CommittedManifests committed, Optional<Duration> timeout, Optional<Severity> threshold)
-      throws MojoFailureException {
-    Kubectl kubectl = new Kubectl("kubectl", context == null ? "" : context, committed.namespace());
-    Status found;
-    boolean isTimeout;
-    try {
-      isTimeout = timeout.isPresent()
-          && status == null
-          && !new RolloutWatcher(committed, kubectl, getLog()::info).awaitCompletion(timeout.get());
-      ClusterQueries queries = status == null
-          ? kubectl.withSharedTimeout(Kubectl.TIMEOUT)
-          : new SavedKubectlOutput(status.toPath());
-      found = Status.queryAndDiagnose(committed, queries, getLog()::info);
-    } catch (ClusterUnreachableException e) {
-      getLog().error(e.getMessage());
-      if (!e.help().isEmpty()) {
-        getLog().error("  help: " + e.help());
-      }
-      failIfSevereEnough(threshold, Severity.ERROR, e.getMessage());
-      return;
-    }
-    for (Problem problem : found.problems()) {
-      List<String> lines = new ArrayList<>(problem.formatLines());
-      if (!problem.rule().isEmpty()) {
-        lines.add("  explained by: " + module().explainRuleCommand(problem.rule()));
-      }
-      for (String command :
-          module().explainPageCommands(problem.help(), explainOptions(problem, committed))) {
-        lines.add("  explained by: " + command);
-      }
-      lines.forEach(line -> Console.logAtSeverity(getLog(), problem.severity(), line));
-    }
-    if (isTimeout) {
-      String cause =
-          found.problems().isEmpty() ? "" : ": " + found.problems().get(0).cause();
-      String message =
-          "The rollout did not complete within " + timeout.orElseThrow().toSeconds() + " s" + cause;
-      getLog().error(message);
-      failIfSevereEnough(threshold, Severity.ERROR, message);
-    }
-    if (found.problems().isEmpty()) {
-      getLog().info(found.summary());
-    }
-
-    for (Problem problem : found.problems()) {
-      failIfSevereEnough(threshold, problem.severity(), problem.cause());
-    }
-  }
-
-  /** Returns the {@code explain} options that select this cluster and the first affected pod. */
-  private Map<String, String> explainOptions(Problem problem, CommittedManifests committed) {
-    Map<String, String> options = new LinkedHashMap<>();
-    if (environment != null) {
-      options.put("kafka-k3s.environment", environment);
-    }
-    if (!problem.pods().isEmpty() && committed.isKafkaPod(problem.pods().get(0))) {
-      options.put("pod", problem.pods().get(0));
-    }
-    return options;
-  }
-
-  private static void failIfSevereEnough(
-      Optional<Severity> threshold, Severity severity, String message) throws MojoFailureException {
-    if (threshold.isPresent() && severity.compareTo(threshold.get()) <= 0) {
-      throw new MojoFailureException(message);
-    }
-  }
-
-  /**
-   * Returns a list that contains the one bundle to compare the cluster with, or an empty list if
-   * this module has no manifests.
-   */
-  private List<CommittedManifests> findCommittedManifests(Optional<Severity> threshold)
-      throws MojoFailureException {
-    Path saved =
-        status == null ? null : status.toPath().resolve(SavedKubectlOutput.COMMITTED_DIRECTORY);
-    ProjectPaths paths = module().paths();
-    Path directory = manifests != null
-        ? module().resolveManifestsPath(manifests)
-        : saved != null && Files.isDirectory(saved)
-            ? saved.toAbsolutePath().normalize()
-            : paths.resolve(outputDirectory, CompileStep.DEFAULT_OUTPUT_DIRECTORY);
-    Findings findings = new Findings();
-    List<CommittedManifests> all = Files.exists(directory)
-        ? CommittedManifests.find(directory, paths.relativeToProject(directory), findings)
-        : List.of();
-    findings.sorted().forEach(finding -> getLog().debug(finding.toString()));
-    List<CommittedManifests> found = all.stream()
-        .filter(each -> environment == null || each.environment().equals(environment))
-        .toList();
-    if (found.size() == 1) {
-      return found;
-    }
-    boolean isOnlyModule = module().session().getProjects().size() < 2;
-    if (found.size() > 1 || isOnlyModule && !all.isEmpty()) {
-      throw new MojoFailureException("kafka-k3s.environment: "
-          + (environment == null ? "name one" : environment + " is not one")
-          + " of the clusters in "
-          + paths.displayPath(directory) + ": "
-          + all.stream().map(CommittedManifests::environment).collect(Collectors.joining(", ")));
-    }
-    String none = "No manifests of Kafka in " + paths.displayPath(directory);
-    getLog().info(none);
-    if (isOnlyModule) {
-      failIfSevereEnough(threshold, Severity.ERROR, none);
-    }
-    return List.of();
   }
 }

@@ -13,7 +13,7 @@ public final class StopMojo extends AbstractGoalMojo {
   private boolean skipLocal;
 
   @Override
-  public void execute() {
+  void run() {
     if (isSkipped("stop", "local", skipLocal)) {
       return;
     }

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.tasks.TaskFailureException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.maven.execution.DefaultMavenExecutionRequest;
 import org.apache.maven.execution.MavenSession;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.SystemStreamLog;
 import org.apache.maven.project.MavenProject;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,8 @@ class BuildBrokersTest {
   @SuppressWarnings("deprecation")
   private void registerBrokers(LocalBrokerRegistry buildBrokers, String subject) {
     MavenSession session = new MavenSession(null, null, new DefaultMavenExecutionRequest(), null);
-    BuildModule module = new BuildModule(new SystemStreamLog(), session, new MavenProject(), null);
+    MavenModule module =
+        new MavenModule(new MavenLog(new SystemStreamLog()), session, new MavenProject(), null);
     buildBrokers.register(closed::incrementAndGet, subject, module);
   }
 
@@ -43,7 +44,7 @@ class BuildBrokersTest {
   void secondStartOfDifferentClusterFails() {
     registerBrokers(kept, "kafka.yaml");
     String message = assertThrows(
-            MojoFailureException.class, () -> kept.areRunning("kafka.yaml, environment dev"))
+            TaskFailureException.class, () -> kept.areRunning("kafka.yaml, environment dev"))
         .getMessage();
     assertTrue(
         message.startsWith("The brokers of kafka.yaml are already running, so those of kafka.yaml,"

@@ -8,12 +8,10 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoMoreInteractions;
 import static org.mockito.Mockito.when;
 
-import io.github.kafkak3s.brokers.local.LocalSettings.FixedPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import javax.inject.Inject;
 import org.apache.maven.api.plugin.testing.Basedir;
 import org.apache.maven.api.plugin.testing.InjectMojo;
@@ -38,16 +36,6 @@ class GoalsTest {
     verify(log).info("Skipping generate: kafka-k3s.skip is set");
     verifyNoMoreInteractions(log);
     assertFalse(Files.exists(Path.of("src/test/resources/goals/deploy")));
-  }
-
-  @Test
-  void manualStepsHeadingStatesThatRejectedChangeWasNotWritten() {
-    assertEquals(
-        "Manual steps for deploy/kafka:",
-        GenerateResultPrinter.manualStepsHeading("deploy/kafka", true));
-    String refused = GenerateResultPrinter.manualStepsHeading("deploy/kafka", false);
-    assertTrue(refused.startsWith("Nothing was written."), refused);
-    assertTrue(refused.contains("only after"), refused);
   }
 
   @Test
@@ -220,21 +208,6 @@ class GoalsTest {
   void rehearseRejectsHeapWithoutUnit(RehearseMojo rehearse) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, rehearse::execute);
     assertEquals("kafka-k3s.rehearse.heap: \"64\" is not like 256m or 1g", fault.getMessage());
-  }
-
-  @Test
-  void parsesLocalPortWithOptionalHost() throws Exception {
-    assertEquals(
-        Optional.of(new FixedPorts("127.0.0.1", 9092)), AbstractLocalMojo.parseFixedPorts("9092"));
-    assertEquals(
-        Optional.of(new FixedPorts("k3s.lan", 9092)),
-        AbstractLocalMojo.parseFixedPorts("k3s.lan:9092"));
-    for (String wrong : List.of("9092-9094", "65536", ":9092", "")) {
-      assertEquals(
-          "kafka-k3s.local.port: \"" + wrong + "\" is not like 9092 or 172.17.0.1:9092",
-          assertThrows(MojoFailureException.class, () -> AbstractLocalMojo.parseFixedPorts(wrong))
-              .getMessage());
-    }
   }
 
   private static String failureMessage(RehearseMojo rehearse) {

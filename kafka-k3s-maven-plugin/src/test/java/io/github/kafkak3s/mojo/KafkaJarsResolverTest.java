@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.brokers.local.KafkaJars;
+import io.github.kafkak3s.brokers.local.child.ParentWatch;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
+import io.github.kafkak3s.tasks.TaskExecutionException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +22,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import javax.inject.Inject;
 import org.apache.maven.api.plugin.testing.MojoTest;
-import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.plugin.logging.SystemStreamLog;
 import org.apache.maven.repository.internal.MavenRepositorySystemUtils;
@@ -59,8 +60,7 @@ class KafkaJarsResolverTest {
     KafkaJars found = resolver(repositoryOf(jars), List.of()).resolve(release(version));
     assertEquals(fileNames(jars), fileNames(found.jars()));
     assertTrue(found.jars().stream().allMatch(Files::isRegularFile));
-    assertTrue(
-        Files.exists(found.childClasses().resolve("io/github/kafkak3s/brokers/local/child")));
+    assertEquals(Classpath.locationOf(ParentWatch.class), found.childClasses());
   }
 
   @Test
@@ -73,7 +73,7 @@ class KafkaJarsResolverTest {
       }
     };
     Path repository = repositoryOf(Classpath.of("kafka-4.4.0").jars());
-    KafkaJars found = resolver(repository, List.of()).resolve(release("4.4.99"), log);
+    KafkaJars found = resolver(repository, List.of()).resolve(release("4.4.99"), new MavenLog(log));
     assertEquals("4.4.0", found.release().version());
     assertEquals(
         List.of("Kafka 4.4.99 is not in the Maven repositories; running 4.4.0 instead"), said);
@@ -85,8 +85,8 @@ class KafkaJarsResolverTest {
             "ours", "default", "https://reader:hunter2@repo.example/maven")
         .build();
     KafkaJarsResolver resolver = resolver(empty, List.of(secret));
-    MojoExecutionException fault =
-        assertThrows(MojoExecutionException.class, () -> resolver.resolve(release("4.3.1")));
+    TaskExecutionException fault =
+        assertThrows(TaskExecutionException.class, () -> resolver.resolve(release("4.3.1")));
     String said = fault.getMessage();
     assertTrue(
         said.startsWith(
@@ -105,8 +105,8 @@ class KafkaJarsResolverTest {
     Path repository = repositoryOf(jars);
     String artifact = jar.getParent().getParent().getFileName().toString();
     KafkaJarsResolver resolver = resolver(repository, List.of(), artifact);
-    MojoExecutionException fault =
-        assertThrows(MojoExecutionException.class, () -> resolver.resolve(release("4.3.1")));
+    TaskExecutionException fault =
+        assertThrows(TaskExecutionException.class, () -> resolver.resolve(release("4.3.1")));
     assertTrue(
         fault.getMessage().contains("kafka_2.13:jar:4.3.1 with its dependency "),
         fault.getMessage());

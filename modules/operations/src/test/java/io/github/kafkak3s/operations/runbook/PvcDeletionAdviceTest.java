@@ -57,7 +57,7 @@ class PvcDeletionAdviceTest {
    * the replicas itself before it advises deleting a PVC.
    */
   @ParameterizedTest
-  @ValueSource(strings = {"modules/compiler", "modules/lint", "kafka-k3s-maven-plugin"})
+  @ValueSource(strings = {"modules/compiler", "modules/lint", "modules/tasks"})
   void pvcDeletionAdviceRefersToReplicaCheck(String module) throws IOException {
     List<String> unguarded = new ArrayList<>();
     for (Path source : findFiles(module + "/src/main/java", ".java")) {

@@ -1,0 +1,71 @@
+package io.github.kafkak3s.tasks;
+
+import io.github.kafkak3s.core.diagnostics.NearestName;
+import io.github.kafkak3s.core.diagnostics.RuleTable;
+import io.github.kafkak3s.operations.status.CommittedManifests;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Prints a rule's documentation or a page of the manual, adapted to the clusters of the build. Each
+ * parameter of the goal is null if it is not set.
+ *
+ * @param modules the default kafka.yaml and output directory of each module
+ * @param clusters every kafka.yaml that a module is configured to compile, with its output
+ *     directory
+ */
+public record ExplainTask(
+    BuildModule module,
+    String environment,
+    String pod,
+    List<CompileStep> modules,
+    List<CompileStep> clusters) {
+  public void run(String rule, String page) throws TaskFailureException {
+    if (page != null) {
+      printPage(page);
+      return;
+    }
+    if (rule == null) {
+      throw new TaskFailureException("name the rule, by its id or its name: -Drule=KK3501");
+    }
+    Optional<RuleTable.Row> found = RuleTable.find(rule);
+    if (found.isEmpty()) {
+      String hint = NearestName.didYouMeanHint(rule, RuleTable.slugs());
+      throw new TaskFailureException(
+          "no rule is named \"" + rule + "\"" + (hint.isEmpty() ? "" : "; " + hint));
+    }
+    printPage(found.get().rule().pageFileName());
+  }
+
+  private void printPage(String givenName) throws TaskFailureException {
+    String name = ManualPages.canonicalName(givenName);
+    String text = ManualPages.readPage(name);
+    printEvenIfQuiet(
+        GitOpsPage.NAME.equals(name + ".md")
+            ? GitOpsPage.fillForCurrentBuild(text, module, clusters)
+            : new ClusterPage(module, name, environment, pod)
+                .fillInClusterNames(text, this::findClustersOfAllModules));
+  }
+
+  /** Returns the clusters of all modules, from the committed manifests or else from kafka.yaml. */
+  private List<CommittedManifests> findClustersOfAllModules() {
+    Map<Path, List<CommittedManifests>> byDirectory = new LinkedHashMap<>();
+    for (CompileStep step : modules) {
+      byDirectory.computeIfAbsent(
+          step.outputDirectory(), path -> ClusterPage.findGeneratedClusters(step));
+    }
+    return byDirectory.values().stream().flatMap(List::stream).toList();
+  }
+
+  /**
+   * Prints the text even if Maven runs in quiet mode ({@code -q}), because the text is the only
+   * result of this goal.
+   */
+  private void printEvenIfQuiet(String text) {
+    text.lines()
+        .forEach(module.log().isInfoEnabled() ? module.log()::info : Console.stdout()::println);
+  }
+}

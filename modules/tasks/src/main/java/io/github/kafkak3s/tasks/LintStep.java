@@ -1,0 +1,193 @@
+package io.github.kafkak3s.tasks;
+
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.core.diagnostics.Finding;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.InputRules;
+import io.github.kafkak3s.core.diagnostics.RelatedLocation;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.diagnostics.TransitionRules;
+import io.github.kafkak3s.core.yaml.YamlLimits;
+import io.github.kafkak3s.core.yaml.YamlSource;
+import io.github.kafkak3s.lint.Baseline;
+import io.github.kafkak3s.lint.LintReport;
+import io.github.kafkak3s.lint.LintSettings;
+import io.github.kafkak3s.lint.RegisteredRule;
+import io.github.kafkak3s.manifests.files.ManifestSource;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A single lint run over a kafka.yaml or a directory of manifests, including its output. */
+final class LintStep {
+  private final BuildModule module;
+  private final LintOptions options;
+  private final boolean isRehearsal;
+  private final BundleLinter lint;
+
+  /**
+   * Creates a lint run that uses all rules.
+   *
+   * @param isRehearsal whether the run precedes a rehearsal; if so, only errors are printed and no
+   *     availability proofs are computed
+   * @throws TaskFailureException if the baseline cannot be read
+   */
+  LintStep(BuildModule module, LintOptions options, boolean isRehearsal)
+      throws TaskFailureException {
+    this.module = module;
+    this.options = options;
+    this.isRehearsal = isRehearsal;
+    this.lint = new BundleLinter(options, RegisteredRule.all(), loadBaseline(), !isRehearsal);
+  }
+
+  private Baseline loadBaseline() throws TaskFailureException {
+    if (options.baseline().isEmpty() || options.updateBaseline()) {
+      return Baseline.empty();
+    }
+    ProjectPaths paths = module.paths();
+    Path file = options.baseline().get();
+    if (!Files.exists(file)) {
+      throw new TaskFailureException("kafka-k3s.baseline: " + paths.displayPath(file)
+          + " does not exist; create it with -Dkafka-k3s.updateBaseline");
+    }
+    return Baseline.parse(paths.relativeToProject(file), readBaselineFile(file), baselineKey(file));
+  }
+
+  /**
+   * Returns the key that identifies this lint run in a shared baseline file: the module's path
+   * relative to that file, followed by the label of the linted input.
+   */
+  private String baselineKey(Path file) {
+    Path directory = file.toAbsolutePath().normalize().getParent();
+    String module = ProjectPaths.relativePath(directory, this.module.paths().base());
+    String name = (module.isEmpty() ? "." : module) + "/";
+    return Texts.escapeInvisible(
+        options.subject().isEmpty() ? name : name + options.subject() + "/");
+  }
+
+  private String readBaselineFile(Path file) throws TaskFailureException {
+    String name = module.paths().relativeToProject(file);
+    Findings faults = new Findings();
+    Optional<String> text = YamlSource.read(file, name, YamlLimits.MANIFESTS, faults);
+    new Console(module).failOnErrors(name, faults);
+    return text.orElseThrow();
+  }
+
+  /** Lints every bundle at or below a directory. */
+  void lintManifests(Path directory) throws TaskExecutionException, TaskFailureException {
+    ProjectPaths paths = module.paths();
+    Findings unreadable = new Findings();
+    List<ManifestSource> sources =
+        ManifestSource.findBundles(directory, paths.relativeToProject(directory), unreadable);
+    if (sources.isEmpty() && unreadable.sorted().isEmpty()) {
+      throw new TaskFailureException(
+          "kafka-k3s.manifests: there are no manifests in " + paths.displayPath(directory));
+    }
+    LintSettings settings = lint.lintExistingManifests(sources);
+    lint.addNonBundleFindings(unreadable.sorted(), settings);
+    reportOrUpdateBaseline(settings, paths.displayPath(directory), true);
+  }
+
+  /** Reports the compile errors in a kafka.yaml and fails the build. */
+  void reportCompileErrors(CompileStep step, Findings compilerFindings)
+      throws TaskExecutionException, TaskFailureException {
+    lint.addNonBundleFindings(compilerFindings.sorted(), LintSettings.DEFAULT);
+    LintReport report = lint.lintRun().finishPartialRun();
+    LintOutput output = new LintOutput(module, options, lint.texts());
+    output.writeReports(report);
+    output.printFindingsOrFail(report, report, step.kafkaYamlDisplayPath(), false);
+  }
+
+  /**
+   * Lints the manifests compiled from a kafka.yaml, and checks that the committed manifests match.
+   */
+  void lintAndCompareWithCommitted(
+      CompileStep step, Compilation compilation, Findings compilerFindings)
+      throws TaskExecutionException, TaskFailureException {
+    Findings changes = new Findings();
+    Map<String, Integer> minIsr = step.reportBreakingChanges(
+            step.committed(), compilation, Set.of(), changes)
+        .retainedMinIsr();
+    LintSettings settings =
+        lint.lintCompiledManifests(step.fileName(), step.relativeOutputPath(), compilation, minIsr);
+    lint.addNonBundleFindings(compilerFindings.sorted(), settings);
+    SourceLocation file = SourceLocation.ofFile(step.fileName());
+    for (Finding change : changes.sorted()) {
+      if (change.rule().equals(TransitionRules.MIN_ISR_CHANGE_IGNORED)) {
+        // Report the finding in kafka.yaml, where the user made the change.
+        RelatedLocation committed = new RelatedLocation(change.location(), "the committed value");
+        lint.addNonBundleFindings(
+            List.of(change.withLocations(file, List.of(committed))), settings);
+      }
+    }
+    List<RelatedLocation> files =
+        step.compareWithOutputDirectory(compilation).driftedFiles().stream()
+            .map(item -> new RelatedLocation(
+                SourceLocation.ofFile(item.name()), "this " + item.state().description()))
+            .toList();
+    if (!files.isEmpty()) {
+      Finding stale = new Finding(
+              InputRules.STALE_OUTPUT,
+              InputRules.STALE_OUTPUT.severity(),
+              file,
+              step.relativeOutputPath() + " is out of date with " + step.fileName() + ": "
+                  + files.size() + (files.size() == 1 ? " file differs" : " files differ"),
+              "run " + step.generateCommandLine())
+          .withConsequence("Argo CD and Flux apply what is committed")
+          .withLocations(file, files);
+      lint.addNonBundleFindings(List.of(stale), settings);
+    }
+    reportOrUpdateBaseline(settings, step.kafkaYamlDisplayPath(), step.compilesAllEnvironments());
+  }
+
+  /** Lints the manifests compiled from a kafka.yaml, ignoring the committed manifests. */
+  void lintCompiledManifests(CompileStep step, Compilation compilation)
+      throws TaskExecutionException, TaskFailureException {
+    LintSettings settings = lint.lintCompiledManifests(
+        step.fileName(), step.relativeOutputPath(), compilation, Map.of());
+    reportOrUpdateBaseline(settings, step.kafkaYamlDisplayPath(), step.compilesAllEnvironments());
+  }
+
+  private void reportOrUpdateBaseline(LintSettings settings, String subject, boolean isCompleteRun)
+      throws TaskExecutionException, TaskFailureException {
+    if (options.updateBaseline() && options.baseline().isPresent()) {
+      Path file = options.baseline().get();
+      // Synchronize the update, because several modules of a parallel build may share the baseline
+      // file.
+      synchronized (module.buildLock()) {
+        String before = Files.exists(file) ? readBaselineFile(file) : "";
+        writeTextFile(file, lint.lintRun().baselineText(before, baselineKey(file)), "");
+      }
+      module.log().info("Wrote " + module.paths().displayPath(file));
+      return;
+    }
+    LintReport report =
+        isCompleteRun ? lint.lintRun().finish(settings) : lint.lintRun().finishPartialRun();
+    LintOutput output = new LintOutput(module, options, lint.texts());
+    output.writeReports(report);
+    LintReport errors = report.withErrorsOnly();
+    boolean showsErrorsOnly = isRehearsal && (errors.totalFindings() > 0 || !report.isFailure());
+    output.printFindingsOrFail(report, showsErrorsOnly ? errors : report, subject, true);
+  }
+
+  /**
+   * Writes a text file, creating its parent directories if necessary.
+   *
+   * @param help advice to append to the error message if writing fails; may be empty
+   */
+  static void writeTextFile(Path file, String text, String help) throws TaskExecutionException {
+    try {
+      Files.createDirectories(file.toAbsolutePath().getParent());
+      Files.writeString(file, text, StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new TaskExecutionException(
+          "Cannot write " + file + ": " + YamlSource.describeError(e) + help, e);
+    }
+  }
+}

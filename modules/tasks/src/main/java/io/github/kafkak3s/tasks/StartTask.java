@@ -1,0 +1,123 @@
+package io.github.kafkak3s.tasks;
+
+import io.github.kafkak3s.brokers.local.KafkaJars;
+import io.github.kafkak3s.brokers.local.LocalChange;
+import io.github.kafkak3s.brokers.local.LocalCluster;
+import io.github.kafkak3s.brokers.local.LocalException;
+import io.github.kafkak3s.brokers.local.LocalSettings;
+import io.github.kafkak3s.brokers.local.LocalSettings.FixedPorts;
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.TransitionRules;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Starts the cluster of a kafka.yaml on the local machine.
+ *
+ * @param localHeap the heap size of each Kafka process, or null for the default
+ * @param localNodes {@code 1} for a single broker, or null for all Kafka nodes
+ * @param localPort the first port, optionally after a host, or null for free ports
+ */
+public record StartTask(
+    TaskLog log,
+    KafkaJarsProvider jars,
+    String localHeap,
+    String localNodes,
+    String localPort,
+    boolean localRestart,
+    String localTimeout) {
+  private static final Pattern HOST_AND_PORT =
+      Pattern.compile("(?:([A-Za-z0-9][A-Za-z0-9.-]{0,252}):)?(.*)");
+
+  /**
+   * Starts the single cluster compiled from a kafka.yaml and waits until all brokers are ready.
+   *
+   * @param directory the working directory, relative to the plugin's build directory
+   */
+  public LocalBrokers start(CompileStep step, Compilation compilation, String directory)
+      throws TaskExecutionException, TaskFailureException {
+    if (localNodes != null && !localNodes.equals("1")) {
+      throw new TaskFailureException("kafka-k3s.local.nodes: \"" + localNodes
+          + "\" is not supported; use 1 for a single broker, or leave it out for all nodes");
+    }
+    RunnableCluster cluster = requireSingleCluster(step, compilation);
+    Findings changes = new Findings();
+    step.reportBreakingChanges(step.committed(), compilation, Set.of(), changes);
+    changes.sorted().stream()
+        .filter(finding -> finding.rule() == TransitionRules.STALE_IMAGE_DIGEST)
+        .forEach(finding -> log.warn(finding.message() + "; " + finding.help()));
+    LocalSettings settings = new LocalSettings(
+        step.module().executionDirectory().resolve(directory),
+        LocalSettings.Addressing.OWN_PORTS,
+        GoalParameters.parseHeapSize("local.heap", localHeap),
+        localNodes != null,
+        parseFixedPorts(localPort));
+    Duration limit = GoalParameters.parseSeconds("local.timeout", localTimeout);
+    KafkaJars kafka = jars.resolve(cluster.release(log), log);
+    try {
+      LocalCluster local =
+          LocalCluster.prepare(cluster.bundle(), cluster.cluster(), kafka, settings);
+      logClusterSummary(cluster, local, kafka.release().version());
+      LocalBrokers brokers = LocalBrokers.start(
+          cluster.bundle(), local, settings.directory(), limit, localRestart, log);
+      local.bootstrapServers().forEach((listener, all) -> log.info(listener + ": " + all));
+      return brokers;
+    } catch (LocalException e) {
+      TaskFailureException failure = new TaskFailureException(
+          "The brokers of " + cluster.name() + " cannot be started: " + e.getMessage());
+      // Attach the exception as suppressed rather than as the cause. The failure already includes
+      // its message, and Maven would print the message of a cause a second time.
+      failure.addSuppressed(e);
+      throw failure;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new TaskExecutionException("The start of " + cluster.name() + " was interrupted", e);
+    }
+  }
+
+  /** Logs the cluster being started and how it differs from the manifests. */
+  private void logClusterSummary(RunnableCluster cluster, LocalCluster local, String version) {
+    int size = local.pods().size();
+    int all = cluster.cluster().nodes().size();
+    boolean isOneForAll = localNodes != null && all > 1;
+    log.info("Starting " + cluster.name() + " on Kafka " + version + ": " + size
+        + (size == 1 ? " pod" : " pods")
+        + (isOneForAll ? " in place of " + all + " nodes, replication capped at 1" : ""));
+    local.untestedParts().forEach(each -> log.info("Different from production: " + each));
+    for (LocalChange each : local.localChanges()) {
+      log.debug("%s = %s in place of %s (%s)"
+          .formatted(each.subject(), each.to(), each.from(), each.reason()));
+    }
+  }
+
+  /** Parses {@code kafka-k3s.local.port}. Returns empty if it is not set. */
+  static Optional<FixedPorts> parseFixedPorts(String text) throws TaskFailureException {
+    if (text == null) {
+      return Optional.empty();
+    }
+    Matcher parts = HOST_AND_PORT.matcher(text);
+    boolean isRight = parts.matches() && GoalParameters.isPort(parts.group(2));
+    GoalParameters.failUnlessValid(
+        isRight, "local.port", text, "is not like 9092 or 172.17.0.1:9092");
+    String host = parts.group(1) == null ? "127.0.0.1" : parts.group(1);
+    return Optional.of(new FixedPorts(host, Integer.parseInt(parts.group(2))));
+  }
+
+  private static RunnableCluster requireSingleCluster(CompileStep step, Compilation compilation)
+      throws TaskFailureException {
+    step.requireSingleEnvironment(compilation);
+    List<RunnableCluster> clusters =
+        RunnableCluster.fromCompilation(step, compilation, Optional.empty());
+    if (clusters.size() != 1) {
+      throw new TaskFailureException(step.kafkaYamlDisplayPath() + " has " + clusters.size()
+          + " clusters, but only one can be started: "
+          + String.join(", ", clusters.stream().map(RunnableCluster::name).toList()));
+    }
+    return clusters.get(0);
+  }
+}

@@ -1,0 +1,111 @@
+package io.github.kafkak3s.tasks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import io.github.kafkak3s.lint.Baseline;
+import io.github.kafkak3s.lint.Bundles;
+import io.github.kafkak3s.lint.LintInput;
+import io.github.kafkak3s.lint.LintRun;
+import io.github.kafkak3s.lint.LintSettings;
+import io.github.kafkak3s.lint.RegisteredRule;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import io.github.kafkak3s.manifests.files.ManifestSet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that a violated guarantee is reported at its line in kafka.yaml. */
+class GuaranteesTest {
+  @TempDir
+  private Path directory;
+
+  private List<String> guaranteeFindings(String pools, String guarantees) throws IOException {
+    Path yaml = directory.resolve("kafka.yaml");
+    Files.writeString(yaml, """
+            apiVersion: kafka-k3s/v1
+            kind: KafkaCluster
+            metadata: {name: kafka}
+            spec:
+              version: 4.3.1
+            """ + pools.indent(2) + "  guarantees:\n" + guarantees.indent(4));
+    Findings findings = new Findings();
+    Compilation compilation = KafkaCompiler.compile(directory, yaml, findings).orElseThrow();
+    Bundle bundle = compilation.bundles().get(0);
+    KafkaFile file = compilation.files().get(bundle.directory());
+    LintRun run =
+        new LintRun(RegisteredRule.all(), LocalDate.of(2026, 11, 24), Baseline.empty(), false);
+    ManifestSet set = ManifestSet.of(bundle, "deploy/kafka", findings);
+    Bundles.lint(
+        run,
+        new LintInput(
+            ManifestModel.of(set, LintContexts.of(file), new OptionCatalogues()), List.of()),
+        LintSettings.DEFAULT,
+        LintContexts.createOriginMapping(compilation, bundle, "deploy"));
+    return run.finish(LintSettings.DEFAULT).findings().stream()
+        .filter(finding -> finding.rule().id().equals("KK3508"))
+        .map(finding -> finding + " | " + finding.consequence() + " | " + finding.help())
+        .toList();
+  }
+
+  @Test
+  void reportsSmallestFailureAndFix() throws IOException {
+    assertEquals(
+        List.of(
+            "kafka.yaml:9:29: error KK3508 guarantee-broken: guarantees.writes.nodeFailures is 2,"
+                + " but writes stop when 2 nodes that run kafka-0 and kafka-1 fail"
+                + " | the quorum has no majority: no leader is elected and no topic is created"
+                + " | run 5 controllers, each on its own node",
+            "kafka.yaml:11:32: error KK3508 guarantee-broken:"
+                + " guarantees.durability.nodeFailures is 3, but acknowledged records are lost when 3 nodes that run"
+                + " kafka-0, kafka-1 and kafka-2 fail (default topics)"
+                + " | default topics: a partition has 3 replicas"
+                + " | raise the replication factor of default topics to 4, on as many brokers"),
+        guaranteeFindings("""
+            bootstrap: false
+            nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}""", """
+            writes:  {nodeFailures: 2}
+            control: {nodeFailures: 1}
+            durability: {nodeFailures: 3}"""));
+  }
+
+  /**
+   * Settings that the compiler derives must be consistent with the explicit replication settings
+   * for default topics.
+   */
+  @Test
+  void fiveReplicasSurviveTwoNodeFailures() throws IOException {
+    assertEquals(List.of(), guaranteeFindings("""
+            config:
+              default.replication.factor: 5
+              min.insync.replicas: 3
+              transaction.state.log.replication.factor: 5
+              share.coordinator.state.topic.replication.factor: 5
+            nodePools: {kafka: {replicas: 5, storage: {size: 10Gi}}}""", """
+            writes: {nodeFailures: 2}
+            durability: {nodeFailures: 2}
+            control: {nodeFailures: 2}"""));
+  }
+
+  @Test
+  void reportsNothingWhenAllGuaranteesHold() throws IOException {
+    assertEquals(List.of(), guaranteeFindings("""
+            nodePools:
+              a: {replicas: 1, firstNodeId: 0, zone: a, storage: {size: 10Gi}}
+              b: {replicas: 1, firstNodeId: 10, zone: b, storage: {size: 10Gi}}
+              c: {replicas: 1, firstNodeId: 20, zone: c, storage: {size: 10Gi}}""", """
+            writes: {nodeFailures: 1, zoneFailures: 1}
+            reads: {nodeFailures: 1, zoneFailures: 1}
+            durability: {nodeFailures: 1, zoneFailures: 1}
+            control: {nodeFailures: 1, zoneFailures: 1}"""));
+  }
+}
