@@ -2021,3 +2021,105 @@ changes: {IngressRouteTCP/*: null}
 ---
 state: missing disruption budget
 changes: {PodDisruptionBudget/*: null}
+---
+state: data volume that has become read-only
+bundle: single
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  java.nio.file.FileSystemException: /var/lib/kafka/data/kraft/__cluster_metadata-0/00000000000000000000.log: Read-only file system
+---
+state: read-only data volume whose PVC is being deleted
+bundle: single
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  java.nio.file.FileSystemException: /var/lib/kafka/data/kraft/.lock: Read-only file system
+changes: {PersistentVolumeClaim/*: {metadata: {deletionTimestamp: "2026-12-20T18:40:00Z"}}}
+---
+state: file on the read-only root file system
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  java.io.FileNotFoundException: /opt/kafka/logs/audit.log (Read-only file system)
+---
+state: new cluster id on kept disks
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: "java.lang.RuntimeException: Invalid cluster.id in: /var/lib/kafka/data/kraft/meta.properties. Expected iIHnDIkveQKr6JU1X6t9hg, but read JEXY6aqzQY-32P5TStzaFg"
+---
+state: new node id on a kept disk
+bundle: single
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: "java.lang.RuntimeException: Stored node id 1 doesn't match previous node id 0 in /var/lib/kafka/data/kraft/meta.properties."
+---
+state: missing socket of a storage driver
+at: [kafka-1]
+format: {state: {waiting: {reason: PodInitializing}}}
+events:
+  - {reason: FailedMount, message: 'MountVolume.MountDevice failed for volume "pvc-2" : rpc error: code = Unavailable desc = dial unix /var/lib/kubelet/plugins/driver.longhorn.io/csi.sock: connect: no such file or directory'}
+---
+state: missing storage class of a PVC that names a kept volume
+at: [kafka-1]
+unscheduled: "0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims."
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {storageClassName: old}, status: {phase: Pending}}
+---
+state: broker that was added by hand
+partitions: "\tTopic: t\tPartition: 0\tLeader: 3\tReplicas: 3\tIsr: 3\n"
+changes:
+  StatefulSet/kafka: {spec: {replicas: 4}}
+  Pod/kafka-3: {kind: Pod, metadata: {name: kafka-3, ownerReferences: [{kind: StatefulSet, name: kafka}]}, spec: {nodeName: node-3}, status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}
+---
+state: volume with another name than the committed one
+changes:
+  StatefulSet/kafka spec/volumeClaimTemplates/0/metadata/name: old
+---
+state: node that has just lost power while another broker answers
+unreachable: [kafka-2]
+partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+log: |
+  [2026-12-20 18:44:34,444] INFO [RaftManager id=0] Disconnecting from node 2 due to socket connection setup timeout. The timeout value is 9012 ms. (org.apache.kafka.clients.NetworkClient)
+---
+state: long-running broker that has fallen out of sync
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T12:00:00Z"}}}
+events:
+  - {reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: 'Readiness probe failed: kafka-2 has fallen out of sync on 6 of 56 partitions, such as t-0 with leader 1'}
+changes:
+  Pod/kafka-2 status/conditions: [{type: Ready, status: "False", lastTransitionTime: "2026-12-20T18:40:00Z"}]
+---
+state: long-running pod that is no longer ready, without an event
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T12:00:00Z"}}}
+changes:
+  Pod/kafka-2 status/conditions: [{type: Ready, status: "False", lastTransitionTime: "2026-12-20T18:40:00Z"}]
+---
+state: unready broker whose PVC is being deleted
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T12:00:00Z"}}}
+changes:
+  Pod/kafka-2 status/conditions: [{type: Ready, status: "False", lastTransitionTime: "2026-12-20T18:40:00Z"}]
+  PersistentVolumeClaim/data-kafka-2: {metadata: {deletionTimestamp: "2026-12-20T18:40:00Z"}}
+---
+state: controller that lags behind the metadata log
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T12:00:00Z"}}}
+events:
+  - {reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: 'Readiness probe failed: kafka-2 has not caught up with the metadata log'}
+changes:
+  Pod/kafka-2 status/conditions: [{type: Ready, status: "False", lastTransitionTime: "2026-12-20T18:40:00Z"}]
+---
+state: drain that waits for a broker that is out of sync
+bundle: broker-draining
+partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,100\tIsr: 0,100\n"
+---
+state: drain that a cordoned broker blocks
+bundle: broker-draining
+partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,100\tIsr: 0,1,100\n"
+changes:
+  Pod/kafka-provision-7d4f9c-x2x4k: {status: {conditions: [{type: Initialized, status: "True"}], containerStatuses: [{name: mover, ready: false, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, message: "Everything is applied, except:\nBroker 2 with cordoned log directories blocks the replicas of t-0."}}}]}}
+---
+state: drain that makes no progress
+bundle: broker-draining
+at: [kafka-provision-7d4f9c-x2x4k]
+partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2,100\tIsr: 0,1,100\tAdding Replicas: 2\tRemoving Replicas: 100\n"
+log: waiting for the moves of t-0, which have made no progress for 5 minutes
+changes:
+  Pod/kafka-provision-7d4f9c-x2x4k: {status: {containerStatuses: [{name: mover, ready: true, state: {running: {startedAt: "2026-12-20T18:30:00Z"}}}]}}

@@ -15,8 +15,10 @@ import java.util.Optional;
  * keep using the certificate that they started with.
  */
 record CertificateProblems(StatusContext context) {
-  /** The suffix of a help message for pods that reload their certificates. */
-  static final String NO_RESTART_HINT = ": the pods use it within two minutes, without a restart";
+  static final String RENEWAL_ADVICE = "renew the certificate (docs/security.md, \"Renewal\")";
+
+  /** A sentence of the help for pods that reload their certificates. */
+  static final String NO_RESTART_HINT = "the pods load it within two minutes, without a restart";
 
   static final String EXPIRY_RULE = "KK5020";
 
@@ -108,14 +110,14 @@ record CertificateProblems(StatusContext context) {
     }
     return Optional.of(
         diagnoseMissedRenewal("The certificate in Secret " + secret, certificate.notAfter())
-            .withHelp("renew it (docs/security.md, \"Renewal\")" + NO_RESTART_HINT)
+            .withHelp(Help.sentences(RENEWAL_ADVICE, NO_RESTART_HINT))
             .withRule(EXPIRY_RULE));
   }
 
   private Problem diagnoseMissedRenewal(String certificate, Instant end) {
     return end.isBefore(context.time())
         ? Problem.error(certificate + " expired on " + Timestamps.format(end))
-        : Problem.warning(certificate + " is not renewed and expires on " + Timestamps.format(end));
+        : Problem.warning(certificate + " has not been renewed, and expires on " + Timestamps.format(end));
   }
 
   private String secretNameMountedAt(String directory) {
@@ -134,7 +136,7 @@ record CertificateProblems(StatusContext context) {
     Instant start = certificate.getNotBefore().toInstant();
     Instant end = certificate.getNotAfter().toInstant();
     List<String> older =
-        context.podNames(pod -> pod.readySince().filter(start::isAfter).isPresent());
+        context.podNames(pod -> pod.runningSince().filter(start::isAfter).isPresent());
     if (!older.isEmpty()) {
       return Optional.of(Causes.of(context, "older certificate").withPods(older));
     }

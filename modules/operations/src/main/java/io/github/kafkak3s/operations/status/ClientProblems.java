@@ -53,7 +53,7 @@ record ClientProblems(StatusContext context) {
         .filter(attempts -> !hasRecovered(attempts))
         .map(problemFactory)
         .map(each -> isApplying
-            ? each.withSeverity(Severity.INFO).withHelp("wait: users and ACLs are being applied")
+            ? each.withSeverity(Severity.INFO).withHelp("wait until the provisioner has applied the users and ACLs")
             : each);
   }
 
@@ -62,7 +62,7 @@ record ClientProblems(StatusContext context) {
     return KnownError.match("authorizer", last.match().group(), context::placeholderValue)
         .orElseThrow()
         .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.WARNING : Severity.ERROR)
-        .withPods(List.of(clientName(last)), "is not authorized")
+        .withPods(List.of(clientName(last)), "cannot complete the request")
         .withEvidence(last.time(), last.match().group());
   }
 
@@ -77,8 +77,8 @@ record ClientProblems(StatusContext context) {
         .withHelp(context.committed().provisioners().stream()
             .filter(each -> each.hasKind("Deployment"))
             .findFirst()
-            .map(each -> "if it was changed in the Secret, apply it to Kafka too: "
-                + new PodDeletion(context).restartCommand(each) + ". Then restart the client")
+            .map(each -> Help.steps(List.of("if you changed the password in the Secret, run the provisioner to set it in Kafka: "
+                + new PodDeletion(context).restartCommand(each), "restart the client")))
             .orElse("set the same password for the client and in Kafka"));
     return findClientPod(last)
         .flatMap(pod -> helpAfterPasswordChange(pod, last.time()))
@@ -97,13 +97,13 @@ record ClientProblems(StatusContext context) {
           ? lastPasswordChangeTime(secret.substring(prefix.length())).filter(attempt::isAfter)
           : Optional.empty();
       if (set.isPresent()) {
-        String known = "Kafka has had the password of Secret " + secret + " since "
+        String known = "the password in Secret " + secret + " was set in Kafka on "
             + Timestamps.format(set.get());
         return Optional.of(
             client.runningSince().filter(set.get()::isAfter).isPresent()
-                ? known + ", but the client started earlier: restart the client"
+                ? known + ", but the client started before that. Restart the client"
                 : known
-                    + ", so the client uses another one, such as an old one in the Secret's client.properties."
+                    + ", so the client uses another password. The Secret's client.properties may still have the old password."
                     + " Create the whole Secret again with mvn kafka-k3s:secrets (docs/security.md, \"Change a password\")");
       }
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record CommittedManifests(ManifestModel bundle) {
   /**
    * The second half of a help message that names a kafka.yaml field to edit. It tells the user to
-   * regenerate, commit and apply the manifests.
+   * regenerate, commit and deploy the manifests.
    */
   static final String APPLY_EDIT_ADVICE = applyEditAdvice("");
 
@@ -106,10 +106,11 @@ public record CommittedManifests(ManifestModel bundle) {
         .toList();
   }
 
-  /** Returns the Deployments that do not run Kafka, such as an exporter. */
+  /** Returns the Deployments that do not run Kafka, such as an exporter, except the restarter. */
   List<Workload> nonKafkaDeployments() {
     return bundle.workloads().stream()
         .filter(each -> each.object().hasKind("Deployment") && !kafkaWorkloads().contains(each))
+.filter(each -> !RestarterProblems.isRestarter(each))
         .toList();
   }
 
@@ -213,10 +214,10 @@ public record CommittedManifests(ManifestModel bundle) {
    * goal. Each option must start with a space.
    */
   static String applyEditAdvice(String options) {
-    return " in kafka.yaml, run mvn kafka-k3s:generate" + options + ", commit and apply";
+    return " in kafka.yaml. Then run mvn kafka-k3s:generate" + options + ", commit and deploy";
   }
 
-  /** Returns the command that applies the manifests. */
+  /** Returns the kubectl command that applies the manifests. See {@link StatusContext#applyCommand}. */
   String applyCommand() {
     return "kubectl apply " + (bundle.set().kustomizations().isEmpty() ? "-f " : "-k ")
         + directory();

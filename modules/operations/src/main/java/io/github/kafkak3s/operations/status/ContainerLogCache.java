@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status;
 
+import java.util.Optional;
 import io.github.kafkak3s.operations.kubectl.Background;
 import io.github.kafkak3s.operations.kubectl.ClusterQueries;
 import io.github.kafkak3s.operations.kubectl.QueryResult;
@@ -15,7 +16,8 @@ final class ContainerLogCache {
   private final ClusterQueries queries;
   private final Map<String, CompletableFuture<FailureLog>> logs = new ConcurrentHashMap<>();
 
-  private final Set<String> timedOutPods = new ConcurrentSkipListSet<>();
+  private final Map<String, String> kubeletErrors = new ConcurrentHashMap<>();
+ private final Set<String> timedOutPods = new ConcurrentSkipListSet<>();
 
   ContainerLogCache(ClusterQueries queries) {
     this.queries = queries;
@@ -46,6 +48,8 @@ final class ContainerLogCache {
           QueryResult log = queries.log(pod, container, isPrevious);
           if (log.isTimeout()) {
             timedOutPods.add(pod);
+          } else if (KafkaTools.isKubeletUnreachable(log)) {
+            kubeletErrors.put(pod, log.lastError());
           }
           return new FailureLog(log.text());
         }));
@@ -54,5 +58,10 @@ final class ContainerLogCache {
   /** Returns the pods for which a log query timed out. */
   List<String> timedOutPods() {
     return List.copyOf(timedOutPods);
+  }
+
+  /** Returns the error of a completed log query for which the pod's Kubernetes node did not respond. */
+  Optional<String> kubeletError(String pod) {
+    return Optional.ofNullable(kubeletErrors.get(pod));
   }
 }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status;
 
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.Optional;
  */
 record DiskDeletion(StatusContext context) {
   private static final String KEEP_RECORDS_ADVICE =
-      "To keep them, repair or copy the old disk (docs/taking-over-disks.md)";
+      "First copy any disk that is still readable";
 
   /**
    * If a problem's help message may lead to replacing a disk, appends a warning about the records
@@ -22,34 +23,63 @@ record DiskDeletion(StatusContext context) {
     }
     List<String> pods =
         problem.pods().isEmpty() ? context.podNames(pod -> !pod.isServing()) : problem.pods();
-    return problem.withHelp(problem.help() + dataLossWarning(pods));
+    return problem.withMoreHelp(dataLossWarning(pods));
   }
 
   /**
-   * Returns a data loss warning to append to advice that replaces the given pods' disks. Returns an
-   * empty string if other brokers are known to have all records on those disks.
+   * Returns the help lines that warn of the data that would be lost with the given pods' disks. Returns
+   * an empty string if other Kafka nodes are known to have all data on those disks.
    */
   String dataLossWarning(List<String> pods) {
-    List<String> all =
-        context.committed().brokers().stream().map(KafkaNode::podName).toList();
+    List<String> all = context.committed().brokers().stream().map(KafkaNode::podName).toList();
     List<String> brokers = pods.stream().filter(all::contains).toList();
+    List<String> controllers = context.controllers().all();
+    BackupAdvice backups = new BackupAdvice(context);
+    if (!brokers.isEmpty() && brokers.containsAll(all)) {
+      return Help.lines(
+          deletionOf(brokers) + " loses all records, because no other broker has them. " + KEEP_RECORDS_ADVICE,
+          backups.forLostCluster().orElse(""));
+    }
+    if (!controllers.isEmpty() && pods.containsAll(controllers)) {
+      return Help.lines(
+          deletionOf(controllers) + " loses all topics, because no other controller has the metadata. " + KEEP_RECORDS_ADVICE,
+          backups.forLostCluster().orElse(""));
+    }
     if (brokers.isEmpty()) {
       return "";
     }
-    if (brokers.containsAll(all)) {
-      return ". No other broker has the records, so deleting the "
-          + (all.size() == 1 ? "PVC" : "PVCs") + " loses them all. " + KEEP_RECORDS_ADVICE;
-    }
     if (!context.kafka().topics().isKnown()) {
-      return ". Kafka has not listed its partitions, so it is unknown whether other brokers have all records of "
-          + NameLists.joinNames(brokers) + ": copy a disk before you delete its PVC";
+      return Help.lines(
+          deletionOf(brokers) + " may lose records, because it is unknown whether other brokers have replicas. " + KEEP_RECORDS_ADVICE,
+          context.placeholderValue("backups"));
     }
     List<Partition> only = partitionsOnlyOn(brokers);
     return only.isEmpty()
         ? ""
-        : ". No other broker has an in-sync replica of "
-            + NameLists.joinNames(Partition.names(only))
-            + ", so deleting the PVC loses their records. " + KEEP_RECORDS_ADVICE;
+        : Help.lines(
+            deletionOf(brokers) + " loses the records of " + NameLists.joinNames(Partition.names(only))
+                + ", because no other broker has an in-sync replica. " + KEEP_RECORDS_ADVICE,
+            backups.forLostRecords().orElse(""));
+  }
+
+  private static String deletionOf(List<String> pods) {
+    return "deleting the " + (pods.size() == 1 ? "disk of " : "disks of ") + NameLists.joinNames(pods);
+  }
+
+  /** Returns whether deleting a pod also deletes data that no other Kafka node is known to have. */
+  boolean losesDataWithPod(PodState pod) {
+    return losesDiskWithPod(pod) && !dataLossWarning(List.of(pod.name())).isEmpty();
+  }
+
+  /** Returns whether a pod has no persistent volume, or has a PVC that is already being deleted. */
+  boolean losesDiskWithPod(PodState pod) {
+    boolean isEphemeral = context.committed().node(pod.name())
+        .filter(node -> !node.hasPersistentLogDirectory())
+        .filter(node -> pod.runningContainer().isPresent()
+            || node.logDirectories().stream().anyMatch(each -> each.kind() == LogDirectory.Kind.EMPTY_DIR))
+        .isPresent();
+    return !pod.nodeName().isEmpty()
+        && (isEphemeral || context.pvcsOf(pod).anyMatch(PodState::isBeingDeleted));
   }
 
   /**
@@ -57,34 +87,25 @@ record DiskDeletion(StatusContext context) {
    * known risk of data loss.
    */
   Optional<String> findObstacleToDeletion(PodState pod) {
-    List<Partition> only = partitionsOnlyOn(List.of(pod.name()));
-    List<Partition> single =
-        only.stream().filter(each -> each.replicationFactor() == 1).toList();
+    List<Partition> single = partitionsOnlyOn(List.of(pod.name())).stream().filter(each -> each.replicationFactor() == 1).toList();
     if (!single.isEmpty() && pod.isServing()) {
-      return Optional.of(
-          "first move the only replica of " + NameLists.joinNames(Partition.names(single))
-              + " to another broker" + replicaMoveAdvice(pod) + ", and run this goal again");
+      return Optional.of(Help.lines(
+          "do not stop " + pod.name() + " yet, because it has the only replica of " + NameLists.joinNames(Partition.names(single)),
+          replicaMoveAdvice(pod)));
     }
-    if (!only.isEmpty()) {
-      return Optional.of("first bring another replica of "
-          + NameLists.joinNames(Partition.names(only)) + " in sync: only the disk of " + pod.name()
-          + " has all their records. " + KEEP_RECORDS_ADVICE);
-    }
-    boolean isBroker = context.committed().isBrokerPod(pod.name());
-    return pod.isServing() && isBroker && !context.kafka().topics().isKnown()
-        ? Optional.of(
-            PodDeletion.waitAdvice(pod, "the last in-sync replica of a partition may be lost"))
-        : Optional.empty();
+    return Optional.of(dataLossWarning(List.of(pod.name())))
+        .filter(warning -> !warning.isEmpty())
+        .map(warning -> Help.lines(warning, "when the data is safe elsewhere, or known to be lost, follow docs/replace-a-disk.md"));
   }
 
   private String replicaMoveAdvice(PodState pod) {
     CommittedManifests committed = context.committed();
     if (!committed.isGenerated()) {
-      return " with kafka-reassign-partitions";
+      return "move its replicas to another broker with kafka-reassign-partitions";
     }
     return committed.brokers().size() == 1
-        ? ", which you have to add (docs/scaling.md)"
-        : ": add " + pod.name() + " to drain" + CommittedManifests.APPLY_EDIT_ADVICE;
+        ? "add another broker, and move the replicas there (docs/scaling.md)"
+ : "to move its replicas, add " + pod.name() + " to drain" + CommittedManifests.APPLY_EDIT_ADVICE;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status;
 
+import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,19 +37,16 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
         && !differences.isManualChange()
         && differences.all().stream().noneMatch(each -> each.kind().equals("StatefulSet"));
     if (!configuration.isEmpty() && (!victims.isEmpty() || isInPart)) {
-      String apply = GitOpsOwner.detect(context.live())
-          .map(each ->
-              each.syncCommand() + ". If that fails, " + each.showErrorsCommand() + " shows why")
-          .orElse(context.committed().applyCommand());
+      String hint = context.gitOpsOwner().map(GitOpsOwner::troubleshootingHint).orElse("");
       Problem problem = withDifferences(
-          Causes.of(context, "other ConfigMap", configuration.get(0).kindAndName(), apply),
+          Causes.of(context, "other ConfigMap", configuration.get(0).kindAndName(), retentionWarning(configuration), hint),
           configuration);
       return Optional.of(
           victims.isEmpty()
               ? problem.withPods(PodState.names(context.kafkaPods()))
               : victims.stream()
                   .reduce(problem, (all, each) -> all.merge(each).withEvidence(each.cause()))
-                  .withEffect("cannot start with it, nor can any other pod that restarts"));
+                  .withEffect("cannot start with this ConfigMap. Any other pod that restarts will fail too"));
     }
     boolean isMentioned = failing.stream()
         .anyMatch(
@@ -77,13 +75,10 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
   /** Returns advice on applying manifests that the admission policy rejects. */
   private String adviceForRejectedManifests() {
     if (context.committed().hasKind("ValidatingAdmissionPolicy")) {
-      return "if the change is intended, accept it";
+      return "if the change is intended, accept it as described in docs/protection.md";
     }
     // Include the sync command, because Argo CD stops retrying a commit after a few attempts.
-    return "if the cluster is to run without the policy, delete it, then run "
-        + GitOpsOwner.detect(context.live())
-            .map(GitOpsOwner::syncCommand)
-            .orElse(context.committed().applyCommand());
+    return "if the cluster should run without the admission policy, delete the policy (docs/protection.md). Then run " + context.applyCommand();
   }
 
   /** Returns the drift that the reported problems do not already mention. */
@@ -96,6 +91,16 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
     }
     List<FieldDifference> immutable =
         differences.all().stream().filter(FieldDifference::isImmutable).toList();
+    List<FieldDifference> volumes = immutable.stream().filter(FieldDifference::removesVolume).toList();
+    if (!volumes.isEmpty()) {
+      return Optional.of(withDifferences(Causes.of(context, "other volumes", describeMainDifference(volumes)), immutable));
+    }
+    List<String> extra = neededPodsBeyondManifests();
+    if (!extra.isEmpty()) {
+      return Optional.of(withDifferences(
+          Causes.of(context, "more Kafka nodes", describeMainDifference(differences.all()), NameLists.joinNames(extra)),
+          differences.all()));
+    }
     if (!immutable.isEmpty()) {
       String workloads =
           immutable.stream().map(FieldDifference::name).distinct().collect(Collectors.joining(" "));
@@ -109,19 +114,36 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
     if (remaining.isEmpty()) {
       return Optional.empty();
     }
-    String keep = context.committed().isGenerated()
-        ? "kafka.yaml, run generate and commit"
-        : context.committed().directory();
-    Problem problem = differences.isManualChange()
-        ? Causes.of(context, "changed by hand", describeMainDifference(remaining), keep)
-        : GitOpsOwner.detect(context.live())
-            .map(each -> Causes.of(
-                context,
-                "drift with GitOps",
-                describeMainDifference(remaining),
-                each.troubleshootingHint()))
-            .orElseGet(() -> Causes.of(context, "drift", describeMainDifference(remaining)));
+    Optional<GitOpsOwner> owner = context.gitOpsOwner();
+    String cause = differences.isManualChange() ? "changed by hand" : owner.isPresent() ? "drift with GitOps" : "drift";
+    Problem problem = Causes.of(context, cause, describeMainDifference(remaining), retentionWarning(remaining),
+        owner.map(GitOpsOwner::troubleshootingHint).orElse(""));
     return Optional.of(withDifferences(problem, remaining));
+  }
+
+  private static String retentionWarning(List<FieldDifference> differences) {
+    return RetentionRisk.warning(differences.stream().map(FieldDifference::field));
+  }
+
+  /**
+   * Returns the pods that applying the manifests would stop, unless they are known to be brokers
+   * without replicas. The manifests of a stopped cluster stop all pods on purpose.
+   */
+  private List<String> neededPodsBeyondManifests() {
+    CommittedManifests committed = context.committed();
+    boolean areDrained = context.kafka().topics().isKnown()
+        && context.kafka().partitions().stream().flatMap(each -> each.replicas().stream()).allMatch(committed.brokerIds()::contains);
+    return context.podNames(pod -> !pod.isTerminating()
+        && !committed.isKafkaPod(pod.name())
+        && committed.owner(pod)
+            .filter(owner -> !Workload.isStopped(owner.object()) && hasOtherReplicaCount(owner))
+            .filter(owner -> !areDrained || committed.controllers().stream().anyMatch(node -> node.workload().equals(owner)))
+            .isPresent());
+  }
+
+  private boolean hasOtherReplicaCount(Workload workload) {
+    return differences.all().stream()
+        .anyMatch(new FieldDifference("StatefulSet", workload.object().name(), "replicas", "", "")::isSameField);
   }
 
   /** Describes the most important difference, preferring the replica count. */
@@ -131,8 +153,7 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
         .findFirst()
         .orElse(differences.get(0));
     int more = differences.size() - 1;
-    return first.kindAndName() + ": " + first.describe()
-        + (more == 0 ? "" : "; and " + more + " more");
+    return first.describe() + (more == 0 ? "" : more == 1 ? ". There is 1 more difference" : ". There are " + more + " more differences");
   }
 
   private static Problem withDifferences(Problem problem, List<FieldDifference> differences) {
@@ -141,9 +162,9 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
         differences.stream().map(FieldDifference::kindAndName).distinct().toList()) {
       List<FieldDifference> own =
           differences.stream().filter(each -> each.kindAndName().equals(object)).toList();
-      own.stream().limit(MAX_LINES).forEach(each -> lines.add(object + ": " + each.describe()));
+      own.stream().limit(MAX_LINES).forEach(each -> lines.add(each.describe()));
       if (own.size() > MAX_LINES) {
-        lines.add(object + ": and " + (own.size() - MAX_LINES) + " more");
+        lines.add(object + " has " + (own.size() - MAX_LINES) + " more differences");
       }
     }
     return problem.withEvidence(lines.stream());

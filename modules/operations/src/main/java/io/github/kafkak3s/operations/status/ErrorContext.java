@@ -1,5 +1,7 @@
 package io.github.kafkak3s.operations.status;
 
+import io.github.kafkak3s.core.diagnostics.Digits;
+import java.util.function.Predicate;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.PodResources;
@@ -42,7 +44,36 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
     return KnownError.match(
         source,
         message,
-        word -> word.equals("message") ? messageText : placeholderValue(word, message));
+        word -> word.equals("message") ? messageText : placeholderValue(word, message), condition -> holds(condition, message));
+  }
+
+  private boolean holds(ErrorCondition condition, String message) {
+    return switch (condition) {
+      case DATA_NOT_ON_WRITABLE_VOLUME -> dataPaths(message).namesLogDirectoryWithoutWritableVolume();
+      case PATH_HOLDS_DATA -> dataPaths(message).namesData();
+      case DIRECTORY_HOLDS_NO_DATA -> dataPaths(message).findPathOnRootFileSystem().isPresent();
+      case PEERS_USE_COMMITTED_CLUSTER_ID -> hasCurrentPeer(other -> true);
+      case POOL_USES_COMMITTED_NODE_IDS -> hasCurrentPeer(other -> context.workloadOf(pod).filter(other::isOwnedBy).isPresent());
+    };
+  }
+
+  private DataPaths dataPaths(String message) {
+    return new DataPaths(pod, context.committed().node(pod.name()), message);
+  }
+
+  /** Returns whether another matching Kafka pod is serving with the current revision. */
+  private boolean hasCurrentPeer(Predicate<PodState> filter) {
+    return context.kafkaPods(filter).stream()
+        .anyMatch(other -> !other.equals(pod) && other.isServing() && context.workloadOf(other).filter(other::hasOldRevision).isEmpty());
+  }
+
+  /** Returns the change that gives the pod the node id that its disk stores. */
+  private String nodeIdAdvice(String storedId) {
+    int first = Digits.parseOrMinusOne(storedId, 9) - pod.ordinal();
+    return context.committed().isGenerated() && first < 0
+        ? "bind its volume to the pod that has the node id " + storedId + " (docs/taking-over-disks.md)"
+        : context.placeholderValue("accept KK9503 set firstNodeId of the node pool to " + first
+            + " | set node.id of " + pod.name() + " to " + storedId);
   }
 
   private String placeholderValue(String placeholder, String message) {
@@ -55,7 +86,9 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       case "node" -> context.nodeOf(pod).orElse("<node>");
       case "Node" -> context.nodeOf(pod).map("Node "::concat).orElse("The node");
       case "delete" -> new PodDeletion(context).safeDeletionAdvice(List.of(pod));
-      case "wipe" -> new PodDeletion(context).diskReplacementAdvice(pod);
+      case "remount" -> Help.sentences("only a new pod mounts the volume again", new PodDeletion(context).safeDeletionAdvice(List.of(pod)));
+      case "path" -> dataPaths(message).findPathOnRootFileSystem().orElseThrow();
+      case "nodeId" -> nodeIdAdvice(argument);
       case "replicas" -> context.committed().owner(pod).map(Workload::replicas).orElse(1) + "";
       case "sizes" -> describeRequestAndCapacity(argument);
       case "other" -> extractNonAffinityReason(message);
@@ -97,7 +130,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
         return directory.get() + file.substring(mount.path().length()) + " on " + node;
       }
     }
-    return "the file in the volume of " + pod.name() + " on " + node;
+    return "this file in the volume of " + pod.name() + " on " + node;
   }
 
   String image() {
@@ -129,7 +162,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
   private static String extractNonAffinityReason(String message) {
     return Stream.of(message.replaceFirst(".* nodes are available: ", "").split(", "))
         .filter(each -> !VOLUME_AFFINITY_CONFLICT.matcher(each).find())
-        .map(each -> " (" + each.replaceFirst("^[0-9]+ (node\\(s\\) )?", "") + ")")
+        .map(each -> " (" + each.replaceFirst("^[0-9]+ (node\\(s\\) )?(had )?", "").replaceFirst("\\.$", "") + ")")
         .findFirst()
         .orElse("");
   }
@@ -152,11 +185,9 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       }
     });
     return keys.entrySet().stream()
-        .map(each -> ": Kafka reads " + NameLists.joinNames(List.copyOf(each.getValue()))
-            + " of Secret "
-            + each.getKey() + ", and " + context.kubectlCommand("describe secret " + each.getKey())
-            + " lists its keys")
-        .collect(Collectors.joining());
+        .map(each -> "Kafka reads " + NameLists.joinNames(List.copyOf(each.getValue())) + " from Secret " + each.getKey()
+            + ". To list its keys, run " + context.kubectlCommand("describe secret " + each.getKey()))
+        .collect(Collectors.joining("\n"));
   }
 
   private String describeRequestAndCapacity(String resource) {
@@ -166,8 +197,8 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
         .flatMap(each -> PodResources.computeTotal(each, "requests", resource))
         .flatMap(each -> Quantity.parse(each.largestValueNode().textAt())
             .map(one -> new Quantity(each.amount(), one.form())))
-        .map(wanted -> ": a pod requests " + wanted.toCanonicalForm()
-            + most.map(each -> ", the largest node has " + formatQuantity(each) + " for all pods")
+        .map(wanted -> ". A pod requests " + wanted.toCanonicalForm()
+            + most.map(each -> ", and the largest node has " + formatQuantity(each) + " in total")
                 .orElse(""))
         .orElse("");
   }
@@ -183,14 +214,15 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
         + " --docker-username=… --docker-password=…");
     List<YamlNode> secrets = pod.object().node().itemsAt("spec", "imagePullSecrets");
     if (secrets.isEmpty()) {
-      return "correct the image; or run " + create.formatted("registry")
-          + ", and add the Secret to "
-          + (context.committed().isGenerated()
-              ? "spec.image.pullSecrets in kafka.yaml"
-              : "the imagePullSecrets of the service account");
+      return Help.lines(
+          "check the name of the image",
+          "if the image is private, create a pull Secret: " + create.formatted("registry"),
+          context.placeholderValue("edit add that Secret to spec.image.pullSecrets | add that Secret to the imagePullSecrets of the pods"));
     }
     String first = secrets.get(0).textAt("name");
-    return "correct the image, or create Secret " + first + " again with the right credentials: "
-        + context.kubectlCommand("delete secret " + first) + "; " + create.formatted(first);
+    return Help.lines(
+        "check the name of the image",
+        "if the name is right, recreate Secret " + first + " with valid credentials: "
+            + context.kubectlCommand("delete secret " + first) + "; " + create.formatted(first));
   }
 }

@@ -25,14 +25,14 @@ record FieldDifference(String kind, String name, String field, String live, Stri
     return kind.equals(other.kind) && name.equals(other.name) && field.equals(other.field);
   }
 
-  /** Describes the difference, for example {@code replicas is 2, committed is 3}. */
+  /** Describes the difference as a sentence without a final period. */
   String describe() {
     if (field.isEmpty()) {
-      return "does not exist";
+      return kindAndName() + " does not exist";
     }
-    return live.isEmpty() && committed.isEmpty()
-        ? field + " differs"
-        : field + " is " + orNotSet(live) + ", committed is " + orNotSet(committed);
+    return "In " + kindAndName() + ", " + field + (live.isEmpty() && committed.isEmpty()
+        ? " differs"
+        : " is " + orNotSet(live) + " in the cluster, but " + orNotSet(committed) + " in the manifests");
   }
 
   private static String orNotSet(String value) {
@@ -46,6 +46,11 @@ record FieldDifference(String kind, String name, String field, String live, Stri
             || field.startsWith("selector")
             || field.equals("serviceName")
             || field.equals("podManagementPolicy"));
+  }
+
+  /** Returns whether the live StatefulSet has a volume claim template that is not committed. */
+  boolean removesVolume() {
+    return field.matches("volumeClaimTemplates(\\.[^.]+)?") && committed.isEmpty();
   }
 
   /** Returns whether a problem's cause quotes this field's name or live value. */

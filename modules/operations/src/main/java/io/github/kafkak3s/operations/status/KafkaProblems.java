@@ -24,7 +24,7 @@ record KafkaProblems(
   /** Returns the reason why clients cannot connect, such as an expired certificate. */
   Optional<Problem> diagnoseClientConnection() {
     String effect = kafka.hasUnusableCertificateFiles()
-        ? "Kafka's tools and new pods cannot use the Secret: "
+        ? "New pods and Kafka's command-line tools cannot use the Secret: "
         : "New clients cannot connect: ";
     return kafka.clientError().isEmpty() || context.isTlsErrorLimitedToCliTools()
         ? Optional.empty()
@@ -53,7 +53,7 @@ record KafkaProblems(
           .toList();
       if (!missing.isEmpty() && missing.size() * 2 >= voters.size()) {
         return Optional.of(Causes.of(
-                context, "missing voters", voters.size(), NameLists.nounWithNames("node", missing))
+                context, "missing voters", voters.size(), NameLists.nounWithNames("controller", missing) + (missing.size() == 1 ? " is" : " are"))
             .withPods(controllers.all()));
       }
     }
@@ -194,7 +194,7 @@ record KafkaProblems(
       String of = number + " of " + kafka.partitions().size() + " partitions";
       String pod = context.committed().podNameOf(id);
       boolean isLong = context.kafkaPods().stream()
-          .anyMatch(each -> each.name().equals(pod) && context.isOlderThan(each.readySince(), 60));
+          .anyMatch(each -> each.name().equals(pod) && context.isOlderThan(each.runningSince(), 60));
       problems.add(
           context.committed().node(id).isEmpty()
               ? Causes.of(context, "replica on a removed node", of, id)
@@ -212,8 +212,8 @@ record KafkaProblems(
   }
 
   /**
-   * Reports ready pods whose logs repeatedly warn that they cannot replicate or vote. Probes do not
-   * detect this, because they only check a port.
+   * Reports ready pods whose logs repeatedly warn that they cannot replicate or vote. The probes of older and
+ * third-party manifests do not detect this.
    */
   List<Problem> diagnoseRepeatedWarnings() {
     ProcessProblems problems = new ProcessProblems(context);
@@ -275,10 +275,8 @@ record KafkaProblems(
   private Stream<Problem> diagnoseOverriddenSetting(KafkaNode node, DynamicBrokerSetting option) {
     return node.declaredConfig().value(option.name()).stream()
         .filter(committed -> !committed.equals(option.value()))
-        .map(committed -> Problem.warning(option.name() + " is " + option.value()
-                + " in the running cluster, committed is " + committed
-                + ": the metadata of Kafka overrides the manifests")
-            .withHelp("run " + alterConfigCommand(option, committed))
+        .map(committed -> Causes.of(context, "overridden setting", option.name(), option.value(), committed,
+                RetentionRisk.warning(Stream.of(option.name())), alterConfigCommand(option, committed))
             .withRule(option.name().equals("min.insync.replicas") ? "KK9510" : ""));
   }
 

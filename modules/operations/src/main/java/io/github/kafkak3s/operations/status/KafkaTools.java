@@ -16,7 +16,7 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
    * depends on the Kubernetes version.
    */
   private static final Pattern KUBELET_UNREACHABLE_ERROR =
-      Pattern.compile("error dialing backend|error sending request: ");
+      Pattern.compile("error dialing backend|error sending request: |(?:dial tcp|while dialing) \\S+:10250\\b");
 
   /**
    * Queries the serving brokers in turn until one responds, because a broker may have just failed.
@@ -46,10 +46,14 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
       if (!answer.isEmpty() || answer.isTimeout() || answer.error().contains("orbidden")) {
         break;
       }
-      if (KUBELET_UNREACHABLE_ERROR.matcher(answer.error()).find()) {
+      if (isKubeletUnreachable(answer)) {
         unreachable.put(pod.pod(), answer.lastError());
       }
     }
     return KafkaState.parse(answer, unreachable);
+  }
+
+  static boolean isKubeletUnreachable(QueryResult answer) {
+    return KUBELET_UNREACHABLE_ERROR.matcher(answer.error()).find();
   }
 }

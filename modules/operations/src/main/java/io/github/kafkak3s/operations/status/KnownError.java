@@ -1,5 +1,8 @@
 package io.github.kafkak3s.operations.status;
 
+import io.github.kafkak3s.core.yaml.YamlList;
+import java.util.stream.Stream;
+import java.util.function.Predicate;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -36,17 +39,24 @@ record KnownError(Pattern pattern, YamlNode row) {
     return all;
   }
 
+  /** Returns the problem for the first known error that matches a message and has no condition. */
+  static Optional<Problem> match(String source, String message, UnaryOperator<String> placeholders) {
+    return match(source, message, placeholders, condition -> false);
+  }
+
   /**
    * Returns the problem for the first known error that matches a message.
    *
    * @param source the component that produced the message, for example {@code kubelet}
    * @param placeholders resolves the {@code {placeholders}} in the entry
+   * @param conditions decides the condition of an entry that has one
    */
   static Optional<Problem> match(
-      String source, String message, UnaryOperator<String> placeholders) {
+      String source, String message, UnaryOperator<String> placeholders, Predicate<ErrorCondition> conditions) {
     for (KnownError error : ERRORS_BY_SOURCE.get(source)) {
       Matcher sign = error.pattern.matcher(message);
-      if (sign.find()) {
+      String when = error.row.textAt("when");
+ if (sign.find() && (when.isEmpty() || conditions.test(ErrorCondition.valueOf(when)))) {
         // Each alternative of the pattern has its own groups, so skip the groups that did not
         // match.
         List<String> values = IntStream.rangeClosed(1, sign.groupCount())
@@ -81,9 +91,12 @@ record KnownError(Pattern pattern, YamlNode row) {
    */
   static Problem createProblem(
       String causeTemplate, YamlNode row, List<?> values, UnaryOperator<String> placeholders) {
-    String help = row.textAt("help");
+    List<String> help = templateLines(row, "help");
+    List<String> steps = templateLines(row, "steps");
+    UnaryOperator<String> expand = line -> expandTemplate(line, values, placeholders);
     return Problem.error(expandTemplate(causeTemplate, values, placeholders))
-        .withHelp(expandTemplate(help, values, placeholders))
+        .withHelp(Help.lines(help.stream().map(expand).toList()))
+.withMoreHelp(Help.steps(steps.stream().map(expand).toList()))
         .withRule(row.textAt("rule"))
         .withQuotedValues(PLACEHOLDER
             .matcher(causeTemplate)
@@ -91,11 +104,13 @@ record KnownError(Pattern pattern, YamlNode row) {
             .map(each -> expandTemplate(each.group(), values, placeholders))
             .toList())
         .withTraits(row.textsAt("traits").stream().map(Trait::valueOf))
-        .withTraits(PLACEHOLDER
-            .matcher(help)
-            .results()
+        .withTraits(Stream.concat(help.stream(), steps.stream()).flatMap(line -> PLACEHOLDER.matcher(line).results())
             .filter(each -> each.group(1) != null)
             .flatMap(each -> Trait.impliedByPlaceholder(each.group(1).split(" ")[0])));
+  }
+
+  private static List<String> templateLines(YamlNode row, String key) {
+    return row.at(key) instanceof YamlList ? row.textsAt(key) : List.of(row.textAt(key));
   }
 
   /** Expands {@code $1} to {@code $9} and the {@code {placeholders}} in a template. */

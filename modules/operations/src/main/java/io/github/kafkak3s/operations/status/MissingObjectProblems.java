@@ -76,13 +76,17 @@ record MissingObjectProblems(StatusContext context) {
                 () -> Causes.of(context, "not created", kind, name, object.kind(), object.name()));
       }
     }
+    if (kind.equals("PersistentVolumeClaim")) {
+      return Causes.of(context, "missing PVC", kind, name);
+    }
     if (!kind.equals("Secret") || !context.committed().isGenerated()) {
       return Causes.of(context, "missing object", kind, name);
     }
     boolean isOfListener = CertificateSecrets.listenerSecretNames(
             context.committed().bundle().kafkaWorkloads())
         .contains(name);
-    return Causes.of(context, isOfListener ? "missing certificate" : "missing Secret", kind, name);
+    Problem problem = Causes.of(context, isOfListener ? "missing certificate" : "missing Secret", kind, name);
+    return new BackupAdvice(context).forSecret(name).map(problem::withHelp).orElse(problem);
   }
 
   /** Returns whether an object that was reported missing exists now. */

@@ -22,7 +22,7 @@ record MissingPodProblems(StatusContext context) {
     int wanted = LiveObjects.desiredReplicas(workload);
     if (wanted == 0 && context.committed().replicas(committed, workload) > 0) {
       String effect = context.committed().kafkaWorkloads().contains(committed)
-          ? ", so that Kafka does not run"
+          ? ", so Kafka does not run"
           : "";
       return Optional.of(Causes.of(context, "scaled to 0", workload.displayName(), effect)
           .withExplainedDifference(workload.kind(), workload.name(), "replicas"));

@@ -18,10 +18,13 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
    */
   private static final int FIRST_BATCH_TIMEOUT_MINUTES = 3;
 
+  /** The words with which the provisioner logs a batch of moves that copies nothing. */
+  private static final String NO_PROGRESS_MESSAGE = "have made no progress";
+
   /** Returns the problems with partition moves and removed brokers that the user must fix. */
   List<Problem> findBlockingProblems() {
     return Stream.of(
-            diagnoseLackOfDiskSpace(), diagnoseTooFewBrokers(), diagnoseStaleRegistrations())
+            diagnoseLackOfDiskSpace(), diagnoseTooFewBrokers(), diagnoseLaggingBrokers(), diagnoseStaleRegistrations())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -52,6 +55,18 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
     if (!moves.isPending()) {
       return Optional.empty();
     }
+    Optional<String> failure = findMoverFailure();
+    if (failure.isPresent()) {
+      return Optional.of(Causes.of(context, "failing mover", moves.describeProgress()).withEvidence(failure.get()));
+    }
+    Optional<String> standstill = context.provisionerPods()
+        .flatMap(pod -> context.log(pod).lastLine().stream())
+        .filter(line -> line.contains(NO_PROGRESS_MESSAGE))
+        .findFirst();
+    if (standstill.isPresent()) {
+      String receivers = NameLists.joinNames(context.committed().podNamesOf(moves.receivingBrokers().stream()));
+      return Optional.of(Causes.of(context, "move without progress", moves.describeProgress(), receivers).withEvidence(standstill.get()));
+    }
     boolean isExpected = moves.isActive()
         || context
             .provisionerPods()
@@ -64,6 +79,26 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
                 "stalled move",
                 moves.describeProgress(),
                 new ProvisionProblems(context).rerunCommand()));
+  }
+
+  /** Returns the termination message of a mover that exits because it cannot move some replicas. */
+  private Optional<String> findMoverFailure() {
+    return context.provisionerPods()
+        .flatMap(pod -> pod.containers().stream())
+        .filter(container -> !container.isInit() && !container.isReadyOrCompleted())
+        .flatMap(container -> container.failure().stream())
+        .flatMap(end -> new FailureLog(end.message()).lastLine().stream())
+        .findFirst();
+  }
+
+  private Optional<Problem> diagnoseLaggingBrokers() {
+    List<Partition> waiting = moves.partitionsWaitingForSync();
+    List<String> brokers = context.committed().podNamesOf(waiting.stream().flatMap(each -> moves.laggingBrokers(each).stream()));
+    String names = NameLists.joinNames(brokers);
+    return waiting.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Causes.of(context, "move waits for a broker", NameLists.joinNames(Partition.names(waiting)),
+            names + (brokers.size() == 1 ? " is" : " are"), names));
   }
 
   private Optional<Problem> diagnoseLackOfDiskSpace() {
@@ -118,7 +153,7 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
     return Optional.of(
         kafka.brokers().isEmpty()
             ? problem.withEvidence(
-                "inferred from the observers of the quorum, because brokers.txt was not saved")
+                "The broker is still an observer of the quorum. To confirm its registration, save brokers.txt too.")
             : problem);
   }
 }

@@ -59,8 +59,8 @@ record NetworkProblems(StatusContext context) {
               .flatMap(port -> view.bundle().kafkaWorkloads().stream()
                   .flatMap(source -> view.findDenial(source, node.workload(), port).stream())
                   .map(block -> createBlockedTrafficProblem(
-                      block, "port " + port + " between the pods of Kafka")))
-              .map(each -> each.withPods(pods, "cannot connect to the others"))
+                      block, "port " + port + " between the Kafka pods")))
+              .map(each -> each.withPods(pods, "cannot connect to the other Kafka pods"))
               .findFirst());
       if (problem.isPresent()) {
         return problem;
@@ -255,7 +255,10 @@ record NetworkProblems(StatusContext context) {
     if (kafka.leader().isPresent() && kafka.underReplicatedPartitions().isEmpty()) {
       return Optional.empty();
     }
-    List<PodState> settled = new ProcessProblems(context).podsPastStartup();
+    // A pod on a Kubernetes node that has just failed still looks ready. NodeProblems reports it.
+    List<PodState> settled = new ProcessProblems(context).podsPastStartup().stream()
+        .filter(pod -> context.kubeletError(pod).isEmpty())
+        .toList();
     // The pods that logged a connection failure, keyed by target pod.
     Map<String, Set<String>> sources = new TreeMap<>();
     for (PodState pod : settled) {
@@ -276,8 +279,9 @@ record NetworkProblems(StatusContext context) {
     int most = sources.values().stream().mapToInt(Set::size).max().orElse(0);
     sources.values().removeIf(each -> each.size() < most);
     String targets = NameLists.joinNames(List.copyOf(sources.keySet()));
-    return sources.values().stream()
-        .map(pods -> Causes.of(context, "unreachable", targets).withPods(List.copyOf(pods)))
+    List<String> nodes = context.kafkaPods(pod -> sources.containsKey(pod.name())).stream().map(PodState::nodeName).distinct().toList();
+    String subject = NameLists.nounWithNames("node", nodes) + (nodes.size() == 1 ? " has" : " have");
+    return sources.values().stream().map(pods -> Causes.of(context, "unreachable", targets, subject).withPods(List.copyOf(pods)))
         .reduce(Problem::merge);
   }
 

@@ -57,7 +57,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
    * a failed node.
    */
   private List<Problem> diagnoseUnreachableNodes() {
-    List<PodState> pods = context.kafkaPods(pod -> kafka.unreachable().containsKey(pod.name()));
+    List<PodState> pods = context.kafkaPods(pod -> context.kubeletError(pod).isPresent());
     if (pods.isEmpty()) {
       return List.of();
     }
@@ -66,7 +66,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
     String subject = PlaceholderResolver.nodesWithVerb(nodes, "does", "do");
     return List.of(Causes.of(context, "unreachable node", subject)
         .withPods(PodState.names(pods))
-        .withEvidence(pods.stream().map(pod -> kafka.unreachable().get(pod.name()))));
+        .withEvidence(pods.stream().flatMap(pod -> context.kubeletError(pod).stream())));
   }
 
   private List<Problem> diagnoseEvictions() {
@@ -106,9 +106,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
             context,
             isSilent ? "node down" : "node not ready",
             NameLists.nounWithNames("Node", names) + (isOne ? " is" : " are"),
-            isOne ? "it" : "one of them",
-            isDeleted ? ". Until then, deleted pods are stuck in Terminating" : "",
-            isOne ? "it is" : "they are")
+            NameLists.joinNames(names), isDeleted ? ". Until then, deleted pods stay in Terminating" : "", isOne ? "the node is" : "the nodes are")
         .withEvidence(names.stream().map(context.nodes()::readyMessage));
   }
 

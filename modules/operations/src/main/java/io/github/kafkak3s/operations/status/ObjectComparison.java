@@ -57,7 +57,7 @@ final class ObjectComparison {
     if (committed.hasKind("ConfigMap") && otherVersion.at("data") instanceof YamlMap data) {
       data.byName().keySet().stream()
           .filter(key -> committed.node().at("data", key) == null)
-          .forEach(key -> comparison.addDifference(List.of(key), "there", ""));
+          .forEach(key -> comparison.addDifference(List.of(key), "set", ""));
     }
     return List.copyOf(comparison.found);
   }
@@ -89,12 +89,12 @@ final class ObjectComparison {
           if (liveItems.containsKey(name)) {
             compare(appendToPath(path, name), value, liveItems.get(name));
           } else {
-            addDifference(appendToPath(path, name), "", "there");
+            addDifference(appendToPath(path, name), "", "set");
           }
         });
         liveItems.keySet().stream()
             .filter(name -> !expectedItems.containsKey(name))
-            .forEach(name -> addDifference(appendToPath(path, name), "there", ""));
+            .forEach(name -> addDifference(appendToPath(path, name), "set", ""));
         return;
       }
     }

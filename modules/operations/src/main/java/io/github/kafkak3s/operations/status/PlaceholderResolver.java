@@ -12,13 +12,10 @@ record PlaceholderResolver(StatusContext context) {
     String argument = parts.length == 1 ? "" : parts[1];
     CommittedManifests committed = context.committed();
     return switch (parts[0]) {
-      case "correct" -> correctionAdvice(argument, CommittedManifests.APPLY_EDIT_ADVICE);
+      case "correct" -> correctionAdvice(argument);
       case "setting" ->
-        correctionAdvice("the option (config) | the option", CommittedManifests.APPLY_EDIT_ADVICE);
-      case "class" ->
-        correctionAdvice(
-            "storage.class of the node pool | storageClassName",
-            CommittedManifests.applyEditAdvice(" -Dkafka-k3s.accept=KK9506"));
+        correctionAdvice("the setting under config | the Kafka setting");
+      case "accept" -> acceptedEditAdvice(argument);
       case "edit" ->
         chooseAlternative(argument)
             + (committed.isGenerated() ? CommittedManifests.APPLY_EDIT_ADVICE : "");
@@ -29,19 +26,50 @@ record PlaceholderResolver(StatusContext context) {
       case "kubectl" ->
         "kubectl" + (committed.namespace().isEmpty() ? "" : " -n " + committed.namespace());
       case "refresh" -> secretRefreshAdvice();
-      case "apply" -> committed.applyCommand();
+      case "apply" -> context.applyCommand();
+      case "deploy" -> deploymentAdvice();
+      case "backups" -> lostClusterAdvice();
       case "namespace" -> committed.namespace();
       case "restart" -> new PodDeletion(context).rollingRestartAdvice();
-      case "unready" ->
-        new PodDeletion(context).safeDeletionAdvice(context.kafkaPods(pod -> !pod.isReady()));
+      case "unready" -> unreadyPodAdvice();
       default -> throw new IllegalArgumentException(placeholder);
     };
   }
 
-  private String correctionAdvice(String fields, String applyEdit) {
+  /** Resolves {@code ID A | B}, a change that {@code generate} refuses unless the rule is accepted. */
+  private String acceptedEditAdvice(String argument) {
+    String[] parts = argument.split(" ", 2);
+    return chooseAlternative(parts[1])
+        + (context.committed().isGenerated()
+            ? CommittedManifests.applyEditAdvice(" -Dkafka-k3s.accept=" + parts[0])
+            : " in " + context.committed().directory());
+  }
+
+  private String deploymentAdvice() {
+    return context.gitOpsOwner().isPresent()
+        ? "to deploy it here, run " + context.applyCommand()
+        : "to deploy it here, start a sync if you use Argo CD or Flux. Otherwise, run " + context.applyCommand();
+  }
+
+  /** Returns the line that leads to the restore, unless a running broker shows that the disks exist. */
+  private String lostClusterAdvice() {
+    boolean hasBrokers = context.kafkaPods().stream()
+        .anyMatch(pod -> pod.isServing() && context.committed().isBrokerPod(pod.name()));
+    boolean isDeleted = context.namespace().filter(PodState::isBeingDeleted).isPresent();
+ return hasBrokers && !isDeleted ? "" : new BackupAdvice(context).forLostCluster().orElse("");
+  }
+
+  private String unreadyPodAdvice() {
+    List<PodState> unready = context.kafkaPods(pod -> !pod.isReady());
+    return unready.isEmpty()
+        ? ""
+        : Help.sentences("a pod that stays unready after that needs a restart", new PodDeletion(context).safeDeletionAdvice(unready));
+  }
+
+  private String correctionAdvice(String fields) {
     CommittedManifests committed = context.committed();
     return "correct " + chooseAlternative(fields)
-        + (committed.isGenerated() ? applyEdit : " in " + committed.directory() + " and apply it");
+        + (committed.isGenerated() ? CommittedManifests.APPLY_EDIT_ADVICE : " in " + committed.directory() + ", and deploy the change");
   }
 
   /**
@@ -58,7 +86,7 @@ record PlaceholderResolver(StatusContext context) {
    * annotates the pods, which makes the kubelet refresh their volumes immediately.
    */
   private String secretRefreshAdvice() {
-    return "A corrected Secret reaches the pods, and this goal, within 90 seconds; at once after "
+    return "a corrected Secret takes up to 90 seconds to reach the pods. To speed that up, run "
         + context.kubectlCommand(
             "annotate pod " + String.join(" ", PodState.names(context.kafkaPods()))
                 + " --overwrite kafka-k3s/refreshed=" + context.time().getEpochSecond());

@@ -17,6 +17,8 @@ record PodDeletion(StatusContext context) {
   /** How long a pod that is neither failing nor serving is assumed to be starting normally. */
   private static final int NORMAL_STARTUP_MINUTES = 5;
 
+  private static final String RENEWED = "the Secret already has a renewed certificate";
+
   /**
    * Returns the command that deletes the first pod that can be deleted safely, or the reason why no
    * pod can be.
@@ -24,12 +26,12 @@ record PodDeletion(StatusContext context) {
   String safeDeletionAdvice(List<PodState> pods) {
     List<PodState> left = pods.stream().filter(pod -> !pod.isTerminating()).toList();
     if (left.isEmpty()) {
-      return "run this goal again";
+      return "wait until the pod has been replaced, and run this goal again";
     }
     return left.stream()
         .filter(pod -> deletionImpact(pod).isEmpty())
         .findFirst()
-        .map(pod -> "run " + deletePodsCommand(List.of(pod)) + downtimeWarning(pod))
+        .map(pod -> Help.lines(downtimeWarning(pod), "delete the pod so that Kubernetes recreates it: " + deletePodsCommand(List.of(pod))))
         .orElseGet(() -> waitAdvice(left.get(0), deletionImpact(left.get(0)).orElseThrow()));
   }
 
@@ -38,8 +40,7 @@ record PodDeletion(StatusContext context) {
    * is still needed.
    */
   String diskReplacementAdvice(PodState pod) {
-    DiskDeletion disk = new DiskDeletion(context);
-    Optional<String> obstacle = disk.findObstacleToDeletion(pod);
+    Optional<String> obstacle = new DiskDeletion(context).findObstacleToDeletion(pod);
     if (obstacle.isPresent()) {
       return obstacle.get();
     }
@@ -51,8 +52,7 @@ record PodDeletion(StatusContext context) {
     String first = claims.isEmpty() ? "" : deletePvcsCommand(claims) + " --wait=false; ";
     return deletionImpact(pod)
         .map(loss -> waitAdvice(pod, loss))
-        .orElse("run " + first + deletePodsCommand(List.of(pod))
-            + disk.dataLossWarning(List.of(pod.name())));
+        .orElse("other Kafka nodes have all its data, so you can run " + first + deletePodsCommand(List.of(pod)));
   }
 
   /**
@@ -74,17 +74,21 @@ record PodDeletion(StatusContext context) {
 
   /** Returns instructions for a rolling restart. */
   String rollingRestartAdvice() {
-    String restart = context.committed().isGenerated()
+    String restart = "to restart the pods one at a time, " + (context.committed().isGenerated()
         ? "set restart to a new value" + CommittedManifests.APPLY_EDIT_ADVICE
-        : context.committed().kafkaWorkloads().stream()
+        : "run " + context.committed().kafkaWorkloads().stream()
             .map(each -> restartCommand(each.object()))
-            .collect(Collectors.joining("; "));
+            .collect(Collectors.joining("; ")));
     return context.kafkaPods().stream()
-        .filter(PodState::isReady)
-        .flatMap(pod ->
-            deletionImpact(pod).map(loss -> waitAdvice(pod, loss) + ". Later, " + restart).stream())
+        .filter(pod -> pod.isServing() && (!isUpdatedByRestarter(pod) || new DiskDeletion(context).losesDataWithPod(pod)))
+        .flatMap(pod -> deletionImpact(pod).map(loss -> waitAdvice(pod, loss)).stream())
         .findFirst()
         .orElse(restart);
+  }
+
+  /** Returns whether the restarter updates a pod. The restarter itself waits until a restart is safe. */
+  private boolean isUpdatedByRestarter(PodState pod) {
+    return context.workloadOf(pod).filter(RestarterProblems::manages).isPresent();
   }
 
   /**
@@ -93,7 +97,7 @@ record PodDeletion(StatusContext context) {
    */
   String restartCommand(K8sObject workload) {
     boolean isFlux =
-        GitOpsOwner.detect(context.live()).filter(GitOpsOwner::isFlux).isPresent();
+        context.gitOpsOwner().filter(GitOpsOwner::isFlux).isPresent();
     return context.kubectlCommand("rollout restart " + workload.kind().toLowerCase(Locale.ROOT)
         + "/" + workload.name() + (isFlux ? " --field-manager=flux-client-side-apply" : ""));
   }
@@ -109,8 +113,7 @@ record PodDeletion(StatusContext context) {
         .filter(each -> each.getNotAfter().toInstant().isAfter(context.time()))
         .isPresent();
     if (context.kafkaPods().stream().allMatch(PodState::reloadsCertificates)) {
-      return (isRenewed ? "the Secret is renewed; wait" : "renew it")
-          + CertificateProblems.NO_RESTART_HINT;
+      return Help.sentences(isRenewed ? RENEWED : CertificateProblems.RENEWAL_ADVICE, CertificateProblems.NO_RESTART_HINT);
     }
     Instant end = expiry.orElse(Instant.MAX);
     Instant renewed = context.kafkaPods(pod -> isBroker(pod) && pod.isServing()).stream()
@@ -122,10 +125,8 @@ record PodDeletion(StatusContext context) {
         .filter(start -> start.isBefore(isBroker(pod) ? end : renewed))
         .isPresent());
     return isRenewed
-        ? "the Secret is renewed; " + simultaneousRestartAdvice(old)
-        : "renew it, then "
-            + simultaneousRestartAdvice(
-                old.isEmpty() ? context.kafkaPods(PodState::isServing) : old);
+        ? Help.lines(RENEWED, simultaneousRestartAdvice(old))
+        : Help.steps(List.of(CertificateProblems.RENEWAL_ADVICE, simultaneousRestartAdvice(old.isEmpty() ? context.kafkaPods(PodState::isServing) : old)));
   }
 
   /**
@@ -134,10 +135,16 @@ record PodDeletion(StatusContext context) {
    * connections from the other pods.
    */
   String simultaneousRestartAdvice(List<PodState> pods) {
-    return pods.isEmpty()
-        ? "wait: the pods that are not ready read the Secret at their next start"
-        : "restart the pods with the expired certificate together, since new pods reject it: "
-            + deletePodsCommand(pods) + ". Their clients wait until they are ready again";
+    if (pods.isEmpty()) {
+      return "wait for the pods that are not ready, which read the Secret at their next start";
+    }
+    // A single pod's disk may have replicas elsewhere, but not if all pods lose their disks together.
+    if (pods.stream().anyMatch(new DiskDeletion(context)::losesDiskWithPod)) {
+      return "the pods with the expired certificate must restart together, but their records would be deleted with them. Copy their log directories to persistent volumes first";
+    }
+    return Help.lines(
+        "new pods reject the expired certificate, so the pods that use it must restart together. Clients cannot connect until they are ready again",
+        "run " + deletePodsCommand(pods));
   }
 
   /**
@@ -152,21 +159,17 @@ record PodDeletion(StatusContext context) {
     if (workload
         .filter(each -> !pod.hasOldRevision(each) && !outdatedPods(each).isEmpty())
         .isPresent()) {
-      return problem.withHelp(
-          problem.help() + ". If the last commit caused it, revert that. Delete no"
-              + " other pod meanwhile: it would get the same revision");
+      return problem.withMoreHelp("if the last commit caused this, revert it. Until then, do not delete any other pod, because it would get the same revision");
     }
     // Warn about the impact of restarting the pod with the highest ordinal, because Kubernetes
     // updates that pod first, even if other pods are not ready.
     return workload.stream()
-        .flatMap(each -> context.live().podsOf(each).stream())
-        .max(Comparator.comparing(PodState::ordinal))
-        .filter(last -> last.isReady()
-            && problem.hasTrait(Trait.EDITS_MANIFESTS)
+.filter(each -> !RestarterProblems.manages(each))
+.flatMap(each -> context.live().podsOf(each).stream()).max(Comparator.comparing(PodState::ordinal))
+        .filter(last -> last.isServing() && problem.hasTrait(Trait.EDITS_MANIFESTS)
             && context.committed().isGenerated())
         .flatMap(last -> deletionImpact(last)
-            .map(loss -> problem.withHelp(problem.help() + ". The rolling update stops "
-                + last.name() + " first, and until it is back " + loss)))
+            .map(loss -> problem.withMoreHelp("expect an interruption. The rolling update stops " + last.name() + " first, so " + loss)))
         .orElse(problem);
   }
 
@@ -180,6 +183,9 @@ record PodDeletion(StatusContext context) {
 
   /** Describes the impact of deleting a pod now, or returns empty if deleting it is safe. */
   Optional<String> deletionImpact(PodState pod) {
+    if (new DiskDeletion(context).losesDataWithPod(pod)) {
+      return Optional.of("its disk would be deleted with it, and may hold the only copy of some data");
+    }
     if (pod.isFailing()) {
       return Optional.empty();
     }
@@ -189,7 +195,7 @@ record PodDeletion(StatusContext context) {
     boolean isWell = context.relevantWarnings(context.log(pod)).stream()
         .allMatch(each -> KnownError.mayBeTransient("kafka", each));
     if (!pod.isServing() && isStarting && isWell) {
-      return Optional.of("its startup begins again");
+      return Optional.of("its startup would begin again");
     }
     if (!pod.isServing()) {
       // The pod serves no clients, but its vote may be needed to keep the leader.
@@ -205,10 +211,12 @@ record PodDeletion(StatusContext context) {
   private Optional<String> describeQuorumLoss(PodState pod) {
     ControllerPods controllers = context.controllers();
     int all = controllers.all().size();
-    long others =
-        controllers.ready().stream().filter(each -> !each.equals(pod.name())).count();
+    // Count only ready pods, because a controller that runs but lags cannot keep the quorum going.
+    long others = context.podNames(PodState::isReady).stream()
+        .filter(each -> !each.equals(pod.name()) && controllers.all().contains(each))
+        .count();
     return controllers.all().contains(pod.name()) && all > 2 && others <= all / 2
-        ? Optional.of("the quorum has no majority (" + others + " of " + all + " controllers)")
+        ? Optional.of("only " + others + " of " + all + " controllers would be ready, which is not a majority")
         : Optional.empty();
   }
 
@@ -219,13 +227,13 @@ record PodDeletion(StatusContext context) {
             && !each.outOfSyncReplicas().isEmpty()
             && each.inSync().size() <= each.minIsr());
     if (!needed.isEmpty()) {
-      return Optional.of("too few replicas of " + NameLists.joinNames(needed) + " are in sync");
+      return Optional.of("too few replicas of " + NameLists.joinNames(needed) + " would be in sync");
     }
     return context.kafkaPods().stream()
         .filter(other -> context.kafka().leader().isEmpty() && !other.isReady())
         .filter(other -> !other.equals(pod) && isBroker(other) && isBroker(pod))
         .findFirst()
-        .map(other -> "too few replicas may be in sync, as " + other.name() + " is not ready");
+        .map(other -> "too few replicas might be in sync while " + other.name() + " is not ready");
   }
 
   /**
@@ -242,7 +250,7 @@ record PodDeletion(StatusContext context) {
         .filter(other -> !other.isReady())
         .findFirst()
         .map(other ->
-            "its replacement gets the revision on which " + other.name() + " is not ready");
+            "its replacement would get the revision on which " + other.name() + " is not ready");
   }
 
   /**
@@ -256,7 +264,7 @@ record PodDeletion(StatusContext context) {
                 pod,
                 (each, id) -> each.inSync().contains(id) && each.inSync().size() <= each.minIsr())
             .isEmpty();
-    return pod.isServing() && isNeeded ? ". Clients cannot write until it is back" : "";
+    return pod.isServing() && isNeeded ? "clients cannot write while " + pod.name() + " restarts" : "";
   }
 
   private List<String> matchingPartitionNames(
@@ -271,8 +279,8 @@ record PodDeletion(StatusContext context) {
     return context.committed().isBrokerPod(pod.name());
   }
 
-  static String waitAdvice(PodState pod, String loss) {
-    return "leave " + pod.name() + " alone for now, and run this goal again. If it stops, " + loss;
+  private static String waitAdvice(PodState pod, String loss) {
+ return "do not stop " + pod.name() + " yet, because " + loss + ". Run this goal again later";
   }
 
   private String deletePodsCommand(List<PodState> pods) {

@@ -28,8 +28,7 @@ record PodProblems(StatusContext context) {
           pod,
           diagnoseTerminatingPod(pod),
           willBeRecreated(pod)
-              ? "will be replaced after that"
-              : "will not be replaced, as committed");
+              ? "will be recreated after stopping" : "will not be recreated, because the StatefulSet was scaled down");
     }
     for (ContainerState container : pod.containers()) {
       if (!container.isReadyOrCompleted()) {
@@ -53,12 +52,15 @@ record PodProblems(StatusContext context) {
             .map(each -> withAffectedPod(
                 pod,
                 each.withSeverity(Severity.WARNING),
-                "restarted for this reason, and may again"));
+                "restarted for this reason, and may restart again"));
       }
     }
-    return new VolumeProblems(context)
-        .diagnoseVolumes(pod)
-        .map(each -> withAffectedPod(pod, each, "will lose the disk at the next restart"));
+    return diagnoseVolumesInUse(pod);
+  }
+
+  /** Returns the problem with the PVC of a pod that is running, whether or not it is ready. */
+  Optional<Problem> diagnoseVolumesInUse(PodState pod) {
+    return new VolumeProblems(context).diagnoseVolumes(pod).map(each -> withAffectedPod(pod, each, "will lose the disk at the next restart"));
   }
 
   /**
@@ -154,7 +156,7 @@ record PodProblems(StatusContext context) {
       return diagnoseFailingReadiness(pod);
     }
     return withAffectedPod(
-        pod, diagnoseRunningInitContainer(pod, container), "cannot run before it has completed");
+        pod, diagnoseRunningInitContainer(pod, container), "cannot start Kafka until the init container has completed");
   }
 
   /**
@@ -184,10 +186,10 @@ record PodProblems(StatusContext context) {
         .map(container -> new ProcessProblems(context).diagnoseUnreadyContainer(pod, container))
         .orElseGet(() -> Problem.warning("All containers are ready, but the pod is not")
             .withEvidence(PodState.conditionMessage(pod.object(), "Ready").orElse("")));
-    String but = problem.isInfo() ? "should not be stopped yet" : "cannot get in sync";
-    return withAffectedPod(
-        pod,
-        problem,
-        pod.isServing() ? "can serve clients, but " + but : "cannot serve clients yet");
+    if (!pod.isServing()) {
+      return withAffectedPod(pod, problem, "cannot serve clients yet");
+    }
+    String but = problem.isInfo() ? "should not be stopped yet" : "will stay unready until this is resolved";
+    return withAffectedPod(pod, problem, context.committed().isBrokerPod(pod.name()) ? "can serve clients, but " + but : but);
   }
 }

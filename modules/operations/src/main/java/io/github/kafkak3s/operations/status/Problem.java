@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param pods the affected pods
  * @param effect the consequence, as a sentence fragment that follows the pod names
  * @param evidence the Kubernetes or Kafka messages that are evidence of the problem
- * @param help the suggested fix
+ * @param help the suggested fix, which may have several lines (see {@link Help})
  * @param rule the id of the lint rule that detects the cause at build time, or empty
  * @param facts the machine-readable details, so that code never has to parse the problem's text
  */
@@ -118,6 +118,11 @@ public record Problem(
     return new Problem(severity, cause, pods, effect, evidence, newHelp, rule, facts);
   }
 
+  /** Returns a copy with further lines at the end of the help. */
+  Problem withMoreHelp(String lines) {
+    return withHelp(Help.lines(help, lines));
+  }
+
   Problem withRule(String id) {
     return new Problem(severity, cause, pods, effect, evidence, help, id, facts);
   }
@@ -185,9 +190,7 @@ public record Problem(
       lines.add("  happens: " + Texts.escapeInvisible(NameLists.joinNames(pods) + " " + effect));
     }
     evidence.forEach(words -> lines.add("  seen: " + words));
-    if (!help.isEmpty()) {
-      lines.add("  help: " + Texts.escapeInvisible(help));
-    }
+    Help.format(help).map(Texts::escapeInvisible).forEach(lines::add);
     return lines;
   }
 }

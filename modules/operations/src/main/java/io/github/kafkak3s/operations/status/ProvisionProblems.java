@@ -26,10 +26,13 @@ record ProvisionProblems(StatusContext context) {
   String rerunCommand() {
     return context.committed().provisioners().stream()
         .map(each -> each.hasKind("Job")
-            ? context.kubectlCommand("delete job " + each.name()) + "; "
-                + context.committed().applyCommand()
+            ? rerunJobCommand(each)
             : new PodDeletion(context).restartCommand(each))
         .collect(Collectors.joining("; "));
+  }
+
+  private String rerunJobCommand(K8sObject job) {
+    return context.kubectlCommand("delete job " + job.name()) + "; " + context.applyCommand();
   }
 
   private Optional<Problem> diagnoseProvisioner(K8sObject live) {
@@ -67,7 +70,7 @@ record ProvisionProblems(StatusContext context) {
         .reduce((before, last) -> last);
     if (PodState.isConditionTrue(job, "Failed")) {
       return Optional.of(
-          Causes.of(context, "failed Job", job.name(), reason.map(": "::concat).orElse(""))
+          Causes.of(context, "failed Job", job.name(), reason.map(": "::concat).orElse(""), rerunJobCommand(job))
               .withEvidence(PodState.conditionMessage(job, "Failed").orElseThrow()));
     }
     if (pods.isEmpty()) {
@@ -109,9 +112,8 @@ record ProvisionProblems(StatusContext context) {
                 .map(end.get()::isBefore)
                 .orElse(false))
         .findFirst()
-        .map(later -> Causes.of(context, "reverted Job", job.name(), later.name())
-            .withEvidence(job.name() + " completed " + Timestamps.format(end) + ", " + later.name()
-                + " started "
+        .map(later -> Causes.of(context, "reverted Job", job.name(), later.name(), rerunJobCommand(job))
+            .withEvidence(job.name() + " completed on " + Timestamps.format(end) + ", and " + later.name() + " started on "
                 + Timestamps.format(Timestamps.parseField(later, "status", "startTime"))));
   }
 

@@ -14,7 +14,7 @@ record StaleRevisions(StatusContext context) {
   List<Problem> diagnoseHeldUpdates() {
     PodDeletion deletion = new PodDeletion(context);
     List<Problem> problems = new ArrayList<>();
-    for (K8sObject workload : context.live().ofKind("StatefulSet")) {
+    for (K8sObject workload : statefulSetsWithoutRestarter()) {
       List<PodState> old = deletion.outdatedPods(workload);
       String strategy = workload.node().textAt("spec", "updateStrategy", "type");
       if (!old.isEmpty() && strategy.equals("OnDelete")) {
@@ -54,14 +54,18 @@ record StaleRevisions(StatusContext context) {
         ? Causes.of(context, "old revision", delete)
             .withPods(problem.pods())
             .withEvidence(problem.cause())
-        : problem.withHelp(problem.help() + ". If the new revision removes the cause, " + delete);
+        : problem.withMoreHelp(Help.sentences("the pod still has the old revision, and the new revision may remove the cause", delete));
   }
 
   List<Problem> diagnoseUpdatesInProgress() {
-    return context.live().ofKind("StatefulSet").stream()
-        .map(new PodDeletion(context)::outdatedPods)
+    return statefulSetsWithoutRestarter().stream().map(new PodDeletion(context)::outdatedPods)
         .filter(old -> !old.isEmpty())
         .map(old -> Causes.of(context, "rolling update").withPods(PodState.names(old)))
         .toList();
+  }
+
+  /** Returns the StatefulSets that {@link RestarterProblems} does not report on. */
+  private List<K8sObject> statefulSetsWithoutRestarter() {
+    return context.live().ofKind("StatefulSet").stream().filter(each -> !RestarterProblems.manages(each)).toList();
   }
 }

@@ -159,7 +159,7 @@ public record Status(List<Problem> problems, String summary) {
    * Formats rows as a table with aligned columns. Returns an empty list if there is only a header
    * row.
    */
-  private static List<String> formatTable(List<List<String>> rows) {
+  static List<String> formatTable(List<List<String>> rows) {
     if (rows.size() < 2) {
       return List.of();
     }

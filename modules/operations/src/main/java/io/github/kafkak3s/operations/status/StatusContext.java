@@ -317,6 +317,16 @@ record StatusContext(
     return live.findLatestEvent(pod.object(), "Unhealthy");
   }
 
+  /** Returns the error of a query for which the Kubernetes node of a ready pod did not respond. */
+  Optional<String> kubeletError(PodState pod) {
+    if (!pod.isReady()) {
+      return Optional.empty();
+    }
+    // Wait for the log query, which may fail with such an error.
+    log(pod);
+    return Optional.ofNullable(kafka().unreachable().get(pod.name())).or(() -> logs.kubeletError(pod.name()));
+  }
+
   /** Returns the log of a pod's running container, or an empty log if none is running. */
   FailureLog log(PodState pod) {
     return pod.runningContainer().map(each -> log(pod, each, false)).orElse(new FailureLog(""));
@@ -334,6 +344,16 @@ record StatusContext(
     return !pod.nodeName().isEmpty()
         ? Optional.of(pod.nodeName())
         : pvcsOf(pod).flatMap(claim -> nodes.nodeOfPvc(claim).stream()).findFirst();
+  }
+
+  /** Returns the Argo CD Application or Flux Kustomization that manages the cluster's objects. */
+  Optional<GitOpsOwner> gitOpsOwner() {
+    return GitOpsOwner.detect(Stream.concat(live.all().stream(), namespace().stream()).toList());
+  }
+
+  /** Returns the command that applies the manifests, or that makes Argo CD or Flux apply them. */
+  String applyCommand() {
+    return gitOpsOwner().map(GitOpsOwner::syncCommand).orElseGet(committed::applyCommand);
   }
 
   /** Returns a kubectl command for Kafka's namespace. */

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status;
 
+import java.util.stream.Stream;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,8 +96,7 @@ record TopicProblems(
             topic.name(),
             each.getKey(),
             live.getOrDefault(each.getKey(), "not set"),
-            each.getValue(),
-            provisionerRerunCommand()));
+            each.getValue(), RetentionRisk.warning(Stream.of(each.getKey())), provisionerRerunCommand()));
   }
 
   /**
@@ -125,7 +125,7 @@ record TopicProblems(
     for (PodState pod : context.kafkaPods()) {
       List<String> emptied = findEmptiedPartitions(context.log(pod));
       if (!emptied.isEmpty()) {
-        problems.add(Causes.of(context, "lost records", pod.name(), NameLists.joinNames(emptied)));
+        problems.add(Causes.of(context, "lost records", pod.name(), NameLists.joinNames(emptied), new BackupAdvice(context).forLostRecords().orElse("")));
       }
     }
     return problems;

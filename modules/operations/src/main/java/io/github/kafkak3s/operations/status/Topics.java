@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status;
 
+import java.util.stream.Collectors;
 import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,14 +56,20 @@ record Topics(
       } else if (header.matches()) {
         configs.put(
             header.group(1),
-            DeclaredState.parseSettings(
-                List.of(CONFIG_SEPARATOR.split(header.group(2).strip()))));
+            parseConfig(header.group(2).strip()));
       }
     }
     return new Topics(
         !partitions.isEmpty() || text.contains(NO_TOPICS_MESSAGE),
         List.copyOf(partitions),
         configs);
+  }
+
+  private static Map<String, String> parseConfig(String text) {
+    return CONFIG_SEPARATOR.splitAsStream(text)
+        .map(setting -> setting.split("=", 2))
+        .filter(parts -> parts.length == 2)
+        .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, last) -> last));
   }
 
   private static Partition parsePartition(Matcher line, Map<String, String> config) {

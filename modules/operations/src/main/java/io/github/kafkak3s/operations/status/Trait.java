@@ -27,7 +27,7 @@ enum Trait {
   static Stream<Trait> impliedByPlaceholder(String name) {
     return switch (name) {
       case "setting" -> Stream.of(EDITS_MANIFESTS, OF_POD_TEMPLATE, WRONG_SETTING);
-      case "correct", "class" -> Stream.of(EDITS_MANIFESTS, OF_POD_TEMPLATE);
+      case "correct", "accept" -> Stream.of(EDITS_MANIFESTS, OF_POD_TEMPLATE);
       case "edit", "restart" -> Stream.of(EDITS_MANIFESTS);
       default -> Stream.empty();
     };

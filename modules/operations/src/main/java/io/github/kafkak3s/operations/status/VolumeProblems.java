@@ -45,17 +45,18 @@ record VolumeProblems(StatusContext context) {
   }
 
   private Stream<K8sObject> pendingPvcs(String storageClass) {
-    return context.live().ofKind("PersistentVolumeClaim").stream()
+    return context.kafkaPods().stream()
+        .flatMap(context::pvcsOf)
         .filter(each -> each.node().textAt("status", "phase").equals("Pending")
             && each.node().textAt("spec", "storageClassName").equals(storageClass));
   }
 
   /**
-   * Returns the commands that delete the objects still using a wrong storage class: the pending
+   * Returns the step that deletes the objects still using a wrong storage class: the pending
    * PVCs, their pods, and the StatefulSets. Running pods are kept.
    */
   private String cleanupCommands(String storageClass) {
-    List<String> claims = pendingPvcs(storageClass).map(K8sObject::name).toList();
+    List<String> claims = pendingPvcs(storageClass).filter(each -> reservedVolume(each).isEmpty()).map(K8sObject::name).toList();
     List<PodState> pods =
         context.kafkaPods(pod -> pod.pvcNames().stream().anyMatch(claims::contains));
     String workloads = pods.stream()
@@ -63,12 +64,24 @@ record VolumeProblems(StatusContext context) {
         .map(K8sObject::name)
         .distinct()
         .collect(Collectors.joining(" "));
-    return (workloads.isEmpty()
-            ? ""
-            : context.kubectlCommand("delete statefulset " + workloads + " --cascade=orphan")
-                + "; ")
-        + (pods.isEmpty() ? "" : new PodDeletion(context).deleteUnscheduledPodsCommand(pods) + "; ")
+    if (claims.isEmpty()) {
+      return "";
+    }
+    return "delete the objects that still have the old class. These PVCs were never bound, so they hold no records: "
+        + (workloads.isEmpty() ? "" : context.kubectlCommand("delete statefulset " + workloads + " --cascade=orphan") + "; ")
+        + new PodDeletion(context).deleteUnscheduledPodsCommand(pods) + "; "
         + new PodDeletion(context).deletePvcsCommand(claims);
+  }
+
+  /** Returns the existing volume that a pending PVC asks for by name, or that is reserved for the PVC. */
+  private Optional<String> reservedVolume(K8sObject claim) {
+    return Optional.of(claim.node().textAt("spec", "volumeName"))
+        .filter(name -> !name.isEmpty())
+        .or(() -> context.nodes().objects().ofKind("PersistentVolume").stream()
+            .filter(volume -> volume.node().textAt("spec", "claimRef", "name").equals(claim.name())
+                && K8sObject.mayBeSameNamespace(volume.node().textAt("spec", "claimRef", "namespace"), claim.namespace()))
+            .map(K8sObject::name)
+            .findFirst());
   }
 
   private Optional<Problem> diagnosePendingPvc(K8sObject claim) {
@@ -78,14 +91,18 @@ record VolumeProblems(StatusContext context) {
     String message = failed.map(Event::message).orElse("");
     boolean isAbsent = message.contains("storageclass.storage.k8s.io \"" + name + "\" not found")
         || context.nodes().isKnown() && !name.isEmpty() && !classes.contains(name);
+    Optional<String> reserved = reservedVolume(claim);
+    if (reserved.isPresent() && (isAbsent || message.contains("no storage class is set"))) {
+      return Optional.of(Causes.of(context, "class of a reserved volume", claim.name(), reserved.get()).withEvidence(message));
+    }
     if (isAbsent) {
-      String others = classes.isEmpty() ? "" : "; the cluster has " + NameLists.joinNames(classes);
+      String others = classes.isEmpty() ? "" : ". Available storage classes: " + NameLists.joinNames(classes);
       return Optional.of(Causes.of(context, "unknown class", name, others, cleanupCommands(name))
           .withEvidence(message));
     }
     if (message.contains("no storage class is set")) {
       return Optional.of(
-          Causes.of(context, "no class", cleanupCommands(name)).withEvidence(message));
+          Causes.of(context, "no class", "", "", cleanupCommands(name)).withEvidence(message));
     }
     String log = name.equals("local-path")
         ? ": kubectl -n kube-system logs deployment/local-path-provisioner"

@@ -13,7 +13,7 @@ import java.util.List;
 record WriteAvailability(boolean isOutage, String text) {
   private static final String CAN_WRITE = "clients can write";
   private static final String CANNOT_WRITE = "clients cannot write";
-  private static final String ONLY_CONNECTED_CLIENTS_PREFIX = "only connected clients can write: ";
+  private static final String ONLY_CONNECTED_CLIENTS_PREFIX = "only connected clients can write, because ";
 
   static WriteAvailability of(StatusContext context) {
     KafkaState kafka = context.kafka();
@@ -24,11 +24,11 @@ record WriteAvailability(boolean isOutage, String text) {
     if (context.isStopped()) {
       return new WriteAvailability(
           false,
-          CANNOT_WRITE + ": the cluster " + (context.kafkaPods().isEmpty() ? "is stopped" : "stops")
+          CANNOT_WRITE + ", because the cluster " + (context.kafkaPods().isEmpty() ? "is stopped" : "is stopping")
               + ", as committed");
     }
     if (down == brokers.size()) {
-      return outage(CANNOT_WRITE + ": no broker runs");
+      return outage(CANNOT_WRITE + ", because no broker is running");
     }
     if (context.dnsProblem().isPresent()) {
       return outage(ONLY_CONNECTED_CLIENTS_PREFIX + "host names do not resolve");
@@ -61,15 +61,15 @@ record WriteAvailability(boolean isOutage, String text) {
     if (kafka.isLeaderless() || !hasMajority) {
       // Without an active controller the ISR cannot shrink, so writes succeed only while every
       // broker is running.
-      String why = ": the controller quorum has no " + (hasMajority ? "leader" : "majority");
+      String why = ", because the controller quorum has no " + (hasMajority ? "leader" : "majority");
       return down == 0
-          ? new WriteAvailability(false, CAN_WRITE + " until a broker stops" + why)
+          ? new WriteAvailability(false, CAN_WRITE + " only until a broker stops" + why)
           : outage(CANNOT_WRITE + why);
     }
     int minimum = intSetting(brokers.get(0), "min.insync.replicas");
     if (brokers.size() - down < minimum && down > 0) {
       return outage(
-          CANNOT_WRITE + " with acks=all: " + down + " of " + brokers.size() + " brokers are down");
+          CANNOT_WRITE + " with acks=all, because " + down + " of " + brokers.size() + " brokers are down");
     }
     // The number of brokers that can be down while partitions with default settings accept writes.
     int spare = intSetting(brokers.get(0), "default.replication.factor") - minimum;
@@ -81,8 +81,8 @@ record WriteAvailability(boolean isOutage, String text) {
     return new WriteAvailability(
         false,
         (arePodsConclusive
-                ? CAN_WRITE + ", as far as the pods show"
-                : "unknown whether " + CAN_WRITE)
+                ? CAN_WRITE + ", judging by the pods"
+                : "it is unknown whether " + CAN_WRITE)
             + (isOfTools ? " (Kafka's tools cannot use the Secret)" : " (Kafka " + answer + ")"));
   }
 

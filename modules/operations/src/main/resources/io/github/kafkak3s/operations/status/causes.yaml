@@ -1,10 +1,9 @@
 # Message templates for problems that are detected from the cluster state, grouped by the class that detects them.
-# Problems that are detected from an error message are in errors.yaml, which also documents the {placeholders}.
-# {apply} is the command that applies the committed manifests. {class} explains how to correct the storage class.
+# Problems that are detected from an error message are in errors.yaml, which also documents help, steps and the {placeholders}.
 #
 # error, warning or info: the cause; must be the first key. Use info for problems that resolve by themselves
-# happens: the effect, as a sentence fragment that follows the pod names
-# help: the suggested fix. Commands that delete or restart pods must be passed as values from PodDeletion
+# happens: the effect, as a predicate that follows one or several pod names
+# help, steps: the suggested fix. Commands that delete or restart pods must be passed as values from PodDeletion
 # rule: the rule that detects the cause at build time
 # traits: properties that the diagnosis acts on (see Trait)
 #
@@ -12,131 +11,165 @@
 
 # KafkaProblems
 missing voters:
-  error: The quorum has $1 voters, but the manifests do not have $2
+  error: The quorum has $1 voters, but $2 missing from the manifests
   happens: cannot elect a leader without a majority
-  help: 'revert the commit that removed them, and apply it: their PVCs still exist'
+  help: keep the PVCs of the removed controllers. Revert the commit that removed them, and deploy the revert
   rule: KK9504
 lost disks:
-  error: '$1 of $2 controllers have lost their disks: the quorum cannot elect a leader, and waiting does not change
-    that'
-  happens: have empty disks, and wait for your permission to format one
-  help: 'follow docs/replace-a-disk.md, "If two of three controllers have lost their disks". Keep the disk of $3: it has
-    the metadata'
+  error: The quorum cannot elect a leader, because $1 of $2 controllers have lost their disks
+  happens: cannot start until you allow one of the empty disks to be formatted
+  help:
+  - keep the disk of $3, because it has the only copy of the metadata
+  - follow docs/replace-a-disk.md, "If two of three controllers have lost their disks"
 offline:
-  error: 'Partitions are offline, because they have no leader: $1'
-  help: 'bring back the brokers with their last in-sync replicas: $2'
+  error: 'These partitions are offline, because they have no leader: $1'
+  help: bring back $2, where the last in-sync replicas are stored
 read-only:
-  error: 'Partitions reject writes with acks=all, because they have fewer in-sync replicas than min.insync.replicas: $1'
-  help: 'bring back the brokers with their replicas: $2'
+  error: 'These partitions reject writes with acks=all, because they have fewer in-sync replicas than min.insync.replicas: $1'
+  help: bring back $2, where the missing replicas are stored
 growing:
-  info: 'The cluster is scaling up: $1 of $2 controllers are voters, $3 of $4 partitions have a single replica'
+  info: The cluster is scaling up. So far, $1 of $2 controllers are voters, and $3 of $4 partitions still have a single replica
   happens: will be ready after joining the quorum
-  help: 'wait until it is done: {kubectl} rollout status deployment/$5'
+  help: 'wait until the scale-up is complete: {kubectl} rollout status deployment/$5'
 replica on a removed node:
-  warning: $1 have a replica on node $2, which was removed
-  help: move it to another broker with kafka-reassign-partitions
+  warning: Broker $2 was removed, but it is still assigned replicas of $1
+  help: move these replicas to another broker with kafka-reassign-partitions
   rule: KK9505
 out of sync:
   info: $1 is catching up on $2
-  help: 'wait. If the number does not fall, read its log: {kubectl} logs $1'
+  help: 'wait for it. If the number does not fall, read its log: {kubectl} logs $1'
 no majority:
-  error: 'The controller quorum has no majority: $1 of $2 controllers are ready'
-  help: 'bring back one more controller with its disk: the quorum then forms by itself. If the disks of most controllers
-    are lost, follow docs/replace-a-disk.md'
+  error: The controller quorum has no majority, because only $1 of $2 controllers can vote
+  help:
+  - bring back the stopped controllers with their disks. The quorum forms by itself once a majority is running
+  - if the disks of most controllers are lost, follow docs/replace-a-disk.md
   traits: [REPLACES_DISK]
 no leader:
   error: The controller quorum has no leader
   help: 'read the logs of the controllers: {kubectl} logs $1'
 slow:
   warning: Kafka does not respond in time
-  help: 'read the logs of the brokers: {kubectl} logs $1'
+  help: 'read the log of a Kafka pod: {kubectl} logs $1'
+overridden setting:
+  warning: A dynamic broker setting changes $1 to $2, which overrides the committed value $3
+  help:
+  - $4
+  - to use the committed value, run $5
 
 # TopicProblems
 missing topic:
-  error: 'The declared $1 not exist: clients can neither write nor read there'
-  help: 'the records of a deleted topic are gone. The next run of the provisioner creates it empty: $2'
+  error: The declared $1 not exist, so clients can neither write nor read there
+  help: 'the records of a deleted topic are gone. To create an empty topic, run the provisioner again: $2'
 topic not deleted:
-  warning: Topic $1 exists, but is declared absent
-  help: 'stop the clients that create it again, or remove the declaration. To delete it with its records: $2'
+  warning: Topic $1 is declared as absent, but it exists
+  help:
+  - to keep the topic, remove the declaration from kafka.yaml
+  - 'to delete the topic and all its records, stop the clients that recreate it, and run the provisioner again: $2'
 more partitions:
-  warning: 'Topic $1 has $2 partitions, but kafka.yaml declares $3: the next run of the provisioner fails'
+  warning: Topic $1 has $2 partitions, but kafka.yaml declares $3. The next run of the provisioner will fail
   help: 'Kafka cannot remove partitions, so {edit set topics.$1.partitions to $2}'
 fewer partitions:
-  warning: Topic $1 has only $2 of the $3 declared partitions
-  help: 'it was probably deleted and then created by a client. To add the partitions: $4'
+  warning: Topic $1 has only $2 of the $3 declared partitions. It was probably deleted and then recreated by a client
+  help: 'to add the partitions, run the provisioner again: $4'
 more replicas:
-  warning: 'Topic $1 has $2 replicas, but kafka.yaml declares $3: the next run of the provisioner fails'
-  help: '{edit set topics.$1.replicationFactor to $2}. To remove replicas, lower it again in a later commit'
+  warning: Topic $1 has $2 replicas, but kafka.yaml declares $3. The next run of the provisioner will fail
+  help:
+  - '{edit set topics.$1.replicationFactor to $2}'
+  - to remove replicas, lower the value again in a later commit
 topic config:
-  warning: 'Topic $1 was changed by hand: $2 is $3, declared is $4'
-  help: 'to keep the value, write it into kafka.yaml. To restore the declared value: $5'
+  warning: The setting $2 of topic $1 was changed by hand. Its value is "$3", but kafka.yaml declares "$4"
+  help:
+  - $5
+  - to keep the current value, write it into kafka.yaml
+  - 'to restore the declared value, run the provisioner again: $6'
 lost records:
-  warning: '$1 started with an empty disk, and no other broker had these partitions, so their records are lost: $2'
-  help: their offsets begin at 0 again, so restart their consumers. Raise the replication factor to survive the next loss
-    of a disk
+  warning: '$1 started with an empty disk. The records of these partitions are lost, because no other broker had a replica: $2'
+  help:
+  - $3
+  - restart the consumers of these partitions, because the offsets begin at 0 again
+  - raise the replication factor to survive the next loss of a disk
   rule: KK3503
 
 # MoveProblems
 moving:
-  info: 'Partitions are moving: $1'
-  help: wait, or run this goal with -Dkafka-k3s.wait=3600
+  info: Partitions are moving, with $1
+  help: no action is needed. To wait for the moves, run this goal with -Dkafka-k3s.wait=3600
 stalled move:
-  warning: 'Replicas are not placed as committed, and no move is running: $1'
-  help: 'read the log of the provisioner, correct the cause, and run it again: $2'
+  warning: Replicas still have to move, but no move is running ($1)
+  help: 'read the log of the provisioner and correct the cause. Then run the provisioner again: $2'
+move without progress:
+  warning: Partitions are moving, but have made no progress for several minutes ($1)
+  help: 'check the disks, the network and the logs of the brokers that receive replicas: $2'
+move waits for a broker:
+  warning: Replicas of $1 cannot move while $2 out of sync
+  help: bring $3 back in sync. The moves then continue by themselves
+failing mover:
+  warning: The provisioner cannot move some replicas ($1)
+  help:
+  - correct the cause that the provisioner reports. It then tries again by itself
+  - if a broker is cordoned, remove its setting cordoned.log.dirs, or add the broker to drain in kafka.yaml
 no room:
-  error: 'The move is stuck: no broker has room for $1'
-  help: 'free disk space, lower the retention, or add a broker. The smallest copy needs $2, and a copy may take half of
-    the free space, but not the last tenth of a disk. Until then the replicas stay where they are'
+  error: Replicas cannot move, because no broker has enough disk space for $1
+  help:
+  - add a broker or free disk space. A lower retention also frees space, but deletes the oldest records
+  - the smallest of these replicas needs $2. A move may use half of the free space, and must leave 10% of the disk free
 cannot drain:
-  warning: '$1 cannot be emptied: every other broker already has a replica of $2'
-  help: add a broker or lower replicationFactor before you remove it. To replace only its node or disk, wait until no
-    partition is moving or under-replicated
+  warning: $1 cannot be emptied, because every other broker already has a replica of $2
+  help:
+  - before you remove the broker, add another broker or lower replicationFactor
+  - if you only want to replace its Kubernetes node or disk, wait until no partition is moving or under-replicated
 too few brokers:
-  warning: Fewer brokers are left than there are replicas of $1
-  help: revert the commit that removed or drained a broker, add a broker, or lower replicationFactor
+  warning: Too few brokers are left to hold all replicas of $1
+  help: add a broker, lower replicationFactor, or revert the commit that removed or drained a broker
   rule: KK9505
 removed too early:
-  error: 'Partitions are offline, because only a removed broker has their records: $1'
-  help: 'keep the PVCs of $2, and revert the commit that removed it: nothing else brings these records back. Then drain
-    the broker, and remove it when this goal shows it as empty'
+  error: 'These partitions are offline, because only a removed broker has their records: $1'
+  help: keep the PVCs of $2, because no other broker has these records
+  steps:
+  - revert the commit that removed the broker, and deploy the revert
+  - drain the broker (docs/scaling.md, "Remove brokers")
+  - remove the broker when this goal shows it as empty
   rule: KK9505
 still registered:
-  warning: 'Kafka still has a registration for the removed $1, which blocks the next upgrade of the metadata version'
-  help: run $2
+  warning: Kafka still has a registration for the removed $1, which blocks the next upgrade of the metadata version
+  help: 'remove the registration: $2'
 
 # ProcessProblems
 cannot join:
-  error: 'Kafka exits: it cannot join the quorum'
+  error: Kafka exits, because it cannot join the controller quorum
   help: read the logs of the controllers
 corrected Secret:
-  info: 'The Secret has been fixed: its files work in a running pod'
-  help: wait up to five minutes for the next start, or $1
+  info: The Secret has been fixed, and its files already work in a running pod
+  help:
+  - the pod tries again within five minutes. A new pod would start sooner
+  - $1
 killed:
   error: Container $1 was killed (exit code 137), but not by Kubernetes
-  help: 'check whether the node ran out of memory: dmesg | grep -i oom, on $2'
+  help: 'on node $2, check whether Linux ran out of memory: dmesg | grep -i oom'
   rule: KK7016
 exit:
   error: Container $2 exits with code $3$4
   help: 'read its log: {kubectl} logs --previous $1 -c $2'
 OOMKilled:
-  error: 'Container $1 was OOMKilled: it used more memory than $2'
-  help: '{correct heap and resources of the node pool | heap and memory limit}: the heap may take about half of the
-    limit'
+  error: Container $1 was OOMKilled, because it used more memory than $2
+  help:
+  - the heap should be at most about half of the memory limit
+  - '{correct the fields heap and resources of the node pool | the heap size and the memory limit}'
   rule: KK7010
 killed by a probe:
-  error: 'The kubelet kills container $1: its $2 probe fails'
-  help: check why it does not respond in time; if a broker needs longer to recover its logs, raise failureThreshold of
-    the startup probe
+  error: The kubelet kills container $1, because its $2 probe fails
+  help: check why the container does not respond in time. If a broker needs longer to recover its logs, raise
+    failureThreshold of the startup probe
   rule: KK7001
 Kafka starts:
   info: Kafka is starting
   help: 'wait, or follow its log: {kubectl} logs -f $1'
 Kafka recovers:
   info: Kafka is starting after an unclean shutdown
-  help: 'wait: the broker first recovers its logs. Follow its log with {kubectl} logs -f $1'
+  help: 'wait until the broker has recovered its partitions, or follow its log: {kubectl} logs -f $1'
 probe timeout:
-  warning: Kafka runs, but responds too late to its probe
-  help: 'check whether its node is busy: kubectl top nodes'
+  warning: Kafka is running, but it responds too late to its probe
+  help: 'check whether its Kubernetes node is overloaded: kubectl top nodes'
   traits: [PROBE_TIMEOUT]
 wrong setting:
   error: $1
@@ -147,151 +180,206 @@ unknown error:
 not probed:
   info: Kafka has started, but the kubelet has not probed it yet
   help: 'wait a few seconds, or read the events: {kubectl} describe pod $1'
+no longer ready:
+  warning: Kafka is running, but its pod is no longer ready
+  help: 'read the log for the reason: {kubectl} logs $1'
 failing probe:
-  error: Kafka runs, but the readiness probe of its pod fails
-  help: '{correct the patch of the probe | port and command of the probe}'
+  error: Kafka is running, but the readiness probe of its pod fails
+  help: '{correct the patch that changes the probe | the port and command of the probe}'
   rule: KK7020
 
 # PodProblems
 stuck in Terminating:
-  error: 'The pod is stuck in Terminating: its node does not report that it stopped'
-  help: check K3s on $1. Do not delete the pod with --force while its Kafka may still run
+  error: The pod is stuck in Terminating, because its Kubernetes node has not reported that it stopped
+  help: check K3s on $1. Do not delete the pod with --force while Kafka may still be running there
 terminating:
   info: Pods are terminating
-  help: 'wait: Kafka first hands over the leadership of its partitions'
+  help: wait while Kafka hands over the leadership of its partitions
 stopped:
-  error: The node rejected or stopped the pod$1
-  help: 'check what runs on the node, and what it has reserved: kubectl describe node $2'
+  error: The Kubernetes node rejected or stopped the pod$1
+  help: 'check the pods and the reserved resources of the node: kubectl describe node $2'
 init container:
   info: $1
-  help: 'wait, or read its log: {kubectl} logs $2 -c $3'
+  help: 'wait, or read the log: {kubectl} logs $2 -c $3'
 
 # VolumeProblems
 lost claim:
-  error: 'The PVC is Lost: its PersistentVolume no longer exists'
-  help: follow docs/replace-a-disk.md
+  error: The PVC is in the phase Lost, because its PersistentVolume no longer exists
+  help:
+  - the files may still be on the disk. If they are, recreate the PersistentVolume under its old name
+  - if the files are gone, follow docs/replace-a-disk.md
   rule: KK9011
   traits: [REPLACES_DISK]
 deleted claim:
   error: The PVC was deleted while the pod is using it
-  help: if its volume is still there and has records that you need, set it to Retain at once (docs/taking-over-disks.md,
-    step 2). For a new pod with an empty disk, $1
+  help:
+  - if the volume still exists, set it to Retain now (docs/taking-over-disks.md, step 2). Otherwise its records are
+    deleted when the pod stops
+  - the pod has to be recreated with a new, empty disk
+  - $1
 unknown class:
   error: Storage class $1 does not exist$2
-  help: 'install it, or {class}. Before you apply, delete the objects
-    with the wrong class; they hold no data: $3'
+  help: 'install the storage class. To use another class instead, follow these steps:'
+  steps: &change-class
+  - '{accept KK9506 correct storage.class of the node pool | correct storageClassName}'
+  - $3
+  - 'apply the manifests again: {apply}'
   rule: KK1002
 no class:
   error: The PVCs have no storageClassName, and the cluster has no default storage class
-  help: '{class}. Before you apply, delete the objects without a class;
-    they hold no data: $1'
+  steps: *change-class
   rule: KK6001
+class of a reserved volume:
+  error: PVC $1 is reserved for the existing volume $2, but is not bound to it
+  help:
+  - keep the PVC, because the volume may hold records
+  - 'compare the storage class and the claimRef of the volume with the PVC: kubectl describe pv $2'
 failing provisioner:
   error: The provisioner of storage class $1 fails
-  help: read its log$2
+  help: read the log of the provisioner$2
 provisioning:
   info: The provisioner of storage class $1 is creating the volume
-  help: wait; if this takes longer than two minutes, read its log$2
+  help: if this takes longer than two minutes, read the log of the provisioner$2
 hanging provisioner:
-  error: 'No PersistentVolume was provisioned: the provisioner $1 does not respond'
-  help: read its log$2
+  error: No PersistentVolume was created, because the provisioner $1 does not respond
+  help: read the log of the provisioner$2
 no local-path provisioner:
-  error: 'No PersistentVolume was provisioned: the provisioner $1 does not respond'
-  help: 'check its pod: kubectl -n kube-system get deployment local-path-provisioner; K3s has none with
-    --disable=local-storage'
+  error: No PersistentVolume was created, because the provisioner $1 does not respond
+  help:
+  - 'check that the provisioner is running: kubectl -n kube-system get deployment local-path-provisioner'
+  - K3s does not install it if the server was started with --disable=local-storage
 no provisioner:
-  error: 'No PersistentVolume was provisioned: the provisioner $1 does not respond'
-  help: 'check that it is installed, and its pods: kubectl get csidrivers; kubectl get pods -A'
+  error: No PersistentVolume was created, because the provisioner $1 does not respond
+  help: 'check that the storage driver is installed and running: kubectl get csidrivers; kubectl get pods -A'
 
 # StaleRevisions
 OnDelete:
-  warning: 'The rolling update does not reach all pods: the updateStrategy of $1 is OnDelete'
+  warning: $1 does not update its pods, because its updateStrategy is OnDelete
   happens: must be deleted one by one to be updated
   help: $2
   rule: KK7008
 partition:
-  warning: 'The rolling update does not reach all pods: the updateStrategy of $1 has a partition'
+  warning: $1 does not update all its pods, because its updateStrategy has a partition
   happens: will keep the old revision, even if deleted
-  help: set updateStrategy.rollingUpdate.partition to 0 when all pods are ready
+  help: when all pods are ready, set updateStrategy.rollingUpdate.partition to 0
   rule: KK7017
 old revision:
-  error: The rolling update has not reached a pod that fails with the old revision
+  error: A pod fails with the old revision, and the rolling update has not replaced it
   happens: did not get the new revision
   help: $1
 rolling update:
   info: A rolling update is in progress
   happens: will be replaced
-  help: wait, or run this goal with -Dkafka-k3s.wait=600
+  help: &wait-for-rollout no action is needed. To wait until it is done, run this goal with -Dkafka-k3s.wait=600
+
+# RestarterProblems
+update waits:
+  warning: The rolling update is waiting for $1
+  happens: will be restarted when all other pods are ready
+  help:
+  - make $2 ready again. The update then continues by itself
+  - to restart a pod anyway, at the risk of an outage, follow docs/rolling-updates.md, "Force an update"
+update in progress:
+  info: A rolling update is in progress, and is waiting for $1
+  happens: will be restarted when all other pods are ready
+  help: *wait-for-rollout
+no restarter:
+  warning: The restarter does not exist, so changes to the manifests do not reach the Kafka pods
+  happens: will keep the old revision
+  help: 'apply the manifests again to create Deployment $1: {apply}'
+failing restarter:
+  warning: The restarter is not running, so changes to the manifests do not reach the Kafka pods
+  happens: will keep the old revision
+  help: $1
+stuck restarter:
+  warning: All Kafka pods are ready, but the restarter $1
+  happens: will keep the old revision
+  help:
+  - 'read its log: {kubectl} logs deployment/$2'
+  - check that NetworkPolicies let it reach the Kubernetes API server, and that its Role and RoleBinding exist
+  - check that no other PodDisruptionBudget selects the Kafka pods
 
 # SchedulingProblems
 no scheduler:
-  error: No scheduler handles the pods
-  help: check K3s on the servers, and spec.schedulerName of the pod
+  error: No scheduler has handled the pods
+  help: check that K3s is running on the servers, and that spec.schedulerName of the pod is correct
 scheduling gate:
   error: A scheduling gate blocks the pods
-  help: remove spec.schedulingGates of the pod, or check the controller that set it
+  help: remove spec.schedulingGates from the pod, or check the controller that set it
 new pod:
-  info: The pod waits for the scheduler
+  info: The pod is waiting for the scheduler
   help: wait a few seconds
 
 # StartProblems
 waits for a volume:
-  error: 'The pod waits for a volume, probably because of a missing object: $1'
-  help: run {kubectl} get secret $2, and create the missing Secrets
+  error: The pod is waiting for a volume, probably because a Secret is missing. It needs $1
+  help:
+  - '{backups}'
+  - 'find the missing Secrets, and create them: {kubectl} get secret $2'
   rule: KK1002
 pod starts:
-  info: 'The pod is starting: volumes, network and images are being prepared'
+  info: The pod is starting. Kubernetes is preparing its volumes, network and images
   help: 'wait, or read the events: {kubectl} describe pod $1'
 
 # NodeProblems
 silent K3s:
-  warning: K3s on node $1 does not respond, but Kafka still runs there
+  warning: K3s on node $1 does not respond, but Kafka is still running there
   happens: cannot be stopped or replaced
-  help: 'restart K3s on the node: systemctl restart k3s-agent (on a server: k3s)'
+  help: restart K3s on that node with systemctl restart k3s-agent, or with systemctl restart k3s on a server
 removed node:
-  error: Node $1 was removed from the cluster, and the volumes on it are unavailable
+  error: Node $1 was removed from the Kubernetes cluster, so the volumes on it are unavailable
   happens: cannot run on another node
-  help: add it to the cluster again, or follow docs/replace-a-disk.md
+  help:
+  - add the node to the Kubernetes cluster again under the same name
+  - if the node is gone for good, follow docs/replace-a-disk.md
   traits: [REPLACES_DISK]
 renamed node:
   error: Node $1 is now called $2, but the volumes on it are bound to the old name
   happens: cannot run until the node has its old name again
-  help: 'keep the PVCs: the records are intact. On that machine, set node-name: $1 in /etc/rancher/k3s/config.yaml (or
-    --node-name, or K3S_NODE_NAME), restart K3s, and run kubectl delete node $2
-    (docs/kubernetes-nodes.md, "A node was renamed")'
+  help: keep the PVCs, because the records are intact (docs/kubernetes-nodes.md, "A node was renamed")
+  steps:
+  - 'on that node, set node-name: $1 in /etc/rancher/k3s/config.yaml, or set --node-name or K3S_NODE_NAME'
+  - restart K3s on that node
+  - 'remove the Node object with the new name: kubectl delete node $2'
 unreachable node:
   warning: $1 not respond to the API server
   happens: may be down
-  help: 'run this goal again: Kubernetes reports a failed node within a minute. If the node runs, open its port 10250
-    for the K3s servers'
+  help:
+  - check that the node has power and network. Kubernetes needs up to a minute to report a failed node
+  - if the node is running, allow connections from the K3s servers to its port 10250
 node down:
   error: $1 down
   happens: cannot run until $4 back
-  help: 'bring $2 back: its pods then start by themselves. If it never returns, follow docs/replace-a-disk.md$3'
+  help:
+  - bring $2 back. The pods then start by themselves$3
+  - if a node is gone for good, follow docs/replace-a-disk.md
   traits: [REPLACES_DISK]
 node not ready:
   error: $1 not ready
-  happens: cannot run until $4 back
-  help: read the log of K3s there (journalctl -u k3s -u k3s-agent), and restart K3s or the node$3
+  happens: cannot run until $4 ready again
+  help: read the log of K3s on $2 with journalctl -u k3s -u k3s-agent. Then restart K3s or reboot$3
 
 # BusyNodeProblems
 CPU limit:
   warning: The CPU limit of the pods is too low for Kafka
   happens: cannot respond in time
-  help: '{correct resources.limits.cpu of the node pool | limits.cpu}. Kafka needs no CPU limit'
+  help: 'Kafka needs no CPU limit, so {edit remove or raise resources.limits.cpu of the node pool | remove or raise limits.cpu}'
 busy nodes:
   warning: Kafka gets too little CPU time on $1
   happens: cannot respond in time
-  help: 'stop or move other workloads on the node: kubectl top pods -A --sort-by=cpu, and top on the node'
+  help: 'stop or move other workloads. To find them, run top on the node, or run kubectl top pods -A --sort-by=cpu'
 
 # NetworkProblems
 no endpoints:
-  error: 'Service $1 has no endpoints: its selector matches no Kafka pod'
-  help: run {apply}; if the selector has a label that is not committed, remove it with {kubectl} edit service $1
+  error: Service $1 has no endpoints, because its selector matches no Kafka pod
+  help:
+  - 'apply the manifests again: {apply}'
+  - 'if the selector has a label that is not committed, remove that label: {kubectl} edit service $1'
 no external IP:
   error: LoadBalancer Service $1 has no external IP
-  help: look for another Service with the same port (kubectl get services -A), and for pods svclb-$1 that are Pending
-    (kubectl -n kube-system get pods)
+  help:
+  - 'check whether another Service uses the same port: kubectl get services -A'
+  - 'check whether the pods named svclb-$1 are Pending: kubectl -n kube-system get pods'
   rule: KK5009
 blocked host network:
   warning: NetworkPolicy $1 does not admit pods that use the host network
@@ -301,41 +389,46 @@ blocked host network:
   rule: KK5014
 blocked:
   error: NetworkPolicy $1 blocks $2
-  help: allow this $3 there; {kubectl} describe networkpolicy $1 shows its rules
+  help: add an $3 rule that allows this traffic. To see the current rules, run {kubectl} describe networkpolicy $1
   rule: KK5014
 unreachable:
-  error: Kafka runs in $1, but other Kafka nodes cannot connect there
+  error: The other Kafka nodes cannot connect to $1, although Kubernetes shows Kafka as running there
   happens: cannot replicate or vote
-  help: check that NetworkPolicies and firewalls allow traffic to $1, also between the K3s nodes (UDP 8472); the logs of
-    the other pods show the port
+  steps:
+  - check that $2 power and network. Kubernetes needs up to a minute to report a failed node
+  - check that NetworkPolicies allow traffic to $1. The logs of the other pods show the port
+  - check that firewalls allow UDP port 8472 between the K3s nodes
   rule: KK5014
 
 # FinalizerProblems
 finalizer:
-  error: '$1 $2 is stuck in Terminating: the finalizer $3 holds it'
-  happens: has stopped, and restarts when the finalizer is removed
-  help: 'repair the program that should remove the finalizer, or remove it yourself$4: {kubectl} patch $5 $2 -p
+  error: $1 $2 is stuck in Terminating, because the finalizer $3 holds it
+  happens: cannot restart until the finalizer is removed
+  help:
+  - $4
+  - repair the program that should remove the finalizer
+  - 'if that is not possible, remove the finalizer yourself: {kubectl} patch $5 $2 -p
     ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["$3"]}}'''
 
 # MissingPodProblems
 scaled to 0:
   error: $1 is scaled to 0 replicas$2
-  help: run {apply}
+  help: 'apply the manifests again: {apply}'
 too few pods:
-  warning: $1 $2 has $3 of $4 pods
-  help: 'read its events if this persists: {kubectl} describe $1 $2'
+  warning: $1 $2 is missing pods ($3 of $4 exist)
+  help: 'if this persists, read its events: {kubectl} describe $1 $2'
 
 # MissingObjectProblems
 exists by now:
   info: $1 $2 was missing, but exists now
-  help: 'wait: Kubernetes tries again within two minutes'
+  help: no action is needed. Kubernetes tries again within two minutes
 not base64:
-  error: $1 $2 does not exist
-  help: 'write data as stringData in $3 and apply it: the API server rejects data that is not base64'
+  error: $1 $2 does not exist, because the API server rejects data that is not base64
+  help: in $3, rename data to stringData. Then apply the file
   rule: KK1001
 not applied:
   error: $1 $2 does not exist
-  help: 'apply $3: {apply}'
+  help: 'it is declared in $3, so apply the manifests again: {apply}'
   rule: KK1002
 not created:
   error: $1 $2 does not exist
@@ -343,16 +436,27 @@ not created:
   rule: KK1002
 missing certificate:
   error: $1 $2 does not exist
-  help: 'create it with the certificate of its listener: {kubectl} create secret tls $2 --cert=tls.crt --key=tls.key'
+  help:
+  - '{backups}'
+  - 'create the Secret with the certificate of its listener: {kubectl} create secret tls $2 --cert=tls.crt --key=tls.key'
   rule: KK1002
 missing Secret:
   error: $1 $2 does not exist
-  help: create it; mvn kafka-k3s:secrets writes the Secrets of tls and users. The pods then start by themselves within
-    two minutes
+  help:
+  - '{backups}'
+  - if the Secret existed before, recreate it from your saved copy
+  - for a new cluster or user, mvn kafka-k3s:secrets writes the Secret and shows how to create it
+  - the pods start by themselves within two minutes after the Secret is created
   rule: KK1002
 missing object:
   error: $1 $2 does not exist
   help: create it, or remove the reference to it
+  rule: KK1002
+missing PVC:
+  error: $1 $2 does not exist
+  help:
+  - a new PVC gets an empty disk. If the old volume still exists, bind the PVC to it (docs/taking-over-disks.md)
+  - if there is no old volume, create the PVC
   rule: KK1002
 missing key:
   error: $2 $3 has no key $1
@@ -361,65 +465,93 @@ missing key:
 
 # ProvisionProblems
 provisioning fails:
-  error: Topics and users are not as committed$1
-  happens: retries by itself
-  help: correct the cause; the whole log is in {kubectl} logs deployment/$2 -c $3
+  error: The provisioner cannot apply the committed topics and users$1
+  happens: will keep retrying
+  help: correct the cause. To read the whole log, run {kubectl} logs deployment/$2 -c $3
 failed Job:
   error: Job $1 failed$2
-  help: 'correct the cause, delete the Job and apply it again: {kubectl} delete job $1; {apply}'
+  help: 'correct the cause. Then run the Job again: $3'
 retrying Job:
-  warning: 'Job $1 is retrying: $2'
+  warning: 'Job $1 is retrying after this error: $2'
   help: 'read the log: {kubectl} logs job/$1'
 reverted Job:
-  error: 'Job $1 did not run again after the revert: topics and users still match Job $2'
-  help: 'delete the Job and apply it again: {kubectl} delete job $1; {apply}'
+  error: Job $1 did not run again after the revert, so topics and users still match Job $2
+  help: 'run the Job again: $3'
 
 # CoreDnsPods
 no CoreDNS:
-  error: 'CoreDNS has no pod: host names do not resolve, so clients cannot connect to Kafka'
-  help: run kubectl -n kube-system scale deployment coredns --replicas=2. If there is no such deployment, restart K3s on
-    a server, which creates it
+  error: CoreDNS has no pod. Host names do not resolve, so clients cannot connect to Kafka
+  help:
+  - 'start CoreDNS: kubectl -n kube-system scale deployment coredns --replicas=2'
+  - if that Deployment does not exist, restart K3s on a server, which recreates it
 CoreDNS not ready:
-  error: 'CoreDNS is not ready: host names do not resolve, so clients cannot connect to Kafka'
+  error: CoreDNS is not ready. Host names do not resolve, so clients cannot connect to Kafka
   help: 'check its pods: kubectl -n kube-system get pods -l k8s-app=kube-dns'
 CoreDNS down:
-  error: 'CoreDNS ran only on $1: host names do not resolve, so clients cannot connect to Kafka'
-  help: 'wait: Kubernetes replaces the pod 5 minutes after the failure of its node. To survive the next failure, run two
-    replicas: kubectl -n kube-system scale deployment coredns --replicas=2'
+  error: CoreDNS ran only on $1. Host names do not resolve, so clients cannot connect to Kafka
+  help:
+  - wait until Kubernetes replaces the CoreDNS pod, five minutes after its node failed
+  - 'to survive the next failure, run two replicas: kubectl -n kube-system scale deployment coredns --replicas=2'
 
 # DriftProblems
 rejected manifests:
-  warning: 'The API server rejects the committed manifests: they $1'
-  help: check that this checkout is up to date (git pull). If a commit was reverted, revert the revert; $2
-    (docs/protection.md)
+  warning: The API server rejects the committed manifests, because they $1
+  help:
+  - check that this checkout is up to date (git pull)
+  - if the rejected commit is a revert, undo that revert
+  - $2
   rule: KK9505
 immutable field:
-  warning: 'kubectl apply cannot change an immutable field: $1'
-  help: 'revert the change in Git; or delete the StatefulSet without its pods, and apply it again: {kubectl} delete
-    statefulset $2 --cascade=orphan; {apply}. Existing PVCs keep their size and class'
+  warning: The committed manifests change an immutable field. $1
+  help:
+  - revert the change in Git, or recreate the StatefulSet. Its pods keep running, and existing PVCs keep their size and class
+  - 'to recreate it, run {kubectl} delete statefulset $2 --cascade=orphan; {apply}'
   rule: KK9501
+other volumes:
+  warning: The committed manifests no longer have a volume that the pods use. $1
+  help: revert the change in Git. Do not recreate the StatefulSet, because its pods would restart without the records on
+    that volume
+  rule: KK9506
+more Kafka nodes:
+  warning: The cluster has more Kafka nodes than the committed manifests. $1
+  help:
+  - do not apply these manifests yet, because that stops $2, which may hold the only copy of some records or a needed vote
+  - check that this checkout is up to date (git pull)
+  - to remove a broker, drain it first (docs/scaling.md, "Remove brokers")
+  rule: KK9505
 changed by hand:
-  warning: 'The cluster was changed by hand: $1'
-  help: undo it with {apply}; to keep it, write it into $2
+  warning: The cluster was changed by hand. $1
+  help:
+  - $2
+  - to keep the change, {edit make the same change | make the same change in the manifests}
+  - to undo it, run {apply}
 drift:
-  warning: 'The cluster differs from the committed manifests: $1'
-  help: run {apply}; Argo CD and Flux do so after a push, unless they are suspended
+  warning: The cluster differs from the committed manifests. $1
+  help:
+  - $2
+  - 'check that this checkout is up to date (git pull). Then apply the manifests: {apply}'
 drift with GitOps:
-  warning: 'The cluster differs from the committed manifests: $1'
-  help: check that this checkout is up to date (git pull), and $2
+  warning: The cluster differs from the committed manifests. $1
+  help:
+  - $2
+  - check that this checkout is up to date (git pull) and pushed
+  - $3
 other ConfigMap:
   error: $1 in the cluster differs from the committed version
-  happens: may not start with it after a restart
-  help: 'apply it again before you restart any pod: $2'
+  happens: may fail to start after a restart
+  help:
+  - $2
+  - 'before you restart any pod, apply the manifests again: {apply}'
+  - $3
 
 # CaProblems
 changed CA:
-  warning: 'The CA of Kafka changed on $1: clients that trust only the previous CA cannot open connections'
-  help: give the new CA to each client and restart it, even if it is still connected (docs/cert-manager.md,
+  warning: The CA of Kafka changed on $1. Clients that trust only the previous CA cannot open connections
+  help: give the new CA to each client and restart the client, even if it is still connected (docs/cert-manager.md,
     "Recover from a changed CA"). This warning ends on $2
   rule: KK5020
 short-lived CA:
-  warning: 'The CA $1 expires on $2: clients cannot connect once it has expired, or cert-manager has renewed it with a new key'
+  warning: The CA $1 expires on $2. Clients cannot connect once it has expired, or once cert-manager has renewed it with a new key
   help: 'in the Certificate of the CA, set duration: 87600h and privateKey.rotationPolicy: Never (docs/cert-manager.md,
     "Extend a short-lived CA")'
   rule: KK5020
@@ -427,58 +559,71 @@ short-lived CA:
 # IssuanceProblems
 no cert-manager:
   error: cert-manager is not installed, so Certificate $1 cannot be created
-  help: 'install cert-manager and create the issuer (docs/cert-manager.md, "Create a CA"), then apply the manifests again: {apply}'
+  steps:
+  - install cert-manager and create the issuer (docs/cert-manager.md, "Create a CA")
+  - 'apply the manifests again: {apply}'
   rule: KK1002
 cert-manager down:
   error: cert-manager does not process Certificate $1
-  help: 'check that its controller runs: kubectl get pods --all-namespaces -l app.kubernetes.io/name=cert-manager'
+  help: 'check that cert-manager is running: kubectl get pods --all-namespaces -l app.kubernetes.io/name=cert-manager'
   rule: KK1002
 missing issuer:
   error: $1 $2 does not exist, so Certificate $3 is not issued
-  help: 'create it (docs/cert-manager.md, "Create a CA"), or correct the name and kind of the issuer: {kubectl} get issuers,clusterissuers'
+  help:
+  - create the issuer (docs/cert-manager.md, "Create a CA"), or correct its name and kind in the Certificate
+  - to list the existing issuers, run {kubectl} get issuers,clusterissuers
   rule: KK1002
 issuer not ready:
   error: $1 $2 is not ready, so Certificate $3 is not issued
-  help: 'correct the issuer; cert-manager then continues by itself: {kubectl} describe $1 $2'
+  help: correct the issuer, and cert-manager continues by itself. To see its error, run {kubectl} describe $1 $2
   rule: KK1002
 request not approved:
   error: CertificateRequest $1 is not approved, so Certificate $2 is not issued
-  help: allow the request in the approval policy of cert-manager. If it was denied, then run cmctl renew -n {namespace} $2
+  help:
+  - allow the request in the approval policy of cert-manager
+  - 'if the request was already denied, make a new request: cmctl renew -n {namespace} $2'
   rule: KK1002
 request failed:
   error: The issuer rejects CertificateRequest $1, so Certificate $2 is not issued
-  help: 'correct the issuer (docs/cert-manager.md, "Other issuers"). cert-manager waits an hour or more before it retries; to retry
-    now: cmctl renew -n {namespace} $2'
+  help:
+  - correct the issuer (docs/cert-manager.md, "Other issuers")
+  - it can take cert-manager an hour or more to retry. To retry now, run cmctl renew -n {namespace} $2
   rule: KK1002
 request pending:
   error: The issuer has not signed CertificateRequest $1, so Certificate $2 is not issued
-  help: 'check that the issuer exists and that its controller runs: {kubectl} describe certificaterequest $1'
+  help: 'check that the issuer exists and that its controller is running: {kubectl} describe certificaterequest $1'
   rule: KK1002
 
 # CertificateProblems
 refused certificate:
   error: 'Kafka refuses the certificate in Secret $1: $2'
   happens: must keep the previous certificate, which $3
-  help: 'correct the Secret (docs/security.md, "Renewal"), and do not delete any pod until then: a new pod
-    has no previous certificate. {refresh}'
+  help:
+  - do not delete any pod yet, because a new pod cannot fall back to the previous certificate
+  - correct the Secret (docs/security.md, "Renewal")
+  - '{refresh}'
   rule: KK5020
 older certificate:
-  warning: Kafka uses an older certificate than the one in its Secret
-  happens: started before it was renewed
-  help: 'restart the pods before the older one expires: {restart}'
+  warning: Kafka uses an older certificate than the certificate in its Secret
+  happens: started before the certificate was renewed
+  help:
+  - the pods must restart before the older certificate expires
+  - '{restart}'
   rule: KK5020
 expiring certificate:
   warning: The certificate of Kafka expires on $1
-  help: renew it (docs/security.md, "Renewal"), then {restart}
+  steps:
+  - renew the certificate (docs/security.md, "Renewal")
+  - '{restart}'
   rule: KK5020
 expired certificate:
   error: The certificate of Kafka expired on $1
-  help: $2 (docs/security.md, "Renewal")
+  help: $2
   rule: KK5020
 expiring in pods:
   warning: Kafka uses a certificate that expires around $1
   happens: started before $2 was renewed on $3
-  help: 'restart the pods: {restart}'
+  help: '{restart}'
   rule: KK5020
 expired in pods:
   error: Kafka uses a certificate that expired around $1
@@ -489,19 +634,22 @@ expired in pods:
 # ClusterUnreachableException
 API server timeout:
   error: '{message}'
-  help: check that K3s runs on the server (systemctl status k3s), that it is reachable from here, and that the context is
-    right (kubectl config current-context). Running pods do not need the API server
+  help: check that K3s is running on the server (systemctl status k3s) and that you can reach it from here. Also check
+    the context (kubectl config current-context). Running pods do not need the API server
 no kubectl:
   error: '{message}'
-  help: install kubectl; status also reads saved answers (-Dkafka-k3s.status)
+  help: install kubectl. Without it, this goal can only read saved kubectl output (-Dkafka-k3s.status)
 
 # Diagnosis
 not yet provisioned:
   info: The provisioner has not yet applied the committed topics
-  help: wait, or run this goal with -Dkafka-k3s.wait=600
+  help: *wait-for-rollout
 outage:
   error: 'Outage: $1'
-  help: follow the first help above; -Dkafka-k3s.wait=600 waits until the pods are ready
+  help: resolve the first problem above. To wait until the pods are ready, run this goal with -Dkafka-k3s.wait=600
 not deployed:
   error: $1 is not deployed in $2
-  help: run {apply}; if you did, name the right cluster with -Dkafka-k3s.context
+  help:
+  - '{backups}'
+  - if it is deployed in another Kubernetes cluster, select that cluster with -Dkafka-k3s.context
+  - '{deploy}'

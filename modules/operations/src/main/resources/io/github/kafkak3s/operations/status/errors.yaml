@@ -2,320 +2,430 @@
 # specific entries come first.
 #
 # sign: a regular expression to search for in the message
+# when: a further condition for the entry (see ErrorCondition). The entry that follows without one must always be safe
 # what: the cause; defaults to the message itself. $1 is the first group of the expression that matched
-# help: the suggested fix
+# help: the suggested fix, as one line or a list of lines. Put a warning first, and a command at the end of its line.
+#   Lines that expand to nothing are left out
+# steps: lines that follow help as a numbered list
 # rule: the rule that detects the cause at build time
 # traits: properties that the diagnosis acts on (see Trait)
 # passes: whether the error is transient while Kafka starts
 #
-# Placeholders in braces depend on the cluster and the pod (see ErrorContext):
-#   {kubectl}        the kubectl command with the namespace
-#   {correct A | B}  how to correct field A in kafka.yaml, or field B in third-party manifests
-#   {edit A | B}     change A for kafka.yaml, or change B for third-party manifests
-#   {setting}        how to correct a Kafka setting
-#   {file PATH}      where a file of the container is on its Kubernetes node
-#   {refresh}        when a corrected Secret reaches the pods
+# Placeholders in braces depend on the cluster and the pod (see ErrorContext and PlaceholderResolver):
+#   {kubectl}           the kubectl command with the namespace
+#   {apply}             the command that applies the manifests, or that makes Argo CD or Flux apply them
+#   {deploy}            a line on how to deploy the manifests if no object shows who manages them
+#   {correct A | B}     how to correct field A in kafka.yaml, or field B in third-party manifests
+#   {edit A | B}        change A for kafka.yaml, or change B for third-party manifests
+#   {accept ID A | B}   like edit, for a change that generate refuses unless the rule ID is accepted
+#   {setting}           how to correct a Kafka setting
+#   {file PATH}         where a file of the container is on its Kubernetes node
+#   {refresh}           a line on when a corrected Secret reaches the pods
+#   {backups}           a line that leads to the restore, if the cluster has backups and may have lost its disks
 #
-# A help text must not spell out a command that deletes or restarts pods. Use these placeholders instead, which
-# PodDeletion checks for safety:
-#   {delete}         deletes the pod
-#   {wipe}           deletes the pod and its disk
-#   {unready}        deletes an unready pod
-#   {restart}        restarts all pods one by one
-#   {renew EXPIRY}   the steps after a certificate has expired
+# A help text must not spell out a command that deletes or restarts pods. Use these placeholders instead, each as a
+# line of its own. PodDeletion checks them for safety:
+#   {delete}            deletes the pod
+#   {remount}           deletes the pod, so that its volume is mounted again
+#   {unready}           deletes an unready pod
+#   {restart}           restarts all pods one by one
+#   {renew EXPIRY}      the steps after a certificate has expired
+#
+# Advice that mounts, deletes, replaces or formats something must be listed in docs/data-safety.md and DataSafetyTest.
 
 api server:  # reasons for rejecting pods
 - sign: (?s)violates PodSecurity "([^":]+)[^"]*":\ (.*?\)(?=, )|.*)
-  what: 'Pod Security "$1" of the namespace rejects the pods: $2'
-  help: '{correct the patch that sets it | the securityContext}; or set another level for the namespace'
+  what: 'The Pod Security level "$1" of the namespace rejects the pods: $2'
+  help: 'set another level for the namespace, or {correct the patch that causes this | the securityContext}'
   rule: KK8009
 - sign: 'exceeded quota: ([^,]+)'
-  what: The pods exceed the quota $1 of the namespace
-  help: 'raise the quota, or free resources: {kubectl} describe resourcequota $1'
+  what: The pods exceed the ResourceQuota $1 of the namespace
+  help: raise the quota, or stop other pods in the namespace. To see the usage, run {kubectl} describe resourcequota $1
 - sign: 'failed quota: ([^:]+):'
-  what: The quota $1 of the namespace requires requests and limits
-  help: '{correct resources of the node pool | requests and limits}'
+  what: The ResourceQuota $1 of the namespace requires every container to set requests and limits
+  help: '{correct the field resources of the node pool | the requests and limits}'
   rule: KK7009
 - sign: being terminated
-  what: 'Namespace {namespace} is being deleted (Terminating): the API server rejects new objects in it'
-  help: to keep the records, set the volumes to Retain at once (docs/taking-over-disks.md, step 2). Apply again
-    when the namespace is gone; to see what blocks its deletion, run kubectl get namespace {namespace} -o yaml
+  what: Namespace {namespace} is being deleted, so the API server rejects new objects in it
+  help:
+  - to keep the records, set the volumes to Retain now (docs/taking-over-disks.md, step 2)
+  - '{backups}'
+  - to see what blocks the deletion, run kubectl get namespace {namespace} -o yaml
+  - when the namespace is gone, run this goal again
 - sign: pvc (\S+) is being deleted
   what: The pod cannot be created until its old PVC $1 is gone
-  help: 'if it stays, look for its finalizers and for a pod that still uses it: {kubectl} describe pvc $1'
+  help: 'if the PVC stays, check its finalizers and whether a pod still uses it: {kubectl} describe pvc $1'
 - sign: failed calling webhook "([^"]+)"
   what: Admission webhook $1 does not respond, so the API server creates no pods
-  help: check the pods behind it; its Service is in kubectl get
+  help: check the pods of the webhook. To find its Service, run kubectl get
     validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml
 - sign: '(?s)admission webhook "([^"]+)" denied the request: *(.*)'
   what: 'Admission webhook $1 rejects the pods: $2'
-  help: follow its policy, or add an exception to it
+  help: &policy change the pods to comply with the policy, or add an exception for them to the policy
 - sign: '(?s)ValidatingAdmissionPolicy ''([^'']+)''.* denied request: *(.*)'
   what: 'ValidatingAdmissionPolicy $1 rejects the pods: $2'
-  help: follow the policy, or add an exception to it
+  help: *policy
 - sign: usage per (Container|Pod)|limit to request ratio
   what: The LimitRange of the namespace rejects the pods
-  help: '{correct resources of the node pool | requests and limits}; the limits are in {kubectl} describe limitrange'
+  steps:
+  - 'look up the allowed values: {kubectl} describe limitrange'
+  - '{correct the field resources of the node pool | the requests and limits}'
 - sign: ''
   what: The API server rejects the pods
 
 node:  # node conditions and taints, and eviction messages
 - sign: DiskPressure|disk-pressure
-  what: '{nodes DiskPressure} too little free disk space or inodes (DiskPressure)'
-  help: 'free 15 % of the disk there: df -h, df -i and du -xh -d 3 / | sort -h | tail show what fills it. If it is
-    Kafka''s records, follow docs/replace-a-disk.md, "If a disk is full". Evicted pods start again within a few minutes'
+  what: '{nodes DiskPressure} too little free disk space or too few free inodes (DiskPressure)'
+  help: &disk-pressure
+  - never delete Kafka's files by hand. If they fill the disk, follow docs/replace-a-disk.md, "If a disk is full"
+  - free 15% of the node's disk. Evicted pods then start again within a few minutes
+  - to see what fills the disk, run df -h; df -i; du -xh -d 3 / | sort -h | tail
   rule: KK6002
 - sign: MemoryPressure|memory-pressure
   what: '{nodes MemoryPressure} too little free memory (MemoryPressure)'
-  help: stop other pods or programs there, and set memory requests to what the pods use. Evicted pods start again
-    within a few minutes
+  help: &memory-pressure stop other pods or programs on the node, and set memory requests that match the real usage.
+    Evicted pods then start again within a few minutes
   rule: KK7016
 - sign: PIDPressure|pid-pressure
   what: '{nodes PIDPressure} too many processes (PIDPressure)'
-  help: stop some processes there. Evicted pods start again within a few minutes
+  help: stop some processes on the node. Evicted pods then start again within a few minutes
   rule: KK7016
 - sign: EmptyDir|ephemeral local storage usage
-  what: 'The pod was evicted: it exceeded its limit of ephemeral storage'
-  help: '{correct the limit with a patch | the sizeLimit}'
+  what: The pod was evicted, because it exceeded its limit of ephemeral storage
+  help: '{edit add a patch that raises the limit | raise the sizeLimit of the emptyDir, or the ephemeral-storage limit}'
   rule: KK6017
 - sign: 'low on resource: (memory)'
-  what: 'The node evicted the pod: it was low on $1'
-  help: stop other pods or programs there, and set memory requests to what the pods use
+  what: The Kubernetes node evicted the pod, because the node was low on $1
+  help: *memory-pressure
   rule: KK7016
 - sign: 'low on resource: ([^.]+)'
-  what: 'The node evicted the pod: it was low on $1'
-  help: 'free 15 % of the disk there: df -h, df -i and du -xh -d 3 / | sort -h | tail show what fills it. If it is
-    Kafka''s records, follow docs/replace-a-disk.md, "If a disk is full"'
+  what: The Kubernetes node evicted the pod, because the node was low on $1
+  help: *disk-pressure
   rule: KK6002
 
 scheduler:
 - sign: were unschedulable|node.kubernetes.io/unschedulable
   what: '{cordonedSubject} cordoned (SchedulingDisabled)'
-  help: run kubectl uncordon {cordoned} when the maintenance is done
+  help: when the maintenance is done, run kubectl uncordon {cordoned}
 - sign: node.kubernetes.io/(not-ready|unreachable)
-  what: A node that the pods need is down
-  help: bring it back; kubectl get nodes shows which one
+  what: A Kubernetes node that the pods need is down
+  help: bring the node back. To see which node is down, run kubectl get nodes
 - sign: node.cloudprovider.kubernetes.io/uninitialized
-  what: The nodes are not initialized yet
-  help: 'check K3s on the servers: its cloud controller removes the taint'
+  what: The Kubernetes nodes still have the taint node.cloudprovider.kubernetes.io/uninitialized
+  help: check that K3s is running on the servers, because its cloud controller removes this taint
 - sign: volume node affinity conflict|PersistentVolume's node affinity
-  what: '{Node} has the volume of the pod, but cannot run it{other reason}'
-  help: 'check resources, taints and pods of the node: kubectl describe node {node}. If it is lost, follow
-    docs/replace-a-disk.md'
+  what: '{Node} has the volume of the pod, but cannot run the pod{other reason}'
+  help:
+  - 'check the resources, taints and pods of the node: kubectl describe node {node}'
+  - if the node is gone for good, follow docs/replace-a-disk.md
   rule: KK6011
   traits: [REPLACES_DISK]
 - sign: Insufficient ([a-z0-9./-]+)
-  what: No node has enough free $1{sizes $1}
-  help: free some, add a larger node, or {correct resources and heap of the node pool | the requests}
+  what: No Kubernetes node has enough free $1{sizes $1}
+  help: stop other pods, add a larger node, or {edit lower the fields resources and heap of the node pool | lower the requests}
   rule: KK7016
 - sign: Too many pods
-  what: 'Too many pods: the nodes run their maximum number of pods'
-  help: remove pods, add a node, or raise max-pods of the kubelet
+  what: The Kubernetes nodes already run their maximum number of pods
+  help: stop other pods, add a node, or raise the kubelet's max-pods
 - sign: exceed max volume count
-  what: The nodes have their maximum number of volumes attached
-  help: add a node, or remove pods with volumes
+  what: The Kubernetes nodes already have their maximum number of volumes attached
+  help: add a node, or move other pods that use volumes
 - sign: enough free storage
-  what: No node has enough free storage for the volumes of the pods
-  help: free some, or use another storage class
+  what: No Kubernetes node has enough free storage for the volumes of the pods
+  help: add storage to the nodes, or use another storage class
 - sign: available persistent volumes to bind
   what: No PersistentVolume is available for the PVCs
-  help: create one for each PVC, or use a storage class with a provisioner, such as local-path
+  help:
+  - if the pods had volumes with records before, bind the PVCs to those volumes (docs/taking-over-disks.md)
+  - for a new cluster, create a PersistentVolume for each PVC, or use a storage class with a provisioner, such as local-path
   rule: KK6014
 - sign: untolerated taint(?:\(s\))? ?\{?([^}]*)
-  what: 'The pods do not tolerate the taint of the nodes: $1'
-  help: '{correct tolerations of the node pool | the tolerations}; or remove the taint'
+  what: The pods do not tolerate a taint of the Kubernetes nodes ($1)
+  help: 'remove the taint, or {edit add it to the tolerations of the node pool | add it to the tolerations of the pods}'
   rule: KK7015
 - sign: node affinity/selector
-  what: No node matches the nodeSelector or node affinity of the pods
+  what: No Kubernetes node matches the nodeSelector or node affinity of the pods
   help: label the nodes, or {correct nodeSelector of the node pool | the nodeSelector}
   rule: KK7015
 - sign: 0/([0-9]+) nodes.*(?:anti-affinity|topology spread)
-  what: '{replicas} pods need {replicas} nodes (anti-affinity), the cluster has $1'
-  help: add a node, or lower replicas of the node pool
+  what: Each of the {replicas} pods needs its own Kubernetes node (anti-affinity), but the cluster has only $1
+  help:
+  - add a Kubernetes node
+  - 'to let pods share a node instead, {edit set spread: preferred for the node pools | make the anti-affinity preferred}'
   rule: KK7006
 - sign: free ports
-  what: The hostPort of the pods is in use on the nodes
+  what: The hostPort of the pods is already in use on the Kubernetes nodes
   help: free the port, or choose another hostPort
   rule: KK5012
 - sign: ''
-  what: No node can run the pods
+  what: No Kubernetes node can run the pods
 
 kubelet:  # pod events, prefixed with their reason, and container creation errors
 - sign: ^(FailedCreatePodSandBox|NetworkNotReady)
   what: '{Node} cannot set up the pod network'
-  help: read the log of K3s on the node (journalctl -u k3s -u k3s-agent), and restart K3s there
+  help: read the log of K3s on the node with journalctl -u k3s -u k3s-agent. Then restart K3s there
 - sign: Multi-Attach|already used by
-  what: The volume is still attached to another node
-  help: wait until the other pod has stopped; if its node is lost, delete the Node object
+  what: The volume is still attached to another Kubernetes node
+  help:
+  - wait until the pod on the other node has stopped
+  - if that node has failed, power it off first, because two writers corrupt a volume. Then delete its Node object
   rule: KK6009
+# A missing socket or driver says nothing about the disk.
+- sign: ^Failed(Mount|AttachVolume|MapVolume).*(\.sock\b|CSI ?[Dd]river|CSINode|helper program)
+  what: &mount-failure A volume cannot be mounted on node {node}
+  help: &storage-driver 'keep the PVC, and check the pods of the storage driver on that node: kubectl get pods -A
+    --field-selector spec.nodeName={node}'
 - sign: ^Failed(Mount|AttachVolume|MapVolume).*(does not exist|no such file)|/pvc-.*(no such file|not found|not a directory|permission denied)
-  what: 'The disk is lost: the directory of its volume is missing on {node}'
-  help: restore the directory, or follow docs/replace-a-disk.md
+  what: The directory of the pod's volume is missing or inaccessible on node {node}
+  help:
+  - check that the disk is attached and mounted on the node. Do not create an empty directory in its place
+  - if the files are gone for good, follow docs/replace-a-disk.md
   rule: KK6011
   traits: [REPLACES_DISK]
 - sign: ^Failed(Mount|AttachVolume|MapVolume)
-  what: A volume cannot be mounted on node {node}
-  help: 'check the pods of the storage driver on that node: kubectl get pods -A --field-selector spec.nodeName={node}'
+  what: *mount-failure
+  help: *storage-driver
 - sign: failed to reserve container name
-  what: 'Container {container} is still being created: an earlier attempt took too long, often on a slow disk'
-  help: wait a few minutes; if this persists, restart K3s on its node
+  what: Container {container} is still being created. An earlier attempt took too long, which often means a slow disk
+  help: wait a few minutes. If this persists, restart K3s on the pod's node
 - sign: runAsNonRoot
   what: runAsNonRoot is set, but the image runs as root or as a user without a numeric id
   help: set runAsUser to the numeric id of the image's user
   rule: KK8009
   traits: [OF_POD_TEMPLATE]
 - sign: no such file|not found|not a directory|permission denied
-  what: 'Container {container} cannot start: its command or a mounted file does not exist'
-  help: '{correct the patch that sets it | command and mounts}'
+  what: Container {container} cannot start, because its command or a mounted file does not exist
+  help: &command '{correct the image or the patch that changes the container | the command and the volume mounts}'
   rule: KK1014
 - sign: ''
   what: Container {container} cannot start
-  help: '{correct the patch that sets it | command and mounts}'
+  help: *command
 
 registry:  # order matters: the message for an unreachable registry may contain "not found"
 - sign: ^FailedToRetrieveImagePullSecret.*\(([^,)]+)
   what: The imagePullSecret for image {image} does not exist
-  help: run {kubectl} create secret docker-registry $1 --docker-server=… --docker-username=… --docker-password=…
+  help: 'create it: {kubectl} create secret docker-registry $1 --docker-server=… --docker-username=… --docker-password=…'
   rule: KK1002
 - sign: ^InvalidImageName
-  what: Invalid image name "{image}"
-  help: &image '{correct spec.image (or version) | the image}'
+  what: '"{image}" is not a valid image name'
+  help: &image '{correct spec.image or spec.version | the image}'
   rule: KK1004
 - sign: ^ErrImageNeverPull
-  what: Image {image} is not on the node, and imagePullPolicy is Never
-  help: 'import it into K3s, or set imagePullPolicy: IfNotPresent'
+  what: Image {image} is not on the Kubernetes node, and imagePullPolicy is Never
+  help: 'import the image into K3s, or set imagePullPolicy: IfNotPresent'
 - sign: (?i)no space left on device
-  what: The node has no disk space left for the image {image}
-  help: free disk space on the node, for example with k3s crictl rmi --prune
+  what: The Kubernetes node has no disk space left for the image {image}
+  help: free disk space on the node, but never delete Kafka's files. To remove unused images, run k3s crictl rmi --prune
 - sign: (?i)toomanyrequests|429 Too Many|rate limit
-  what: 'The registry''s rate limit is reached: image {image} cannot be pulled'
-  help: wait, authenticate to the registry, or set a mirror in /etc/rancher/k3s/registries.yaml; deploy/images.txt
-    lists the images to copy
+  what: Image {image} cannot be pulled, because the registry's rate limit is reached
+  help: wait, authenticate to the registry, or configure a mirror in /etc/rancher/k3s/registries.yaml. The images to
+    mirror are listed in deploy/images.txt
 - sign: server gave HTTP response
-  what: The registry of image {image} has no TLS, which the node expects
-  help: write its address with http:// as endpoint of a mirror in /etc/rancher/k3s/registries.yaml, and restart K3s
+  what: The registry of image {image} uses plain HTTP, but the Kubernetes node expects HTTPS
+  help: in /etc/rancher/k3s/registries.yaml, add a mirror whose endpoint is the registry's http:// address. Then restart K3s
 - sign: (?i)x509|certificate
-  what: The node does not trust the certificate of the registry of image {image}
+  what: Image {image} cannot be pulled, because the Kubernetes node does not trust the registry's certificate
   help: add the CA of the registry to /etc/rancher/k3s/registries.yaml
 - sign: (?i)no such host|i/o timeout|connection refused|network is unreachable|no route to host|TLS handshake timeout|deadline exceeded|connection reset|proxyconnect|server misbehaving|\bEOF\b|\b50[0-4]\b
-  what: 'Image {image} cannot be pulled: the node cannot reach its registry'
-  help: check DNS and firewall of the node, or set a mirror in /etc/rancher/k3s/registries.yaml; without
-    internet access, import the images of deploy/images.txt into K3s
+  what: Image {image} cannot be pulled, because the Kubernetes node cannot reach the registry
+  help:
+  - check the DNS and the firewall of the node, or configure a mirror in /etc/rancher/k3s/registries.yaml
+  - if the node has no internet access, import the images listed in deploy/images.txt into K3s
 - sign: (?i)no match for platform|exec format error|no matching manifest
-  what: Image {image} does not exist for the CPU architecture of the node
+  what: Image {image} does not exist for the CPU architecture of the Kubernetes node
   help: *image
   rule: KK4014
 - sign: (?i)manifest unknown|not found|does not exist in|name unknown
   what: Image {image} does not exist in its registry
   help: *image
 - sign: (?i)unauthorized|authorization failed|authentication required|access denied|forbidden|denied|insufficient_scope|no basic auth
-  what: 'The registry denies access to image {image}: it does not exist, or needs credentials'
+  what: The registry denies access to image {image}. Either the image does not exist, or it requires credentials
   help: '{credentials}'
 - sign: ''
   what: Image {image} cannot be pulled
   help: *image
 
 kafka:  # Kafka, its JVM and start scripts
-- sign: Invalid cluster.id in.*Expected (\S+), but read (\S+)|Expected the cluster ID to be (\S+), but.* (\S+)
-  what: 'The disk belongs to another cluster: its cluster id is $2, the manifests have $1'
-  help: 'correct the cluster id in the manifests if the records on the disk are needed; if not, and the pod is to
-    start with an empty disk, {wipe}'
-  rule: KK9502
-  traits: [OF_POD_TEMPLATE]
-- sign: (?i)inconsistent_?cluster_?id|doesn't match stored clusterId
-  what: The disks belong to different clusters (INCONSISTENT_CLUSTER_ID)
-  help: compare cluster.id in meta.properties of each disk, and replace the disk that differs
-  rule: KK2112
-  traits: [REPLACES_DISK]
-# With kraft.version 1, a voter is identified by its node id and directory id.
-- sign: ReplicaKey\(id=(\d+),.*doesn't match the local key \(OptionalInt\[\1\]
-  what: 'The controller has a different disk than the quorum expects: its old disk is lost'
-  help: follow docs/replace-a-disk.md. Do not format another disk until then
-- sign: doesn't match the local key|another broker is registered|DuplicateBrokerRegistration|DUPLICATE_BROKER_REGISTRATION
-  what: Several Kafka nodes have the same node id
-  help: set a unique node.id for each pod; kafka.yaml does this by itself
-  rule: KK2101
-- sign: '[Ss]tored node id (\d+) doesn''t match previous node id (\d+)|Invalid node.id in.*Expected (\d+), but read (\d+)|Configured node.id `?(\d+)`? doesn''t match stored node.id `?(\d+)'
-  what: 'The disk belongs to another Kafka node: the node ids of the pods have changed'
-  help: restore the node id that each disk has in meta.properties
-  rule: KK9503
-# Printed by EmptyDisk, which queries the other controllers before it formats a disk.
-- sign: '(\S+ (?:has an empty disk|may format its disk|cannot form a new cluster).*)'
-  what: '$1'
-  help: 'bring back the controllers that do not run, with their disks; if these are lost, follow docs/replace-a-disk.md'
-# Occurs with Kafka 3.9 and 4.0, and with manifests from older plugin versions.
-- sign: has an empty metadata disk
-  what: 'The controller''s disk is empty. With bootstrap: false, an empty disk is not formatted'
-  help: 'run generate, commit and apply: controllers of Kafka 4.1 and later then replace their disks by themselves. With
-    Kafka 3.9 and 4.0 add reformat: [{pod}] to kafka.yaml first, if the other controllers are healthy
-    (docs/replace-a-disk.md)'
-- sign: 'has a disk with records of another installation: (\S+)\. '
-  what: 'The disk holds records of another installation: $1'
-  help: follow docs/taking-over-disks.md to reuse them; otherwise give the pod an empty disk
-  rule: KK0016
-- sign: No readable meta.properties|No `?meta.properties`? found|is not formatted
-  what: The disk is not formatted
-  help: run kafka-storage format in an init container
-  rule: KK3004
+# Errors of the operating system come first. Their messages name a file, but that file is not damaged.
 - sign: No space left on device|Disk quota exceeded
   what: The disk is full
-  help: &full 'lower the retention of topics, then free some space on {node} so that Kafka can start and delete old
-    records (docs/replace-a-disk.md, "If a disk is full"). Never delete Kafka''s files by hand'
+  help: &full
+  - never delete Kafka's files by hand
+  - follow docs/replace-a-disk.md, "If a disk is full", to free space on node {node}. Lowering the retention, as
+    described there, deletes the oldest records
   rule: KK6002
 # Kafka memory-maps its index files and cannot extend them on a full disk.
 - sign: unsafe memory access operation
   what: The disk is full or has failed
   help: *full
   rule: KK6002
+- sign: &read-only (?i)Read-only file system|ReadOnlyFileSystem
+  when: DATA_NOT_ON_WRITABLE_VOLUME
+  what: Kafka cannot write its data, because its log directory is not on a writable PVC
+  help: make sure that a PVC is mounted at the log directory, without readOnly. Any other kind of volume can lose or
+    hide the records
+  rule: KK6010
+- sign: *read-only
+  when: PATH_HOLDS_DATA
+  what: The data volume has become read-only, which usually follows I/O errors
+  help: keep the PVC, because the records are probably intact. Do not mount anything over Kafka's directories
+  steps:
+  - on node {node}, look for disk errors with dmesg, and check the volume in your storage system
+  - repair the storage. If the file system needs fsck, take a snapshot or a copy first
+  - '{remount}'
+- sign: *read-only
+  when: DIRECTORY_HOLDS_NO_DATA
+  what: The container cannot write {path}, because its root file system is read-only
+  help: '{edit mount an emptyDir at that directory with an entry under patches | mount an emptyDir at that directory}'
+  rule: KK4012
+- sign: *read-only
+  what: The container cannot write a file, because a file system is read-only
+  help:
+  - 'find the path in the log: {kubectl} logs --previous {pod} -c {container}'
+  - if the path is on the data volume, check the storage for I/O errors. Keep the PVC, and do not mount anything over it
+  - otherwise, configure the program to write to a directory that is already writable
+- sign: all log dirs in|[Ii]nput/output error|Structure needs cleaning|Stale file handle|Transport endpoint is not connected
+  what: Kafka cannot read or write its disk
+  help: keep the PVC for now, because the records may be intact
+  steps:
+  - on node {node}, look for disk errors with dmesg, and check the volume in your storage system
+  - repair the storage. If the file system needs fsck, take a snapshot or a copy first
+  - '{remount}'
+  - only if the disk cannot be repaired, follow docs/replace-a-disk.md
+  traits: [REPLACES_DISK]
+- sign: AccessDeniedException|Permission denied|Operation not permitted
+  what: Kafka has no permission to read or write a file
+  help:
+  - set an fsGroup that matches the user of the pod
+  - if the disk was written by another user id, {accept KK9506 set runAsUser of the node pool to that id | set runAsUser to that id}
+  rule: KK6004
+- sign: Too many open files
+  what: Kafka has reached its limit of open files
+  help: raise LimitNOFILE of the K3s service on node {node}, and restart K3s. Keep all of Kafka's files
+- sign: &cluster-id Invalid cluster.id in.*Expected (\S+), but read (\S+)|Expected the cluster ID to be (\S+), but.* (\S+)
+  when: PEERS_USE_COMMITTED_CLUSTER_ID
+  what: The disk belongs to another Kafka cluster. It has the cluster id $2, but the other pods run with $1
+  help:
+  - keep the cluster id in the manifests, and check whether the PVC is bound to the wrong volume
+  - the records on this disk may be the only copy of the other cluster's data. Copy them if they are still needed
+  - to give the pod an empty disk, follow docs/replace-a-disk.md
+  rule: KK9502
+  traits: [REPLACES_DISK]
+- sign: *cluster-id
+  what: The disk has the cluster id $2, but the manifests have $1
+  help:
+  - 'to keep the records on the disk, {accept KK9502 set clusterId: $2 | set the cluster id to $2}'
+  - to discard the records and start with an empty disk instead, follow docs/replace-a-disk.md
+  rule: KK9502
+  traits: [OF_POD_TEMPLATE, REPLACES_DISK]
+- sign: (?i)inconsistent_?cluster_?id|doesn't match stored clusterId
+  what: The disks belong to different Kafka clusters (INCONSISTENT_CLUSTER_ID)
+  steps:
+  - compare cluster.id in the meta.properties file of each disk, and find out which id belongs to the records that you need
+  - copy each disk that has another id, because it may hold the only copy of some records
+  - replace those disks (docs/replace-a-disk.md)
+  rule: KK2112
+  traits: [REPLACES_DISK]
+# With kraft.version 1, a voter is identified by its node id and directory id.
+- sign: ReplicaKey\(id=(\d+),.*doesn't match the local key \(OptionalInt\[\1\]
+  what: The controller has a new disk, but the quorum still expects its old disk
+  help: do not format another disk until this is resolved. Follow docs/replace-a-disk.md, "If the new disk does not become a voter"
+- sign: doesn't match the local key|another broker is registered|DuplicateBrokerRegistration|DUPLICATE_BROKER_REGISTRATION
+  what: Several Kafka nodes have the same node id
+  help: give each pod its own node.id. A pod whose disk holds records must keep the id in that disk's meta.properties
+  rule: KK2101
+- sign: '[Ss]tored node id \d+ doesn''t match previous node id|Invalid node.id in|Configured node.id .* doesn''t match stored node.id'
+  when: POOL_USES_COMMITTED_NODE_IDS
+  what: The disk belongs to another Kafka node, although the node ids of the other pods match their disks
+  help: keep the disk and the node ids. Bind the PVC to the volume that has this pod's node id (docs/taking-over-disks.md)
+  rule: KK9503
+- sign: '[Ss]tored node id (\d+) doesn''t match previous node id (\d+)'
+  what: The disk has the node id $1, but the manifests give the pod the id $2
+  help: 'to keep the records on the disk, {nodeId $1}'
+  rule: KK9503
+  traits: [EDITS_MANIFESTS, OF_POD_TEMPLATE]
+- sign: 'Invalid node.id in.*Expected (\d+), but read (\d+)|Configured node.id `?(\d+)`? doesn''t match stored node.id `?(\d+)'
+  what: The disk has the node id $2, but the manifests give the pod the id $1
+  help: 'to keep the records on the disk, {nodeId $2}'
+  rule: KK9503
+  traits: [EDITS_MANIFESTS, OF_POD_TEMPLATE]
+# Printed by EmptyDisk, which queries the other controllers before it formats a disk.
+- sign: '(\S+ (?:has an empty disk|may format its disk|cannot form a new cluster).*)'
+  what: '$1'
+  help:
+  - check that the PVCs are bound to the right volumes, and bring back any stopped controller with its disk
+  - '{backups}'
+  - if the disks of the controllers are lost, follow docs/replace-a-disk.md
+# Occurs with Kafka 3.9 and 4.0, and with manifests from older plugin versions.
+- sign: has an empty metadata disk
+  what: 'The controller''s disk is empty, and bootstrap: false forbids formatting it'
+  help:
+  - continue only if all other controllers are healthy, because two empty controllers can erase the metadata
+  - '{backups}'
+  - 'with Kafka 3.9 or 4.0, add reformat: [{pod}] to kafka.yaml (docs/replace-a-disk.md). Later releases need no edit'
+  - run mvn kafka-k3s:generate, commit and deploy
+- sign: 'has a disk with records of another installation: (\S+)\. '
+  what: The disk holds records of another installation ($1)
+  help:
+  - to keep these records, follow docs/taking-over-disks.md. If generate refuses the new logDir, clusterId or firstNodeId,
+    add -Dkafka-k3s.accept=KK9502,KK9503,KK9506
+  - to discard them and start with an empty disk instead, follow docs/replace-a-disk.md
+  rule: KK0016
+- sign: No readable meta.properties|No `?meta.properties`? found|is not formatted
+  what: Kafka finds no meta.properties in its log directory
+  help:
+  - if the pod had records before, do not format the disk. Check that the right volume is mounted, and that log.dirs has not changed
+  - if the disk is new, run kafka-storage format --ignore-formatted in an init container
+  rule: KK3004
 # Kafka rebuilds a broker's checkpoint files. The quorum depends on those of the metadata log.
-- sign: 'checkpoint file(?: at:)? \[?(/(?!\S*__cluster_metadata)[^\s\]]+-checkpoint)(?![^\s\]]*/)'
-  what: 'A checkpoint file is damaged, as happens after a power cut: $1'
-  help: remove {file $1}, and no other file. Keep the PVC, because the records are intact. Kafka writes the file again
-    at its next start, within five minutes
+- sign: '(?:Malformed line|entries|version: \d+) in checkpoint file(?: at:)? \[?(/(?!\S*__cluster_metadata)[^\s\]]+/(?:leader-epoch|[a-z-]+-offset)-checkpoint)(?![^\s\]]*/)'
+  what: The checkpoint file $1 is damaged, which can happen after a power cut
+  help:
+  - keep the PVC, because the records are intact
+  - remove {file $1}, and no other file. Kafka recreates it at its next start, within five minutes
 # Without this file, Kafka takes the directory for that of a deleted topic.
-- sign: '(/\S+/partition\.metadata)\b'
-  what: 'The file with the topic id of a partition is damaged: $1'
-  help: 'do not remove or empty it, because Kafka would then discard the records of the partition. Overwrite {file $1}
-    with the partition.metadata of another partition or replica of the same topic. If there is none, write the two lines
-    "version: 0" and "topic_id: <id>"; kafka-dump-log.sh --cluster-metadata-decoder shows the id in the TOPIC_RECORD'
+- sign: '(?:Malformed line|File ended prematurely|Unrecogni[sz]ed version)[^/]*(/\S+/partition\.metadata)\b'
+  what: The file $1, which holds the topic id of a partition, is damaged
+  help:
+  - do not remove or empty the file, because Kafka would then discard the records of the partition
+  - overwrite {file $1} with the partition.metadata of another partition or replica of the same topic
+  - 'if there is none, write the two lines "version: 0" and "topic_id: <id>". The id is in the TOPIC_RECORD that
+    kafka-dump-log.sh --cluster-metadata-decoder prints'
 - sign: File ended prematurely|checkpoint file.*__cluster_metadata|node ID not found in
   what: A file on the disk is damaged
-  help: follow docs/replace-a-disk.md
-  traits: [REPLACES_DISK]
-- sign: all log dirs in|[Ii]nput/output error|Read-only file system.*(data|logs)
-  what: The disk has failed
-  help: follow docs/replace-a-disk.md
+  help: do not delete single files. To replace the disk, follow docs/replace-a-disk.md
   traits: [REPLACES_DISK]
 - sign: 'OutOfMemoryError: Map failed'
-  what: Kafka maps more files into memory than its node allows (vm.max_map_count)
-  help: 'raise it there: sysctl -w vm.max_map_count=262144, and the same in /etc/sysctl.d'
+  what: Kafka maps more files into memory than its Kubernetes node allows (vm.max_map_count)
+  help: on the node, run sysctl -w vm.max_map_count=262144. To keep the value after a reboot, add it to /etc/sysctl.d
 - sign: 'OutOfMemoryError: (Java heap space|GC overhead)|OutOfMemoryError$'
   what: Kafka ran out of heap memory
-  help: &heap '{correct heap and resources of the node pool | heap and memory}'
+  help: &heap '{correct the fields heap and resources of the node pool | the heap size and the memory limit}'
   rule: KK7010
 - sign: insufficient memory for the Java|Could not reserve enough space|Cannot allocate memory
-  what: 'The JVM cannot allocate its heap: the memory limit is too low'
+  what: The JVM cannot allocate its heap, because the memory limit is too low
   help: *heap
   rule: KK7010
 - sign: exec format error
-  what: The image was built for a different CPU architecture than the node's
+  what: The image was built for a different CPU architecture than the Kubernetes node has
   help: use an image for the architecture of the node, or select other nodes with nodeSelector
   rule: KK4014
   traits: [OF_POD_TEMPLATE]
 - sign: CLUSTER_ID( is required|\] FAILED)
-  what: 'The image needs a cluster id: CLUSTER_ID is not set'
-  help: '{setting}'
+  what: The image needs a cluster id, but CLUSTER_ID is not set
+  help: set CLUSTER_ID. If the disks hold records, use the cluster.id in their meta.properties
   rule: KK4002
+  traits: [EDITS_MANIFESTS, OF_POD_TEMPLATE, WRONG_SETTING]
 - sign: '(?:^|: )Path (\S+) does not exist'
-  what: 'The configuration is newer than the pod, which does not mount $1'
-  help: to get a new pod that mounts it, {delete}
+  what: The configuration refers to $1, but the pod was created before that path was added as a mount
+  help: '{delete}'
 - sign: 'JwtValidator .* on configure\(\): (java|org\.jose4j)|initializing the VerificationKeyResolver'
   what: The OAuth provider does not respond, and Kafka fetches its keys at startup
-  help: start the provider again, then the pods start by themselves. Its URL is the option
-    sasl.oauthbearer.jwks.endpoint.url
+  help: start the provider whose URL is in sasl.oauthbearer.jwks.endpoint.url. The pods then start by themselves
 - sign: Failed to acquire lock
-  what: Another Kafka process uses the same disk
-  help: '{setting}'
+  what: Another Kafka process uses the same log directory
+  help: stop the other process, and give each pod its own volume. Do not delete the .lock file, because two processes
+    would corrupt the records
   rule: KK6009
 - sign: Unresolved address|Cannot assign requested address
   what: A listener binds to an address that the pod does not have
@@ -326,80 +436,83 @@ kafka:  # Kafka, its JVM and start scripts
   rule: KK5012
 - sign: Can't read version \d+ of|MetadataParseException|metadata.version.*(not supported|[Uu]nsupported|[Uu]nknown)|No MetadataVersion|does not support.*metadata.version|[Ff]eature level.*not.*support
   what: This Kafka release is older than the metadata version of the cluster
-  help: 'return to the newer release: the metadata version cannot be lowered'
+  help: return to the newer Kafka release, because the metadata version cannot be lowered
   rule: KK9511
-- sign: AccessDeniedException|Permission denied
-  what: Kafka has no permission to read or write a file
-  help: set an fsGroup that matches the user of the pod; on reused disks, correct the owner
-  rule: KK6004
 - sign: lost\+found
-  what: log.dirs is the root of a volume, and Kafka takes lost+found for a partition
-  help: set log.dirs to a directory below the mount
+  what: log.dirs is the root of a volume, and Kafka mistakes the directory lost+found for a partition
+  help:
+  - if the volume holds records, keep log.dirs as it is, and remove the empty directory with rmdir lost+found
+  - if the volume is new, set log.dirs to a subdirectory of the mount
   rule: KK6003
-- sign: Read-only file system|ReadOnlyFileSystem
-  what: The container writes to a read-only file system
-  help: mount an emptyDir at that path
-  rule: KK4012
 - sign: 'NotAfter: (.*?)(?: for configuration.*)?$'
   what: The certificate of Kafka expired on $1
-  help: '{renew $1} (docs/security.md, "Renewal")'
+  help: '{renew $1}'
   rule: KK5020
 - sign: 'NotBefore: (.*?)(?: for configuration.*)?$'
-  what: 'The certificate of Kafka is not valid before $1: the clock of a node is wrong'
+  what: The certificate of Kafka is not valid before $1, so the clock of a Kubernetes node is probably wrong
   help: compare the clocks of the nodes
   rule: KK5020
 - sign: PKIX path building failed|does not chain with any of the trust anchors
   what: The certificate of Kafka is not signed by the CA in ca.crt
-  help: restore the Secret with the previous CA; rotating the CA takes three Secret updates (docs/rotating-the-ca.md).
-    If a pod stays unready then, {unready}
+  steps:
+  - restore the Secret with the previous CA. To rotate the CA, follow docs/rotating-the-ca.md
+  - '{unready}'
 - sign: No (?:subject alternative DNS )?name matching (\S+)
   what: The certificate of Kafka does not have the host name $1
-  help: create it again with the names of all pods (docs/security.md, "Renewal")
+  help: issue a new certificate with the host names of all pods (docs/security.md, "Renewal")
 - sign: validity check failed|CertificateExpired|CertificateNotYetValid
-  what: A certificate has expired, or the clock of a node is wrong
-  help: compare the clocks of the nodes. If they are right, renew it (docs/security.md, "Renewal")
+  what: A certificate has expired, or the clock of a Kubernetes node is wrong
+  help: compare the clocks of the nodes. If they are right, renew the certificate (docs/security.md, "Renewal")
   rule: KK5020
 # A client only receives the TLS alert. Here the client is the status goal, using the broker's files and settings.
 - sign: 'CertificateVerify|alert: (decrypt_error|handshake_failure)'
-  what: 'The Secret is half renewed: its private key does not belong to its certificate'
-  help: 'replace certificate and key together (docs/security.md, "Renewal"), and do not restart any pod until then:
-    Kafka does not start with this pair. {refresh}'
+  what: The private key in the Secret does not belong to its certificate
+  help:
+  - do not restart any pod yet, because Kafka cannot start with this pair
+  - replace the certificate and the key together (docs/security.md, "Renewal")
+  - '{refresh}'
   rule: KK5019
 - sign: SSL ?[Hh]andshake|SslAuthentication
   what: The Kafka nodes reject each other's certificate
-  help: check whether it has expired, has the host names of all pods, and is signed by the CA in
+  help: check that the certificate has not expired, has the host names of all pods, and is signed by the CA in
     ca.crt (docs/security.md, "Renewal")
 - sign: '[Kk]ey ?[Ss]tore|[Tt]rust ?[Ss]tore|[Pp]rivate key|PEM |[Cc]ertificate'
-  help: 'check certificate, key and password in the Secret that the pod mounts{secret keys}. {refresh}'
+  help:
+  - check the certificate, the key and the password in the Secret that the pod mounts
+  - '{secret keys}'
+  - '{refresh}'
   rule: KK5019
 - sign: SaslAuthentication|Authentication failed|ClusterAuthorization|not authorized
   what: The other Kafka nodes reject this node's credentials
-  help: set the same users and passwords for all nodes, then {restart}
+  steps:
+  - give all Kafka nodes the same users and passwords
+  - '{restart}'
   rule: KK8012
 - sign: UnknownHostException|No resolvable bootstrap|DNS resolution failed|Temporary failure in name resolution|Couldn't resolve
   what: DNS resolution failed
-  help: 'check that CoreDNS runs (kubectl -n kube-system get pods -l k8s-app=kube-dns), and that the NetworkPolicies
-    of the namespace allow port 53: {kubectl} describe networkpolicies. If only names that end in .cluster.local fail,
-    the resolver of an Alpine image may give up at a search domain of the Kubernetes node (docs/clients.md)'
+  help:
+  - 'check that CoreDNS is running: kubectl -n kube-system get pods -l k8s-app=kube-dns'
+  - 'check that the NetworkPolicies of the namespace allow port 53: {kubectl} describe networkpolicies'
+  - if the image is based on Alpine and only names that end in .cluster.local fail, see docs/clients.md
   rule: KK5002
   passes: true
 - sign: could not be established|disconnected
   what: Kafka cannot connect to the other Kafka nodes
-  help: 'check that they run, and that NetworkPolicies and firewalls allow traffic between pods on different nodes
-    (K3s: UDP 8472)'
+  help: check that they are running, and that NetworkPolicies allow traffic between the pods. Firewalls must allow UDP
+    port 8472 between the K3s nodes
   rule: KK5014
   passes: true
 - sign: timed out before sending the request
-  what: Kafka waits for an active controller
-  help: 'check the other controllers: a majority of them elects it'
+  what: Kafka is waiting for an active controller
+  help: check that a majority of the controllers is running, so that they can elect a leader
   passes: true
 - sign: 'ClassNotFoundException: (\S+)|Class (\S+) could not be found|Could not find or load main class (\S+)'
-  what: 'Kafka does not start: class $1 does not exist{option $1}'
+  what: Kafka does not start, because the class $1{option $1} does not exist
   help: '{setting}'
   rule: KK3009
 - sign: JAR manifest missing :\ (\S+)|Could not find agent library (\S+)
-  what: 'Kafka does not start: the Java agent $1 does not exist'
-  help: mount it at that path, or {correct jvmOptions of the node pool | the options of the JVM}
+  what: Kafka does not start, because the Java agent $1 does not exist
+  help: add the agent to the image, or {correct jvmOptions of the node pool | the options of the JVM}
 - sign: Unrecognized (VM )?option|Conflicting collector|garbage collectors selected|VM option|-Xlog option|unlock option|thread stack size
   help: '{correct jvmOptions of the node pool | the options of the JVM}'
 - sign: (Invalid|Too small) (maximum|initial) heap|Initial heap size set
@@ -409,61 +522,80 @@ kafka:  # Kafka, its JVM and start scripts
   help: '{setting}'
   rule: KK3009
 
+probe:  # the output of the generated readiness probe
+- sign: (\S+) has fallen out of sync on (\d+ of \d+ partitions)
+  what: $1 is running, but has fallen out of sync on $2
+  help:
+  - do not stop another broker until this broker is in sync again
+  - 'check its disk, its CPU and its connection to the other brokers, and read its log: {kubectl} logs {pod}'
+- sign: (\S+) is fenced by the controller
+  what: $1 is running, but the controller has fenced it, so it leads no partitions
+  help: &controller-connection 'check its CPU and its connection to the controllers, and read its log: {kubectl} logs {pod}'
+- sign: (\S+) has not caught up with the metadata log
+  what: $1 is running, but has not caught up with the metadata log
+  help:
+  - do not stop another controller until this pod is ready
+  - *controller-connection
+- sign: (\S+) cannot reach the active controller
+  what: $1 is running, but cannot reach the active controller
+  help: check that a majority of the controllers is running, and that NetworkPolicies and firewalls allow traffic between the pods
+
 authorizer:  # lines from kafka.authorizer.logger; a certificate principal starts with CN=
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = (\S+) .* resource = (\w+):\w+:(.+) for request.*permissionType=DENY
-  what: 'An ACL denies user $1 the operation $2 on $3 $4'
+  what: An ACL denies user $1 the operation $2 on $3 $4
   help: 'correct the client, or {edit remove the entry with type: deny from users.$1.acls | remove the ACL with kafka-acls}'
 - sign: Principal = User:(?:CN=)?(.+) is Denied .* resource = Group:\w+:(.+) for request
-  what: 'A client is not authorized: no ACL allows user $1 to use the group $2'
-  help: 'correct group.id of the client, or {edit add $2 to users.$1.groups | allow it with kafka-acls}'
+  what: No ACL allows user $1 to use the group $2
+  help: 'correct the client''s group.id, or {edit add $2 to users.$1.groups | allow the group with kafka-acls}'
 - sign: Principal = User:(?:CN=)?(.+) is Denied .* resource = TransactionalId:\w+:(.+) for request
-  what: 'A client is not authorized: no ACL allows user $1 to use the transactional id $2'
-  help: 'correct transactional.id of the client, or {edit add $2 to users.$1.transactions | allow it with kafka-acls}'
+  what: No ACL allows user $1 to use the transactional id $2
+  help: 'correct the client''s transactional.id, or {edit add $2 to users.$1.transactions | allow the id with kafka-acls}'
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = WRITE .* resource = Topic:\w+:(.+) for request
-  what: 'A client is not authorized: no ACL allows user $1 to write the topic $2'
-  help: 'correct the topic of the client, or {edit add $2 to users.$1.writes | allow it with kafka-acls}'
+  what: No ACL allows user $1 to write to the topic $2
+  help: 'correct the topic name in the client, or {edit add $2 to users.$1.writes | allow the topic with kafka-acls}'
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = READ .* resource = Topic:\w+:(.+) for request
-  what: 'A client is not authorized: no ACL allows user $1 to read the topic $2'
-  help: 'correct the topic of the client, or {edit add $2 to users.$1.reads | allow it with kafka-acls}'
+  what: No ACL allows user $1 to read the topic $2
+  help: 'correct the topic name in the client, or {edit add $2 to users.$1.reads | allow the topic with kafka-acls}'
 # Both producers and consumers request topic metadata first.
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = DESCRIBE .* resource = Topic:\w+:(.+) for request
-  what: 'A client is not authorized: no ACL allows user $1 to access the topic $2'
-  help: 'correct the topic of the client, or {edit add $2 to users.$1.reads or users.$1.writes | allow it with kafka-acls}'
+  what: No ACL allows user $1 to access the topic $2
+  help: 'correct the topic name in the client, or {edit add $2 to users.$1.reads or users.$1.writes | allow the topic with kafka-acls}'
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = (\S+) .* resource = (\w+):\w+:(.+) for request
-  what: 'A client is not authorized: no ACL allows user $1 the operation $2 on $3 $4'
-  help: 'correct the client, or {edit allow it under users.$1.acls | allow it with kafka-acls}'
+  what: No ACL allows user $1 the operation $2 on $3 $4
+  help: 'correct the client, or {edit add the operation to users.$1.acls | allow the operation with kafka-acls}'
 - sign: ''
   what: A client is not authorized
   help: correct the client, or allow the operation with kafka-acls
-kubectl:  # order matters: errors from a busy server can mention timeouts and certificates
+
+kubectl:  # order matters: errors from a busy server can mention timeouts and certificates. Each help is a single line
 - sign: (?i)context .*does not exist|no context exists
-  help: name one of kubectl config get-contexts with -Dkafka-k3s.context
+  help: set -Dkafka-k3s.context to one of the names that kubectl config get-contexts lists
 - sign: (?i)config file .*permission denied
-  help: copy the file as root to one that only you can read, and set KUBECONFIG to it
+  help: copy the file as root, make the copy readable only for your user, and set KUBECONFIG to the copy
 - sign: (?i)config file
-  help: correct or replace the file
+  help: correct or replace the kubeconfig file
 - sign: secrets ".*" not found
-  help: run mvn kafka-k3s:secrets, which makes it and prints how to apply it
+  help: run mvn kafka-k3s:secrets, which writes the Secret and shows how to create it
 - sign: (?i)secrets .*forbidden
   help: ask for permission to get this Secret
 - sign: (?i)forbidden
-  help: ask for the role view in this namespace; status also reads saved answers (-Dkafka-k3s.status)
+  help: ask for the role view in this namespace. Without it, status can read saved kubectl output (-Dkafka-k3s.status)
 - sign: (?i)unauthorized|must be logged in|getting credentials|asked for the client to provide
-  help: 'authenticate again: the credentials of the context are wrong or have expired. K3s renews those
-    in /etc/rancher/k3s/k3s.yaml when it starts: copy the file again'
+  help: authenticate again, because the credentials of the context are wrong or have expired. If they came from
+    /etc/rancher/k3s/k3s.yaml, copy that file again, since K3s renews it at startup
 - sign: (?i)localhost:8080|current-context is not set|no configuration has been provided
-  help: 'set KUBECONFIG (on a K3s server: /etc/rancher/k3s/k3s.yaml), or name a context with -Dkafka-k3s.context'
+  help: set KUBECONFIG, or select a context with -Dkafka-k3s.context. On a K3s server, the file is /etc/rancher/k3s/k3s.yaml
 - sign: (?i)has expired or is not yet valid
-  help: check the clock of this computer; if it is right, restart K3s on the server (systemctl restart
+  help: check the clock of this computer. If it is right, restart K3s on the server (systemctl restart
     k3s), which renews its certificates. Running pods do not need the API server
 - sign: (?i)certificate is (not )?valid for
-  help: connect to a name or address that the certificate has, or add yours to tls-san of K3s
+  help: connect to a name or address that is in the server's certificate, or add this address to tls-san of K3s
 - sign: (?i)x509|certificate
-  help: 'download the kubeconfig of the cluster again: its CA does not match'
+  help: download the kubeconfig of the cluster again, because its CA does not match the server's certificate
 - sign: (?i)^Error from server|doesn't have a resource type
-  help: 'try again in a minute: K3s is starting or overloaded. If this persists, read its log on the server:
-    journalctl -u k3s. Running pods do not need the API server'
+  help: try again in a minute, because K3s is starting or overloaded. If this persists, read its log on the server
+    (journalctl -u k3s). Running pods do not need the API server
 - sign: (?i)refused|timeout|timed out|deadline|no route|no such host|unreachable|unable to connect|EOF|reset
-  help: check that K3s runs on the server (systemctl status k3s), that it is reachable from here, and that
-    the context is right (kubectl config current-context). Running pods do not need the API server
+  help: check that K3s is running on the server (systemctl status k3s) and that you can reach it from here. Also check
+    the context (kubectl config current-context). Running pods do not need the API server
 - sign: ''

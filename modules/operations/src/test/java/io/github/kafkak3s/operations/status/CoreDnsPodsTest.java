@@ -31,7 +31,7 @@ class CoreDnsPodsTest {
         """);
     return CoreDnsPods.of(new QueryResult(HEADER + String.join("", pods), ""))
         .diagnoseDns(new KubernetesNodes(nodes), KafkaState.unavailable(), word -> word)
-        .map(problem -> problem.cause().replaceFirst(": .*", ""));
+        .map(problem -> problem.cause().replaceFirst("\\. .*", ""));
   }
 
   @Test

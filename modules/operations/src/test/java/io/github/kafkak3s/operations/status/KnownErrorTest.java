@@ -22,7 +22,7 @@ class KnownErrorTest {
   @Test
   void suggestsSecretsGoalForMissingSecret() {
     assertEquals(
-        "run mvn kafka-k3s:secrets, which makes it and prints how to apply it",
+        "run mvn kafka-k3s:secrets, which writes the Secret and shows how to create it",
         ClusterUnreachableException.of(QueryResult.failure(
                 "Error from server (NotFound): secrets \"kafka-user-shop\" not found"))
             .help());

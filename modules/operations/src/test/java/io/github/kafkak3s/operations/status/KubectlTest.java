@@ -165,8 +165,8 @@ class KubectlTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-          The connection to the server 10.0.0.1:6443 was refused - did you specify the right host? | check that K3s runs
-          Unable to connect to the server: dial tcp 10.0.0.1:6443: i/o timeout | check that K3s runs
+          The connection to the server 10.0.0.1:6443 was refused - did you specify the right host? | check that K3s is running
+          Unable to connect to the server: dial tcp 10.0.0.1:6443: i/o timeout | check that K3s is running
           Unable to connect to the server: tls: failed to verify certificate: x509: certificate signed by unknown authority | download the kubeconfig
           Unable to connect to the server: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-12-22T03:12:00+01:00 is after 2026-12-20T10:11:12Z | check the clock
           Unable to connect to the server: tls: failed to verify certificate: x509: certificate is valid for 10.43.0.1, 127.0.0.1, not 203.0.113.5 | connect to a name or address
@@ -176,7 +176,7 @@ class KubectlTest {
           error: error loading config file "/etc/rancher/k3s/k3s.yaml": open /etc/rancher/k3s/k3s.yaml: permission denied | copy the file as root
           error: You must be logged in to the server (Unauthorized) | authenticate again
           error: current-context is not set | set KUBECONFIG
-          error: context "x" does not exist | name one of kubectl config get-contexts
+          error: context "x" does not exist | set -Dkafka-k3s.context to one of
           Error from server (Forbidden): pods is forbidden: User "dev" cannot list resource "pods" in API group "" in the namespace "kafka" | ask for the role view
           """)
   void suggestsFixForKubectlError(String error, String help) throws Exception {

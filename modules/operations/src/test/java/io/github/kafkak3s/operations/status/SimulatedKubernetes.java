@@ -366,6 +366,9 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   @Override
   public QueryResult log(String pod, String container, boolean isPrevious) {
+    if (isUnreachable(pod)) {
+      return QueryResult.failure("Error from server: Get \"https://192.168.1.13:10250/containerLogs\": dial tcp 192.168.1.13:10250: connect: no route to host");
+    }
     return new QueryResult(
         states.stream()
             .filter(state -> !isPrevious
@@ -379,16 +382,14 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   @Override
   public QueryResult queryKafkaState(ToolPod pod) {
-    boolean isUnreachable =
-        stateItems("unreachable").stream().anyMatch(each -> each.textAt().equals(pod.pod()));
+    
     if (!stateText("exec").isEmpty()) {
       return stateText("exec").equals("timeout")
           ? new QueryResult(
               "", "kubectl exec did not respond within 45 s", QueryResult.Outcome.TIMED_OUT)
           : QueryResult.failure(stateText("exec"));
     }
-    return isUnreachable
-        ? QueryResult.failure(
+    return isUnreachable(pod.pod()) ? QueryResult.failure(
             "Error from server: error dialing backend: dial tcp 192.168.1.13:10250:"
                 + " connect: no route to host")
         : new QueryResult(
@@ -398,6 +399,10 @@ final class SimulatedKubernetes implements ClusterQueries {
                     "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1,2\n")
                 + toolOutput("options", ""),
             "");
+  }
+
+  private boolean isUnreachable(String pod) {
+    return stateItems("unreachable").stream().anyMatch(each -> each.textAt().equals(pod));
   }
 
   private String toolOutput(String name, String healthy) {

@@ -94,7 +94,7 @@ class StatesTest {
   @Test
   void reportsEveryOutageAsError() throws Exception {
     Pattern outage =
-        Pattern.compile("clients cannot write(?!: the cluster (is )?stop)|only connected");
+        Pattern.compile("clients cannot write(?!, because the cluster is stop)|only connected");
     for (String state : Files.readString(CaseFiles.groupDirectory("status").resolve("messages.txt"))
         .split("\n\n")) {
       assertTrue(!outage.matcher(state).find() || state.contains("\nerror: "), state);

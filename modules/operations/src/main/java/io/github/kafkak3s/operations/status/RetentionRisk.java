@@ -1,0 +1,22 @@
+package io.github.kafkak3s.operations.status;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Warns before advice that changes a topic or broker setting on which Kafka deletes records. */
+final class RetentionRisk {
+  private static final Pattern DELETING_SETTING = Pattern.compile(
+      "(log\\.|offsets\\.)?(local\\.)?retention\\.(ms|minutes|hours|bytes)|(log\\.)?cleanup\\.policy");
+
+  private RetentionRisk() {}
+
+  /** Returns a help line for changing the given settings, or an empty string if none deletes records. */
+  static String warning(Stream<String> settings) {
+    List<String> names = settings.filter(DELETING_SETTING.asMatchPredicate()).distinct().toList();
+    return names.isEmpty()
+        ? ""
+        : "changing " + NameLists.joinNames(names)
+            + " can make Kafka delete records at once, so first check that the committed value keeps all that you need";
+  }
+}

@@ -1,0 +1,297 @@
+package io.github.kafkak3s.operations.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that no help of {@code status} endangers records. {@code docs/data-safety.md} lists the advice. */
+class DataSafetyTest {
+  private static final String LOG_DIRECTORY = "/var/lib/kafka/data/kraft";
+
+  private static final List<String> DATA_PATHS = Stream.of(
+          "",
+          "/meta.properties",
+          "/.lock",
+          "/__cluster_metadata-0/00000000000000000000.log",
+          "/__cluster_metadata-0/leader-epoch-checkpoint",
+          "/orders-0/00000000000000000000.index",
+          "/orders-0/partition.metadata",
+          "/orders-0/leader-epoch-checkpoint",
+          "/certificates-0/00000000000000000000.log",
+          "/replication-offset-checkpoint",
+          "/../other/file")
+      .map(LOG_DIRECTORY::concat)
+      .toList();
+
+  /** Matches advice that hides, deletes or overwrites files without a further step. */
+  private static final Pattern DIRECT_DAMAGE = Pattern.compile(
+      "(?im)mounts? an emptyDir|mount it at|delete (pvc|pv) |^(remove|overwrite) (/|this file)|^run kafka-storage format");
+
+  /** Matches the words of advice that may affect data. */
+  private static final Pattern DATA_VERB = Pattern.compile(
+      "(?i)\\b(mounts? an|delete|replace|format|reformat|overwrite|rmdir|fsck|discard)\\b|remove (\\{file|the finalizer)");
+
+  /** The templates that use such words, and whose advice has been checked against the page. */
+  private static final Set<String> REVIEWED_TEMPLATES = Set.of("lost disks",
+"no majority",
+"topic not deleted",
+"cannot drain",
+"stuck in Terminating",
+"lost claim",
+"removed node",
+"renamed node",
+"node down",
+"finalizer",
+"immutable field",
+"refused certificate",
+"{nodes DiskPressure} too little free disk space or too few free inodes (DiskPressure)",
+"The Kubernetes node evicted the pod, because the node was low on $1",
+"{Node} has the volume of the pod, but cannot run the pod{other reason}",
+"The volume is still attached to another Kubernetes node",
+"The directory of the pod's volume is missing or inaccessible on node {node}",
+"The Kubernetes node has no disk space left for the image {image}",
+"The disk is full",
+"The disk is full or has failed",
+"The data volume has become read-only, which usually follows I/O errors",
+"The container cannot write {path}, because its root file system is read-only",
+"Kafka cannot read or write its disk",
+"The disk belongs to another Kafka cluster. It has the cluster id $2, but the other pods run with $1",
+"The disk has the cluster id $2, but the manifests have $1",
+"The disks belong to different Kafka clusters (INCONSISTENT_CLUSTER_ID)",
+"The controller has a new disk, but the quorum still expects its old disk",
+"$1",
+"The controller's disk is empty, and bootstrap: false forbids formatting it",
+"The disk holds records of another installation ($1)",
+"Kafka finds no meta.properties in its log directory",
+"The checkpoint file $1 is damaged, which can happen after a power cut",
+"The file $1, which holds the topic id of a partition, is damaged",
+"A file on the disk is damaged",
+"The configuration refers to $1, but the pod was created before that path was added as a mount",
+"Another Kafka process uses the same log directory",
+"log.dirs is the root of a volume, and Kafka mistakes the directory lost+found for a partition",
+"The private key in the Secret does not belong to its certificate",
+"");
+
+  private static CommittedManifests threeBrokers;
+  private static CommittedManifests oneBroker;
+
+  @BeforeAll
+  static void compileBundles() throws Exception {
+    threeBrokers = StatesTest.loadCommittedManifests("smallest");
+    oneBroker = StatesTest.loadCommittedManifests("single");
+  }
+
+  /** A new template that touches data fails this test until it has been reviewed. */
+  @Test
+  void everyTemplateThatTouchesDataIsReviewed() {
+    Set<String> found = new TreeSet<>();
+    for (YamlMap.Entry cause : KnownError.loadTable("causes.yaml").entries()) {
+      if (touchesData(cause.value())) {
+        found.add(cause.name());
+      }
+    }
+    for (YamlMap.Entry source : KnownError.loadTable("errors.yaml").entries()) {
+      source.value().itemsAt().stream().filter(DataSafetyTest::touchesData).forEach(row -> found.add(row.textAt("what")));
+    }
+    assertEquals(new TreeSet<>(REVIEWED_TEMPLATES), found);
+  }
+
+  private static boolean touchesData(YamlNode row) {
+    return Stream.of("help", "steps")
+        .flatMap(key -> row.scalarsAt(key).stream())
+        .anyMatch(line -> DATA_VERB.matcher(line.text()).find());
+  }
+
+  /** An error of the operating system says nothing about the content of the file that it names. */
+  @ParameterizedTest
+  @ValueSource(strings = {"Read-only file system", "Input/output error", "No space left on device", "Permission denied",
+      "Operation not permitted", "Too many open files", "Stale file handle", "Structure needs cleaning", "Device or resource busy"})
+  void systemErrorOnDataPathNeverLeadsToDamage(String error) throws Exception {
+    List<String> harmful = new ArrayList<>();
+    StatusContext context = contextOf(oneBroker);
+    for (String path : DATA_PATHS) {
+      for (String form : List.of(
+          "FileSystemException: %s: %s",
+          "FileNotFoundException: %s (%s)",
+          "Error while writing to checkpoint file %s, because of %s",
+          "/opt/start.sh: line 3: cannot create '%s': %s")) {
+        collectHarmfulHelp(context, form.formatted(path, error), harmful);
+      }
+    }
+    assertEquals(List.of(), harmful);
+  }
+
+  /** Feeds every known Kafka error, with a file of records before and after it. */
+  @Test
+  void noKnownErrorAboutRecordsLeadsToDamage() throws Exception {
+    String file = LOG_DIRECTORY + "/orders-0/00000000000000000000.log";
+    List<String> harmful = new ArrayList<>();
+    StatusContext context = contextOf(oneBroker);
+    for (YamlNode row : KnownError.loadTable("errors.yaml").itemsAt("kafka")) {
+      Pattern sign = Pattern.compile(row.textAt("sign"));
+      List<String> messages = exampleMessages().filter(sign.asPredicate()).toList();
+      assertFalse(messages.isEmpty(), "add an example for " + sign);
+      for (String message : messages) {
+        // These two entries advise changing the file that the message names, which holds no records.
+        if (!message.matches(".*(-checkpoint|partition\\.metadata)].*")) {
+          collectHarmfulHelp(context, file + ": " + message, harmful);
+          collectHarmfulHelp(context, message + " " + file, harmful);
+        }
+      }
+    }
+    assertEquals(List.of(), harmful);
+  }
+
+  private static Stream<String> exampleMessages() {
+    return """
+        No space left on device
+        a fault occurred in a recent unsafe memory access operation
+        Read-only file system
+        ReadOnlyFileSystemException
+        Shutdown broker because all log dirs in DIR have failed
+        AccessDeniedException
+        Too many open files
+        Invalid cluster.id in: DIR/meta.properties. Expected a, but read b
+        INCONSISTENT_CLUSTER_ID
+        ReplicaKey(id=1, directoryId=a) doesn't match the local key (OptionalInt[1], b)
+        DUPLICATE_BROKER_REGISTRATION
+        Stored node id 1 doesn't match previous node id 0 in DIR/meta.properties
+        Configured node.id 0 doesn't match stored node.id 1 in meta.properties
+        dev-0 cannot form a new cluster: disks hold records of a lost one
+        dev-0 has an empty metadata disk
+        dev-0 has a disk with records of another installation: DIR/meta.properties. To take them over
+        No readable meta.properties files found
+        Malformed line in checkpoint file [DIR/orders-0/leader-epoch-checkpoint]: ?
+        Malformed line in checkpoint file [DIR/orders-0/partition.metadata]: ?
+        File ended prematurely
+        OutOfMemoryError: Map failed
+        OutOfMemoryError: Java heap space
+        Cannot allocate memory
+        exec format error
+        CLUSTER_ID is required
+        Path DIR does not exist
+        error when initializing the VerificationKeyResolver
+        Failed to acquire lock on file .lock in DIR
+        Cannot assign requested address
+        Address already in use
+        MetadataParseException
+        Found directory DIR/lost+found
+        NotAfter: Sun Dec 20 18:30:00 UTC 2026
+        NotBefore: Mon Dec 21 18:30:00 UTC 2026
+        PKIX path building failed
+        No name matching dev-0 found
+        validity check failed
+        alert: decrypt_error
+        SSL handshake failed
+        Failed to load keystore DIR/store.jks
+        Authentication failed
+        UnknownHostException
+        Connection could not be established
+        timed out before sending the request
+        ClassNotFoundException: a.B
+        Error opening zip file or JAR manifest missing : DIR/agent.jar
+        Unrecognized VM option
+        Invalid maximum heap size
+        Invalid value DIR for configuration log.dirs
+        """.replace("DIR", LOG_DIRECTORY).lines();
+  }
+
+  private static void collectHarmfulHelp(StatusContext context, String message, List<String> harmful) {
+    diagnose(context, message).stream()
+        .filter(problem -> DIRECT_DAMAGE.matcher(problem.help()).find())
+        .forEach(problem -> harmful.add(message + " -> " + problem.help()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      FileSystemException: /var/lib/kafka/data/kraft/__cluster_metadata-0/0.log: Read-only file system | The data volume has become read-only
+      FileNotFoundException: /var/lib/kafka/data/kraft/.lock (Read-only file system)                   | The data volume has become read-only
+      /var/lib/kafka/data/kraft/t-0/partition.metadata: Read-only file system                          | The data volume has become read-only
+      mkdir: cannot create directory '/opt/../var/lib/kafka/data/new': Read-only file system           | The data volume has become read-only
+      IOException: Read-only file system                                                               | The container cannot write a file
+      /opt/start.sh: line 3: meta.properties: Read-only file system                                    | The container cannot write a file
+      touch: /var/lib/kafka/file: Read-only file system                                                | The container cannot write a file
+      Error opening log file '/opt/kafka/logs/gc.log': Read-only file system                            | The container cannot write /opt/kafka/logs/gc.log
+      """)
+  void advisesEmptyDirOnlyForPathThatHoldsNoData(String message, String cause) throws Exception {
+    Problem problem = diagnose(contextOf(oneBroker), message).get(0);
+    assertTrue(problem.cause().startsWith(cause), problem::toString);
+    assertEquals(cause.contains("gc.log"), problem.help().contains("emptyDir"), problem::toString);
+  }
+
+  /** The change that makes the manifests match a disk is one that {@code generate} refuses by default. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      Invalid cluster.id in: /d/meta.properties. Expected NEW, but read OLD | set clusterId: OLD in kafka.yaml | KK9502
+      Expected the cluster ID to be NEW, but the stored one was OLD         | set clusterId: OLD in kafka.yaml | KK9502
+      Stored node id 7 doesn't match previous node id 0 in /d              | set firstNodeId of the node pool to 7 | KK9503
+      Configured node.id 0 doesn't match stored node.id 7 in meta.properties | set firstNodeId of the node pool to 7 | KK9503
+      dev-0 has a disk with records of another installation: /d/meta.properties. To | docs/taking-over-disks.md | KK9506
+      AccessDeniedException: /var/lib/kafka/data/kraft/.lock                | set runAsUser of the node pool | KK9506
+      """)
+  void namesFieldAndAcceptOptionForIdentityOnDisk(String message, String edit, String rule) throws Exception {
+    String help = diagnose(contextOf(oneBroker), message).get(0).help();
+    assertTrue(help.contains(edit), help);
+    assertTrue(Pattern.compile("-Dkafka-k3s\\.accept=\\S*" + rule).matcher(help).find(), help);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Invalid cluster.id in: /d/meta.properties. Expected NEW, but read OLD",
+      "Stored node id 7 doesn't match previous node id 0 in /d"})
+  void keepsIdentityThatOtherPodsRunWith(String message) throws Exception {
+    String help = diagnose(contextOf(threeBrokers), message).get(0).help();
+    assertTrue(help.startsWith("keep the"), help);
+    assertFalse(help.contains("kafka-k3s.accept"), help);
+  }
+
+  /** Runs every simulated failure on a cluster whose only broker has the only copy of every record. */
+  @Test
+  void neverPrintsCommandThatDeletesTheOnlyDisk() throws Exception {
+    List<String> harmful = new ArrayList<>();
+    int failures = 0;
+    for (YamlNode state : StatesTest.loadStates()) {
+      if (!state.textAt("bundle").isEmpty() || state.textAt("log").isEmpty() || state.at("kafka") == null) {
+        continue;
+      }
+      for (String pvc : List.of("{}", "{deletionTimestamp: '2026-12-20T18:40:00Z'}")) {
+        YamlNode crash = YamlNodes.parse("""
+            {kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}},
+             log: %s, changes: {PersistentVolumeClaim/*: {metadata: %s}}}""".formatted(quote(state.textAt("log")), pvc));
+        String help = new SimulatedKubernetes(oneBroker, crash).problems().stream().map(Problem::help).collect(Collectors.joining("\n"));
+        failures++;
+        if (help.contains("delete pvc") || pvc.contains("deletion") && help.contains("delete pod")) {
+          harmful.add(state.textAt("state") + ": " + help);
+        }
+      }
+    }
+    assertTrue(failures > 50, failures + " failures");
+    assertEquals(List.of(), harmful);
+  }
+
+  private static String quote(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+  }
+
+  private static StatusContext contextOf(CommittedManifests committed) throws Exception {
+    return StatusContext.queryCluster(committed, new SimulatedKubernetes(committed), answers -> {});
+  }
+
+  private static List<Problem> diagnose(StatusContext context, String message) {
+    return new ErrorContext(context, context.kafkaPods().get(0), "kafka").matchKnownError("kafka", message).stream().toList();
+  }
+}
