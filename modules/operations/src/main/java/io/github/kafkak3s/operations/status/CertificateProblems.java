@@ -117,7 +117,8 @@ record CertificateProblems(StatusContext context) {
   private Problem diagnoseMissedRenewal(String certificate, Instant end) {
     return end.isBefore(context.time())
         ? Problem.error(certificate + " expired on " + Timestamps.format(end))
-        : Problem.warning(certificate + " has not been renewed, and expires on " + Timestamps.format(end));
+        : Problem.warning(
+            certificate + " has not been renewed, and expires on " + Timestamps.format(end));
   }
 
   private String secretNameMountedAt(String directory) {

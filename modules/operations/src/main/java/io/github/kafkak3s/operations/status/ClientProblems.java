@@ -53,7 +53,8 @@ record ClientProblems(StatusContext context) {
         .filter(attempts -> !hasRecovered(attempts))
         .map(problemFactory)
         .map(each -> isApplying
-            ? each.withSeverity(Severity.INFO).withHelp("wait until the provisioner has applied the users and ACLs")
+            ? each.withSeverity(Severity.INFO)
+                .withHelp("wait until the provisioner has applied the users and ACLs")
             : each);
   }
 
@@ -77,8 +78,10 @@ record ClientProblems(StatusContext context) {
         .withHelp(context.committed().provisioners().stream()
             .filter(each -> each.hasKind("Deployment"))
             .findFirst()
-            .map(each -> Help.steps(List.of("if you changed the password in the Secret, run the provisioner to set it in Kafka: "
-                + new PodDeletion(context).restartCommand(each), "restart the client")))
+            .map(each -> Help.steps(List.of(
+                "if you changed the password in the Secret, run the provisioner to set it in Kafka: "
+                    + new PodDeletion(context).restartCommand(each),
+                "restart the client")))
             .orElse("set the same password for the client and in Kafka"));
     return findClientPod(last)
         .flatMap(pod -> helpAfterPasswordChange(pod, last.time()))

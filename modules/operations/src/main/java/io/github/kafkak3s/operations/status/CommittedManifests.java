@@ -110,7 +110,7 @@ public record CommittedManifests(ManifestModel bundle) {
   List<Workload> nonKafkaDeployments() {
     return bundle.workloads().stream()
         .filter(each -> each.object().hasKind("Deployment") && !kafkaWorkloads().contains(each))
-.filter(each -> !RestarterProblems.isRestarter(each))
+        .filter(each -> !RestarterProblems.isRestarter(each))
         .toList();
   }
 
@@ -217,7 +217,9 @@ public record CommittedManifests(ManifestModel bundle) {
     return " in kafka.yaml. Then run mvn kafka-k3s:generate" + options + ", commit and deploy";
   }
 
-  /** Returns the kubectl command that applies the manifests. See {@link StatusContext#applyCommand}. */
+  /**
+   * Returns the kubectl command that applies the manifests. See {@link StatusContext#applyCommand}.
+   */
   String applyCommand() {
     return "kubectl apply " + (bundle.set().kustomizations().isEmpty() ? "-f " : "-k ")
         + directory();

@@ -1,11 +1,11 @@
 package io.github.kafkak3s.operations.status;
 
-import java.util.Optional;
 import io.github.kafkak3s.operations.kubectl.Background;
 import io.github.kafkak3s.operations.kubectl.ClusterQueries;
 import io.github.kafkak3s.operations.kubectl.QueryResult;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +17,7 @@ final class ContainerLogCache {
   private final Map<String, CompletableFuture<FailureLog>> logs = new ConcurrentHashMap<>();
 
   private final Map<String, String> kubeletErrors = new ConcurrentHashMap<>();
- private final Set<String> timedOutPods = new ConcurrentSkipListSet<>();
+  private final Set<String> timedOutPods = new ConcurrentSkipListSet<>();
 
   ContainerLogCache(ClusterQueries queries) {
     this.queries = queries;
@@ -60,7 +60,9 @@ final class ContainerLogCache {
     return List.copyOf(timedOutPods);
   }
 
-  /** Returns the error of a completed log query for which the pod's Kubernetes node did not respond. */
+  /**
+   * Returns the error of a completed log query for which the pod's Kubernetes node did not respond.
+   */
   Optional<String> kubeletError(String pod) {
     return Optional.ofNullable(kubeletErrors.get(pod));
   }

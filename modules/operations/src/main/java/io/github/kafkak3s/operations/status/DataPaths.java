@@ -28,10 +28,13 @@ record DataPaths(PodState pod, Optional<KafkaNode> node, String message) {
   private static final List<String> TEMPORARY_VOLUME_TYPES =
       List.of("emptyDir", "configMap", "secret", "projected", "downwardAPI");
 
-  /** Returns whether the message names a log directory that is not on a writable, persistent volume. */
+  /**
+   * Returns whether the message names a log directory that is not on a writable, persistent volume.
+   */
   boolean namesLogDirectoryWithoutWritableVolume() {
     return namedLogDirectories()
-        .anyMatch(each -> !each.isPersistent() || each.mount().filter(mount -> mount.readOnly()).isPresent());
+        .anyMatch(each -> !each.isPersistent()
+            || each.mount().filter(mount -> mount.readOnly()).isPresent());
   }
 
   /** Returns whether the message names a log directory, or any path on a persistent volume. */
@@ -53,15 +56,20 @@ record DataPaths(PodState pod, Optional<KafkaNode> node, String message) {
     return paths(READ_ONLY_PATH).findFirst().filter(path -> {
       String parent = normalize(path + "/..");
       return logDirectories().noneMatch(each -> isWithin(normalize(each.path()), parent))
-          && mounts().noneMatch(mount -> isWithin(path, mountPath(mount))
-              || isPersistent(mount) && isWithin(mountPath(mount), parent));
+          && mounts()
+              .noneMatch(mount -> isWithin(path, mountPath(mount))
+                  || isPersistent(mount) && isWithin(mountPath(mount), parent));
     });
   }
 
-  /** Returns the log directories that contain a path of the message, or that lie below such a path. */
+  /**
+   * Returns the log directories that contain a path of the message, or that lie below such a path.
+   */
   private Stream<LogDirectory> namedLogDirectories() {
-    return logDirectories().filter(each -> namedPaths()
-        .anyMatch(path -> isWithin(path, normalize(each.path())) || isWithin(normalize(each.path()), path)));
+    return logDirectories()
+        .filter(each -> namedPaths()
+            .anyMatch(path ->
+                isWithin(path, normalize(each.path())) || isWithin(normalize(each.path()), path)));
   }
 
   private Stream<LogDirectory> logDirectories() {
@@ -76,7 +84,9 @@ record DataPaths(PodState pod, Optional<KafkaNode> node, String message) {
     return pattern.matcher(message).results().map(MatchResult::group).map(DataPaths::normalize);
   }
 
-  /** Returns the mounts of all containers, because an init container may mount the data elsewhere. */
+  /**
+   * Returns the mounts of all containers, because an init container may mount the data elsewhere.
+   */
   private Stream<YamlNode> mounts() {
     return Stream.of("initContainers", "containers")
         .flatMap(field -> pod.object().node().itemsAt("spec", field).stream())
@@ -86,7 +96,8 @@ record DataPaths(PodState pod, Optional<KafkaNode> node, String message) {
   private boolean isPersistent(YamlNode mount) {
     return pod.object().node().itemsAt("spec", "volumes").stream()
         .filter(volume -> volume.textAt("name").equals(mount.textAt("name")))
-        .noneMatch(volume -> TEMPORARY_VOLUME_TYPES.stream().anyMatch(type -> volume.at(type) != null));
+        .noneMatch(
+            volume -> TEMPORARY_VOLUME_TYPES.stream().anyMatch(type -> volume.at(type) != null));
   }
 
   private static String mountPath(YamlNode mount) {

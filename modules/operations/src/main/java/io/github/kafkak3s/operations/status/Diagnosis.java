@@ -81,7 +81,8 @@ final class Diagnosis {
     if (restarter.diagnoseRestarter().isEmpty()) {
       found.add(restarter.diagnoseUpdate(found.toMergedList()));
     }
-    found.addAll(certificates.stream().filter(each -> !found.hasRule(each.rule()) && !each.isError())
+    found.addAll(certificates.stream()
+        .filter(each -> !found.hasRule(each.rule()) && !each.isError())
         .toList());
     return withOutageError(found.toMergedList().stream()
         .map(new DiskDeletion(context)::withDataLossWarning)
@@ -126,7 +127,8 @@ final class Diagnosis {
             .map(each -> pod.isReady() ? each : revisions.withRevisionAdvice(pod, each)))
         .sorted(Comparator.comparing(Problem::severity))
         .toList();
-    context.kafkaPods(pod -> pod.isServing() && !pod.isReady())
+    context
+        .kafkaPods(pod -> pod.isServing() && !pod.isReady())
         .forEach(pod -> found.add(new PodProblems(context).diagnoseVolumesInUse(pod)));
     Optional<Problem> cause = drift.diagnoseDriftThatBreaksPods(failing);
     found.add(cause);
@@ -135,7 +137,7 @@ final class Diagnosis {
         .toList());
     found.addAll(new NetworkProblems(context).diagnoseServices());
     found.addAll(revisions.diagnoseHeldUpdates());
- found.add(new RestarterProblems(context).diagnoseRestarter());
+    found.add(new RestarterProblems(context).diagnoseRestarter());
     found.addConsequences(revisions.diagnoseUpdatesInProgress());
     if (cause.isEmpty()) {
       found.add(drift.diagnoseRemainingDrift(found.toMergedList()));

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.status;
 
-import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,8 +10,7 @@ import java.util.Optional;
  * to delete a bound PVC must go through this class.
  */
 record DiskDeletion(StatusContext context) {
-  private static final String KEEP_RECORDS_ADVICE =
-      "First copy any disk that is still readable";
+  private static final String KEEP_RECORDS_ADVICE = "First copy any disk that is still readable";
 
   /**
    * If a problem's help message may lead to replacing a disk, appends a warning about the records
@@ -27,22 +26,26 @@ record DiskDeletion(StatusContext context) {
   }
 
   /**
-   * Returns the help lines that warn of the data that would be lost with the given pods' disks. Returns
-   * an empty string if other Kafka nodes are known to have all data on those disks.
+   * Returns the help lines that warn of the data that would be lost with the given pods' disks.
+   * Returns an empty string if other Kafka nodes are known to have all data on those disks.
    */
   String dataLossWarning(List<String> pods) {
-    List<String> all = context.committed().brokers().stream().map(KafkaNode::podName).toList();
+    List<String> all =
+        context.committed().brokers().stream().map(KafkaNode::podName).toList();
     List<String> brokers = pods.stream().filter(all::contains).toList();
     List<String> controllers = context.controllers().all();
     BackupAdvice backups = new BackupAdvice(context);
     if (!brokers.isEmpty() && brokers.containsAll(all)) {
       return Help.lines(
-          deletionOf(brokers) + " loses all records, because no other broker has them. " + KEEP_RECORDS_ADVICE,
+          deletionOf(brokers) + " loses all records, because no other broker has them. "
+              + KEEP_RECORDS_ADVICE,
           backups.forLostCluster().orElse(""));
     }
     if (!controllers.isEmpty() && pods.containsAll(controllers)) {
       return Help.lines(
-          deletionOf(controllers) + " loses all topics, because no other controller has the metadata. " + KEEP_RECORDS_ADVICE,
+          deletionOf(controllers)
+              + " loses all topics, because no other controller has the metadata. "
+              + KEEP_RECORDS_ADVICE,
           backups.forLostCluster().orElse(""));
     }
     if (brokers.isEmpty()) {
@@ -50,20 +53,24 @@ record DiskDeletion(StatusContext context) {
     }
     if (!context.kafka().topics().isKnown()) {
       return Help.lines(
-          deletionOf(brokers) + " may lose records, because it is unknown whether other brokers have replicas. " + KEEP_RECORDS_ADVICE,
+          deletionOf(brokers)
+              + " may lose records, because it is unknown whether other brokers have replicas. "
+              + KEEP_RECORDS_ADVICE,
           context.placeholderValue("backups"));
     }
     List<Partition> only = partitionsOnlyOn(brokers);
     return only.isEmpty()
         ? ""
         : Help.lines(
-            deletionOf(brokers) + " loses the records of " + NameLists.joinNames(Partition.names(only))
+            deletionOf(brokers) + " loses the records of "
+                + NameLists.joinNames(Partition.names(only))
                 + ", because no other broker has an in-sync replica. " + KEEP_RECORDS_ADVICE,
             backups.forLostRecords().orElse(""));
   }
 
   private static String deletionOf(List<String> pods) {
-    return "deleting the " + (pods.size() == 1 ? "disk of " : "disks of ") + NameLists.joinNames(pods);
+    return "deleting the " + (pods.size() == 1 ? "disk of " : "disks of ")
+        + NameLists.joinNames(pods);
   }
 
   /** Returns whether deleting a pod also deletes data that no other Kafka node is known to have. */
@@ -73,10 +80,13 @@ record DiskDeletion(StatusContext context) {
 
   /** Returns whether a pod has no persistent volume, or has a PVC that is already being deleted. */
   boolean losesDiskWithPod(PodState pod) {
-    boolean isEphemeral = context.committed().node(pod.name())
+    boolean isEphemeral = context
+        .committed()
+        .node(pod.name())
         .filter(node -> !node.hasPersistentLogDirectory())
         .filter(node -> pod.runningContainer().isPresent()
-            || node.logDirectories().stream().anyMatch(each -> each.kind() == LogDirectory.Kind.EMPTY_DIR))
+            || node.logDirectories().stream()
+                .anyMatch(each -> each.kind() == LogDirectory.Kind.EMPTY_DIR))
         .isPresent();
     return !pod.nodeName().isEmpty()
         && (isEphemeral || context.pvcsOf(pod).anyMatch(PodState::isBeingDeleted));
@@ -87,15 +97,20 @@ record DiskDeletion(StatusContext context) {
    * known risk of data loss.
    */
   Optional<String> findObstacleToDeletion(PodState pod) {
-    List<Partition> single = partitionsOnlyOn(List.of(pod.name())).stream().filter(each -> each.replicationFactor() == 1).toList();
+    List<Partition> single = partitionsOnlyOn(List.of(pod.name())).stream()
+        .filter(each -> each.replicationFactor() == 1)
+        .toList();
     if (!single.isEmpty() && pod.isServing()) {
       return Optional.of(Help.lines(
-          "do not stop " + pod.name() + " yet, because it has the only replica of " + NameLists.joinNames(Partition.names(single)),
+          "do not stop " + pod.name() + " yet, because it has the only replica of "
+              + NameLists.joinNames(Partition.names(single)),
           replicaMoveAdvice(pod)));
     }
     return Optional.of(dataLossWarning(List.of(pod.name())))
         .filter(warning -> !warning.isEmpty())
-        .map(warning -> Help.lines(warning, "when the data is safe elsewhere, or known to be lost, follow docs/replace-a-disk.md"));
+        .map(warning -> Help.lines(
+            warning,
+            "when the data is safe elsewhere, or known to be lost, follow docs/replace-a-disk.md"));
   }
 
   private String replicaMoveAdvice(PodState pod) {
@@ -105,7 +120,8 @@ record DiskDeletion(StatusContext context) {
     }
     return committed.brokers().size() == 1
         ? "add another broker, and move the replicas there (docs/scaling.md)"
- : "to move its replicas, add " + pod.name() + " to drain" + CommittedManifests.APPLY_EDIT_ADVICE;
+        : "to move its replicas, add " + pod.name() + " to drain"
+            + CommittedManifests.APPLY_EDIT_ADVICE;
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.status;
 
-import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
+import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,14 +39,20 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
     if (!configuration.isEmpty() && (!victims.isEmpty() || isInPart)) {
       String hint = context.gitOpsOwner().map(GitOpsOwner::troubleshootingHint).orElse("");
       Problem problem = withDifferences(
-          Causes.of(context, "other ConfigMap", configuration.get(0).kindAndName(), retentionWarning(configuration), hint),
+          Causes.of(
+              context,
+              "other ConfigMap",
+              configuration.get(0).kindAndName(),
+              retentionWarning(configuration),
+              hint),
           configuration);
       return Optional.of(
           victims.isEmpty()
               ? problem.withPods(PodState.names(context.kafkaPods()))
               : victims.stream()
                   .reduce(problem, (all, each) -> all.merge(each).withEvidence(each.cause()))
-                  .withEffect("cannot start with this ConfigMap. Any other pod that restarts will fail too"));
+                  .withEffect(
+                      "cannot start with this ConfigMap. Any other pod that restarts will fail too"));
     }
     boolean isMentioned = failing.stream()
         .anyMatch(
@@ -78,7 +84,8 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
       return "if the change is intended, accept it as described in docs/protection.md";
     }
     // Include the sync command, because Argo CD stops retrying a commit after a few attempts.
-    return "if the cluster should run without the admission policy, delete the policy (docs/protection.md). Then run " + context.applyCommand();
+    return "if the cluster should run without the admission policy, delete the policy (docs/protection.md). Then run "
+        + context.applyCommand();
   }
 
   /** Returns the drift that the reported problems do not already mention. */
@@ -91,14 +98,20 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
     }
     List<FieldDifference> immutable =
         differences.all().stream().filter(FieldDifference::isImmutable).toList();
-    List<FieldDifference> volumes = immutable.stream().filter(FieldDifference::removesVolume).toList();
+    List<FieldDifference> volumes =
+        immutable.stream().filter(FieldDifference::removesVolume).toList();
     if (!volumes.isEmpty()) {
-      return Optional.of(withDifferences(Causes.of(context, "other volumes", describeMainDifference(volumes)), immutable));
+      return Optional.of(withDifferences(
+          Causes.of(context, "other volumes", describeMainDifference(volumes)), immutable));
     }
     List<String> extra = neededPodsBeyondManifests();
     if (!extra.isEmpty()) {
       return Optional.of(withDifferences(
-          Causes.of(context, "more Kafka nodes", describeMainDifference(differences.all()), NameLists.joinNames(extra)),
+          Causes.of(
+              context,
+              "more Kafka nodes",
+              describeMainDifference(differences.all()),
+              NameLists.joinNames(extra)),
           differences.all()));
     }
     if (!immutable.isEmpty()) {
@@ -115,8 +128,14 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
       return Optional.empty();
     }
     Optional<GitOpsOwner> owner = context.gitOpsOwner();
-    String cause = differences.isManualChange() ? "changed by hand" : owner.isPresent() ? "drift with GitOps" : "drift";
-    Problem problem = Causes.of(context, cause, describeMainDifference(remaining), retentionWarning(remaining),
+    String cause = differences.isManualChange()
+        ? "changed by hand"
+        : owner.isPresent() ? "drift with GitOps" : "drift";
+    Problem problem = Causes.of(
+        context,
+        cause,
+        describeMainDifference(remaining),
+        retentionWarning(remaining),
         owner.map(GitOpsOwner::troubleshootingHint).orElse(""));
     return Optional.of(withDifferences(problem, remaining));
   }
@@ -132,18 +151,25 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
   private List<String> neededPodsBeyondManifests() {
     CommittedManifests committed = context.committed();
     boolean areDrained = context.kafka().topics().isKnown()
-        && context.kafka().partitions().stream().flatMap(each -> each.replicas().stream()).allMatch(committed.brokerIds()::contains);
+        && context.kafka().partitions().stream()
+            .flatMap(each -> each.replicas().stream())
+            .allMatch(committed.brokerIds()::contains);
     return context.podNames(pod -> !pod.isTerminating()
         && !committed.isKafkaPod(pod.name())
-        && committed.owner(pod)
+        && committed
+            .owner(pod)
             .filter(owner -> !Workload.isStopped(owner.object()) && hasOtherReplicaCount(owner))
-            .filter(owner -> !areDrained || committed.controllers().stream().anyMatch(node -> node.workload().equals(owner)))
+            .filter(owner -> !areDrained
+                || committed.controllers().stream()
+                    .anyMatch(node -> node.workload().equals(owner)))
             .isPresent());
   }
 
   private boolean hasOtherReplicaCount(Workload workload) {
     return differences.all().stream()
-        .anyMatch(new FieldDifference("StatefulSet", workload.object().name(), "replicas", "", "")::isSameField);
+        .anyMatch(
+            new FieldDifference("StatefulSet", workload.object().name(), "replicas", "", "")
+                ::isSameField);
   }
 
   /** Describes the most important difference, preferring the replica count. */
@@ -153,7 +179,12 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
         .findFirst()
         .orElse(differences.get(0));
     int more = differences.size() - 1;
-    return first.describe() + (more == 0 ? "" : more == 1 ? ". There is 1 more difference" : ". There are " + more + " more differences");
+    return first.describe()
+        + (more == 0
+            ? ""
+            : more == 1
+                ? ". There is 1 more difference"
+                : ". There are " + more + " more differences");
   }
 
   private static Problem withDifferences(Problem problem, List<FieldDifference> differences) {

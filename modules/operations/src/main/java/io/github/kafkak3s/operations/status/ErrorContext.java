@@ -1,7 +1,6 @@
 package io.github.kafkak3s.operations.status;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
-import java.util.function.Predicate;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.PodResources;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,16 +44,20 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
     return KnownError.match(
         source,
         message,
-        word -> word.equals("message") ? messageText : placeholderValue(word, message), condition -> holds(condition, message));
+        word -> word.equals("message") ? messageText : placeholderValue(word, message),
+        condition -> holds(condition, message));
   }
 
   private boolean holds(ErrorCondition condition, String message) {
     return switch (condition) {
-      case DATA_NOT_ON_WRITABLE_VOLUME -> dataPaths(message).namesLogDirectoryWithoutWritableVolume();
+      case DATA_NOT_ON_WRITABLE_VOLUME ->
+        dataPaths(message).namesLogDirectoryWithoutWritableVolume();
       case PATH_HOLDS_DATA -> dataPaths(message).namesData();
-      case DIRECTORY_HOLDS_NO_DATA -> dataPaths(message).findPathOnRootFileSystem().isPresent();
+      case DIRECTORY_HOLDS_NO_DATA ->
+        dataPaths(message).findPathOnRootFileSystem().isPresent();
       case PEERS_USE_COMMITTED_CLUSTER_ID -> hasCurrentPeer(other -> true);
-      case POOL_USES_COMMITTED_NODE_IDS -> hasCurrentPeer(other -> context.workloadOf(pod).filter(other::isOwnedBy).isPresent());
+      case POOL_USES_COMMITTED_NODE_IDS ->
+        hasCurrentPeer(other -> context.workloadOf(pod).filter(other::isOwnedBy).isPresent());
     };
   }
 
@@ -64,14 +68,17 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
   /** Returns whether another matching Kafka pod is serving with the current revision. */
   private boolean hasCurrentPeer(Predicate<PodState> filter) {
     return context.kafkaPods(filter).stream()
-        .anyMatch(other -> !other.equals(pod) && other.isServing() && context.workloadOf(other).filter(other::hasOldRevision).isEmpty());
+        .anyMatch(other -> !other.equals(pod)
+            && other.isServing()
+            && context.workloadOf(other).filter(other::hasOldRevision).isEmpty());
   }
 
   /** Returns the change that gives the pod the node id that its disk stores. */
   private String nodeIdAdvice(String storedId) {
     int first = Digits.parseOrMinusOne(storedId, 9) - pod.ordinal();
     return context.committed().isGenerated() && first < 0
-        ? "bind its volume to the pod that has the node id " + storedId + " (docs/taking-over-disks.md)"
+        ? "bind its volume to the pod that has the node id " + storedId
+            + " (docs/taking-over-disks.md)"
         : context.placeholderValue("accept KK9503 set firstNodeId of the node pool to " + first
             + " | set node.id of " + pod.name() + " to " + storedId);
   }
@@ -86,7 +93,10 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       case "node" -> context.nodeOf(pod).orElse("<node>");
       case "Node" -> context.nodeOf(pod).map("Node "::concat).orElse("The node");
       case "delete" -> new PodDeletion(context).safeDeletionAdvice(List.of(pod));
-      case "remount" -> Help.sentences("only a new pod mounts the volume again", new PodDeletion(context).safeDeletionAdvice(List.of(pod)));
+      case "remount" ->
+        Help.sentences(
+            "only a new pod mounts the volume again",
+            new PodDeletion(context).safeDeletionAdvice(List.of(pod)));
       case "path" -> dataPaths(message).findPathOnRootFileSystem().orElseThrow();
       case "nodeId" -> nodeIdAdvice(argument);
       case "replicas" -> context.committed().owner(pod).map(Workload::replicas).orElse(1) + "";
@@ -162,7 +172,9 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
   private static String extractNonAffinityReason(String message) {
     return Stream.of(message.replaceFirst(".* nodes are available: ", "").split(", "))
         .filter(each -> !VOLUME_AFFINITY_CONFLICT.matcher(each).find())
-        .map(each -> " (" + each.replaceFirst("^[0-9]+ (node\\(s\\) )?(had )?", "").replaceFirst("\\.$", "") + ")")
+        .map(each ->
+            " (" + each.replaceFirst("^[0-9]+ (node\\(s\\) )?(had )?", "").replaceFirst("\\.$", "")
+                + ")")
         .findFirst()
         .orElse("");
   }
@@ -185,8 +197,9 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       }
     });
     return keys.entrySet().stream()
-        .map(each -> "Kafka reads " + NameLists.joinNames(List.copyOf(each.getValue())) + " from Secret " + each.getKey()
-            + ". To list its keys, run " + context.kubectlCommand("describe secret " + each.getKey()))
+        .map(each -> "Kafka reads " + NameLists.joinNames(List.copyOf(each.getValue()))
+            + " from Secret " + each.getKey() + ". To list its keys, run "
+            + context.kubectlCommand("describe secret " + each.getKey()))
         .collect(Collectors.joining("\n"));
   }
 
@@ -217,7 +230,8 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       return Help.lines(
           "check the name of the image",
           "if the image is private, create a pull Secret: " + create.formatted("registry"),
-          context.placeholderValue("edit add that Secret to spec.image.pullSecrets | add that Secret to the imagePullSecrets of the pods"));
+          context.placeholderValue(
+              "edit add that Secret to spec.image.pullSecrets | add that Secret to the imagePullSecrets of the pods"));
     }
     String first = secrets.get(0).textAt("name");
     return Help.lines(

@@ -30,9 +30,11 @@ record FieldDifference(String kind, String name, String field, String live, Stri
     if (field.isEmpty()) {
       return kindAndName() + " does not exist";
     }
-    return "In " + kindAndName() + ", " + field + (live.isEmpty() && committed.isEmpty()
-        ? " differs"
-        : " is " + orNotSet(live) + " in the cluster, but " + orNotSet(committed) + " in the manifests");
+    return "In " + kindAndName() + ", " + field
+        + (live.isEmpty() && committed.isEmpty()
+            ? " differs"
+            : " is " + orNotSet(live) + " in the cluster, but " + orNotSet(committed)
+                + " in the manifests");
   }
 
   private static String orNotSet(String value) {

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.status;
 
-import java.util.List;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,7 +17,7 @@ record GitOpsOwner(boolean isFlux, String namespace, String name) {
 
   /** Detects Argo CD or Flux from the labels and annotations of the live objects. */
   static Optional<GitOpsOwner> detect(List<K8sObject> objects) {
- for (K8sObject object : objects) {
+    for (K8sObject object : objects) {
       String kustomization = object.labels().getOrDefault(FLUX_LABEL_PREFIX + "name", "");
       String application =
           object.annotations().getOrDefault(ARGO_CD_TRACKING_ANNOTATION, "").split(":")[0];
@@ -49,7 +49,8 @@ record GitOpsOwner(boolean isFlux, String namespace, String name) {
 
   /** Returns advice for finding out why a commit was not applied. */
   String troubleshootingHint() {
-    return "to see why " + (isFlux ? "Flux" : "Argo CD") + " has not applied the commit, run " + showErrorsCommand();
+    return "to see why " + (isFlux ? "Flux" : "Argo CD") + " has not applied the commit, run "
+        + showErrorsCommand();
   }
 
   /** Returns the command that shows the errors of the Application or Kustomization. */

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.status;
 
-import java.util.regex.Pattern;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,8 +14,11 @@ final class Help {
   private static final String LABEL = "  help: ";
   private static final String STEP_INDENT = "   ";
 
-  /** Matches a line that must not get a period: it introduces a list, or ends in a command to copy. */
-  private static final Pattern OPEN_END = Pattern.compile("(?:(?<!\\()\\b(?:kubectl|argocd|flux|cmctl|du) (?!.*\\. ).*|:)$");
+  /**
+   * Matches a line that must not get a period: it introduces a list, or ends in a command to copy.
+   */
+  private static final Pattern OPEN_END =
+      Pattern.compile("(?:(?<!\\()\\b(?:kubectl|argocd|flux|cmctl|du) (?!.*\\. ).*|:)$");
 
   private Help() {}
 
@@ -35,7 +38,12 @@ final class Help {
       return lines(steps);
     }
     return IntStream.range(0, steps.size())
-        .mapToObj(i -> (i + 1) + ". " + steps.get(i).lines().map(Help::capitalize).collect(Collectors.joining("\n" + STEP_INDENT)))
+        .mapToObj(i -> (i + 1) + ". "
+            + steps
+                .get(i)
+                .lines()
+                .map(Help::capitalize)
+                .collect(Collectors.joining("\n" + STEP_INDENT)))
         .collect(Collectors.joining("\n"));
   }
 

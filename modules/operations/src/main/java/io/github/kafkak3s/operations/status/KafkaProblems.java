@@ -53,7 +53,11 @@ record KafkaProblems(
           .toList();
       if (!missing.isEmpty() && missing.size() * 2 >= voters.size()) {
         return Optional.of(Causes.of(
-                context, "missing voters", voters.size(), NameLists.nounWithNames("controller", missing) + (missing.size() == 1 ? " is" : " are"))
+                context,
+                "missing voters",
+                voters.size(),
+                NameLists.nounWithNames("controller", missing)
+                    + (missing.size() == 1 ? " is" : " are"))
             .withPods(controllers.all()));
       }
     }
@@ -194,7 +198,8 @@ record KafkaProblems(
       String of = number + " of " + kafka.partitions().size() + " partitions";
       String pod = context.committed().podNameOf(id);
       boolean isLong = context.kafkaPods().stream()
-          .anyMatch(each -> each.name().equals(pod) && context.isOlderThan(each.runningSince(), 60));
+          .anyMatch(
+              each -> each.name().equals(pod) && context.isOlderThan(each.runningSince(), 60));
       problems.add(
           context.committed().node(id).isEmpty()
               ? Causes.of(context, "replica on a removed node", of, id)
@@ -212,8 +217,8 @@ record KafkaProblems(
   }
 
   /**
-   * Reports ready pods whose logs repeatedly warn that they cannot replicate or vote. The probes of older and
- * third-party manifests do not detect this.
+   * Reports ready pods whose logs repeatedly warn that they cannot replicate or vote. The probes of
+   * older and third-party manifests do not detect this.
    */
   List<Problem> diagnoseRepeatedWarnings() {
     ProcessProblems problems = new ProcessProblems(context);
@@ -275,8 +280,14 @@ record KafkaProblems(
   private Stream<Problem> diagnoseOverriddenSetting(KafkaNode node, DynamicBrokerSetting option) {
     return node.declaredConfig().value(option.name()).stream()
         .filter(committed -> !committed.equals(option.value()))
-        .map(committed -> Causes.of(context, "overridden setting", option.name(), option.value(), committed,
-                RetentionRisk.warning(Stream.of(option.name())), alterConfigCommand(option, committed))
+        .map(committed -> Causes.of(
+                context,
+                "overridden setting",
+                option.name(),
+                option.value(),
+                committed,
+                RetentionRisk.warning(Stream.of(option.name())),
+                alterConfigCommand(option, committed))
             .withRule(option.name().equals("min.insync.replicas") ? "KK9510" : ""));
   }
 

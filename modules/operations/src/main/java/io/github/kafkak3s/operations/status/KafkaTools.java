@@ -15,8 +15,8 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
    * Matches the errors that the API server returns if it cannot connect to a kubelet. The wording
    * depends on the Kubernetes version.
    */
-  private static final Pattern KUBELET_UNREACHABLE_ERROR =
-      Pattern.compile("error dialing backend|error sending request: |(?:dial tcp|while dialing) \\S+:10250\\b");
+  private static final Pattern KUBELET_UNREACHABLE_ERROR = Pattern.compile(
+      "error dialing backend|error sending request: |(?:dial tcp|while dialing) \\S+:10250\\b");
 
   /**
    * Queries the serving brokers in turn until one responds, because a broker may have just failed.

@@ -1,11 +1,9 @@
 package io.github.kafkak3s.operations.status;
 
-import io.github.kafkak3s.core.yaml.YamlList;
-import java.util.stream.Stream;
-import java.util.function.Predicate;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.yaml.YamlLimits;
+import io.github.kafkak3s.core.yaml.YamlList;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
@@ -14,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An error message with a known cause. Each instance is an entry in {@code errors.yaml}, which
@@ -40,7 +40,8 @@ record KnownError(Pattern pattern, YamlNode row) {
   }
 
   /** Returns the problem for the first known error that matches a message and has no condition. */
-  static Optional<Problem> match(String source, String message, UnaryOperator<String> placeholders) {
+  static Optional<Problem> match(
+      String source, String message, UnaryOperator<String> placeholders) {
     return match(source, message, placeholders, condition -> false);
   }
 
@@ -52,11 +53,14 @@ record KnownError(Pattern pattern, YamlNode row) {
    * @param conditions decides the condition of an entry that has one
    */
   static Optional<Problem> match(
-      String source, String message, UnaryOperator<String> placeholders, Predicate<ErrorCondition> conditions) {
+      String source,
+      String message,
+      UnaryOperator<String> placeholders,
+      Predicate<ErrorCondition> conditions) {
     for (KnownError error : ERRORS_BY_SOURCE.get(source)) {
       Matcher sign = error.pattern.matcher(message);
       String when = error.row.textAt("when");
- if (sign.find() && (when.isEmpty() || conditions.test(ErrorCondition.valueOf(when)))) {
+      if (sign.find() && (when.isEmpty() || conditions.test(ErrorCondition.valueOf(when)))) {
         // Each alternative of the pattern has its own groups, so skip the groups that did not
         // match.
         List<String> values = IntStream.rangeClosed(1, sign.groupCount())
@@ -96,7 +100,7 @@ record KnownError(Pattern pattern, YamlNode row) {
     UnaryOperator<String> expand = line -> expandTemplate(line, values, placeholders);
     return Problem.error(expandTemplate(causeTemplate, values, placeholders))
         .withHelp(Help.lines(help.stream().map(expand).toList()))
-.withMoreHelp(Help.steps(steps.stream().map(expand).toList()))
+        .withMoreHelp(Help.steps(steps.stream().map(expand).toList()))
         .withRule(row.textAt("rule"))
         .withQuotedValues(PLACEHOLDER
             .matcher(causeTemplate)
@@ -104,7 +108,8 @@ record KnownError(Pattern pattern, YamlNode row) {
             .map(each -> expandTemplate(each.group(), values, placeholders))
             .toList())
         .withTraits(row.textsAt("traits").stream().map(Trait::valueOf))
-        .withTraits(Stream.concat(help.stream(), steps.stream()).flatMap(line -> PLACEHOLDER.matcher(line).results())
+        .withTraits(Stream.concat(help.stream(), steps.stream())
+            .flatMap(line -> PLACEHOLDER.matcher(line).results())
             .filter(each -> each.group(1) != null)
             .flatMap(each -> Trait.impliedByPlaceholder(each.group(1).split(" ")[0])));
   }

@@ -85,7 +85,8 @@ record MissingObjectProblems(StatusContext context) {
     boolean isOfListener = CertificateSecrets.listenerSecretNames(
             context.committed().bundle().kafkaWorkloads())
         .contains(name);
-    Problem problem = Causes.of(context, isOfListener ? "missing certificate" : "missing Secret", kind, name);
+    Problem problem =
+        Causes.of(context, isOfListener ? "missing certificate" : "missing Secret", kind, name);
     return new BackupAdvice(context).forSecret(name).map(problem::withHelp).orElse(problem);
   }
 

@@ -21,9 +21,8 @@ record MissingPodProblems(StatusContext context) {
   private Optional<Problem> diagnoseWorkload(Workload committed, K8sObject workload) {
     int wanted = LiveObjects.desiredReplicas(workload);
     if (wanted == 0 && context.committed().replicas(committed, workload) > 0) {
-      String effect = context.committed().kafkaWorkloads().contains(committed)
-          ? ", so Kafka does not run"
-          : "";
+      String effect =
+          context.committed().kafkaWorkloads().contains(committed) ? ", so Kafka does not run" : "";
       return Optional.of(Causes.of(context, "scaled to 0", workload.displayName(), effect)
           .withExplainedDifference(workload.kind(), workload.name(), "replicas"));
     }

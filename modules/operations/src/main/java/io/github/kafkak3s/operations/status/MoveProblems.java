@@ -24,7 +24,10 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
   /** Returns the problems with partition moves and removed brokers that the user must fix. */
   List<Problem> findBlockingProblems() {
     return Stream.of(
-            diagnoseLackOfDiskSpace(), diagnoseTooFewBrokers(), diagnoseLaggingBrokers(), diagnoseStaleRegistrations())
+            diagnoseLackOfDiskSpace(),
+            diagnoseTooFewBrokers(),
+            diagnoseLaggingBrokers(),
+            diagnoseStaleRegistrations())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -57,15 +60,20 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
     }
     Optional<String> failure = findMoverFailure();
     if (failure.isPresent()) {
-      return Optional.of(Causes.of(context, "failing mover", moves.describeProgress()).withEvidence(failure.get()));
+      return Optional.of(Causes.of(context, "failing mover", moves.describeProgress())
+          .withEvidence(failure.get()));
     }
-    Optional<String> standstill = context.provisionerPods()
+    Optional<String> standstill = context
+        .provisionerPods()
         .flatMap(pod -> context.log(pod).lastLine().stream())
         .filter(line -> line.contains(NO_PROGRESS_MESSAGE))
         .findFirst();
     if (standstill.isPresent()) {
-      String receivers = NameLists.joinNames(context.committed().podNamesOf(moves.receivingBrokers().stream()));
-      return Optional.of(Causes.of(context, "move without progress", moves.describeProgress(), receivers).withEvidence(standstill.get()));
+      String receivers =
+          NameLists.joinNames(context.committed().podNamesOf(moves.receivingBrokers().stream()));
+      return Optional.of(
+          Causes.of(context, "move without progress", moves.describeProgress(), receivers)
+              .withEvidence(standstill.get()));
     }
     boolean isExpected = moves.isActive()
         || context
@@ -83,7 +91,8 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
 
   /** Returns the termination message of a mover that exits because it cannot move some replicas. */
   private Optional<String> findMoverFailure() {
-    return context.provisionerPods()
+    return context
+        .provisionerPods()
         .flatMap(pod -> pod.containers().stream())
         .filter(container -> !container.isInit() && !container.isReadyOrCompleted())
         .flatMap(container -> container.failure().stream())
@@ -93,12 +102,18 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
 
   private Optional<Problem> diagnoseLaggingBrokers() {
     List<Partition> waiting = moves.partitionsWaitingForSync();
-    List<String> brokers = context.committed().podNamesOf(waiting.stream().flatMap(each -> moves.laggingBrokers(each).stream()));
+    List<String> brokers = context
+        .committed()
+        .podNamesOf(waiting.stream().flatMap(each -> moves.laggingBrokers(each).stream()));
     String names = NameLists.joinNames(brokers);
     return waiting.isEmpty()
         ? Optional.empty()
-        : Optional.of(Causes.of(context, "move waits for a broker", NameLists.joinNames(Partition.names(waiting)),
-            names + (brokers.size() == 1 ? " is" : " are"), names));
+        : Optional.of(Causes.of(
+            context,
+            "move waits for a broker",
+            NameLists.joinNames(Partition.names(waiting)),
+            names + (brokers.size() == 1 ? " is" : " are"),
+            names));
   }
 
   private Optional<Problem> diagnoseLackOfDiskSpace() {

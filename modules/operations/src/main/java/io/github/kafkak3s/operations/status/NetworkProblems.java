@@ -256,9 +256,10 @@ record NetworkProblems(StatusContext context) {
       return Optional.empty();
     }
     // A pod on a Kubernetes node that has just failed still looks ready. NodeProblems reports it.
-    List<PodState> settled = new ProcessProblems(context).podsPastStartup().stream()
-        .filter(pod -> context.kubeletError(pod).isEmpty())
-        .toList();
+    List<PodState> settled = new ProcessProblems(context)
+        .podsPastStartup().stream()
+            .filter(pod -> context.kubeletError(pod).isEmpty())
+            .toList();
     // The pods that logged a connection failure, keyed by target pod.
     Map<String, Set<String>> sources = new TreeMap<>();
     for (PodState pod : settled) {
@@ -279,9 +280,15 @@ record NetworkProblems(StatusContext context) {
     int most = sources.values().stream().mapToInt(Set::size).max().orElse(0);
     sources.values().removeIf(each -> each.size() < most);
     String targets = NameLists.joinNames(List.copyOf(sources.keySet()));
-    List<String> nodes = context.kafkaPods(pod -> sources.containsKey(pod.name())).stream().map(PodState::nodeName).distinct().toList();
-    String subject = NameLists.nounWithNames("node", nodes) + (nodes.size() == 1 ? " has" : " have");
-    return sources.values().stream().map(pods -> Causes.of(context, "unreachable", targets, subject).withPods(List.copyOf(pods)))
+    List<String> nodes = context.kafkaPods(pod -> sources.containsKey(pod.name())).stream()
+        .map(PodState::nodeName)
+        .distinct()
+        .toList();
+    String subject =
+        NameLists.nounWithNames("node", nodes) + (nodes.size() == 1 ? " has" : " have");
+    return sources.values().stream()
+        .map(
+            pods -> Causes.of(context, "unreachable", targets, subject).withPods(List.copyOf(pods)))
         .reduce(Problem::merge);
   }
 

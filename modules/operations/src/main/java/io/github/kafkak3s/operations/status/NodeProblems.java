@@ -106,7 +106,9 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
             context,
             isSilent ? "node down" : "node not ready",
             NameLists.nounWithNames("Node", names) + (isOne ? " is" : " are"),
-            NameLists.joinNames(names), isDeleted ? ". Until then, deleted pods stay in Terminating" : "", isOne ? "the node is" : "the nodes are")
+            NameLists.joinNames(names),
+            isDeleted ? ". Until then, deleted pods stay in Terminating" : "",
+            isOne ? "the node is" : "the nodes are")
         .withEvidence(names.stream().map(context.nodes()::readyMessage));
   }
 

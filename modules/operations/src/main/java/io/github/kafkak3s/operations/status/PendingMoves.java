@@ -162,12 +162,16 @@ final class PendingMoves {
   }
 
   /**
-   * Returns the partitions that have to move but have a remaining replica that is out of sync. Returns
-   * an empty list while other partitions are still moving.
+   * Returns the partitions that have to move but have a remaining replica that is out of sync.
+   * Returns an empty list while other partitions are still moving.
    */
   List<Partition> partitionsWaitingForSync() {
-    List<Partition> waiting = pending.stream().filter(each -> !laggingBrokers(each).isEmpty()).toList();
-    return pending.stream().anyMatch(each -> each.isMoving() && laggingBrokers(each).isEmpty()) ? List.of() : waiting;
+    List<Partition> waiting =
+        pending.stream().filter(each -> !laggingBrokers(each).isEmpty()).toList();
+    return pending.stream()
+            .anyMatch(each -> each.isMoving() && laggingBrokers(each).isEmpty())
+        ? List.of()
+        : waiting;
   }
 
   /** Returns the brokers that keep their replica of a partition but are out of sync. */

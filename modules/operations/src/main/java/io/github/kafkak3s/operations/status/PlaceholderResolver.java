@@ -13,8 +13,7 @@ record PlaceholderResolver(StatusContext context) {
     CommittedManifests committed = context.committed();
     return switch (parts[0]) {
       case "correct" -> correctionAdvice(argument);
-      case "setting" ->
-        correctionAdvice("the setting under config | the Kafka setting");
+      case "setting" -> correctionAdvice("the setting under config | the Kafka setting");
       case "accept" -> acceptedEditAdvice(argument);
       case "edit" ->
         chooseAlternative(argument)
@@ -36,7 +35,9 @@ record PlaceholderResolver(StatusContext context) {
     };
   }
 
-  /** Resolves {@code ID A | B}, a change that {@code generate} refuses unless the rule is accepted. */
+  /**
+   * Resolves {@code ID A | B}, a change that {@code generate} refuses unless the rule is accepted.
+   */
   private String acceptedEditAdvice(String argument) {
     String[] parts = argument.split(" ", 2);
     return chooseAlternative(parts[1])
@@ -48,28 +49,37 @@ record PlaceholderResolver(StatusContext context) {
   private String deploymentAdvice() {
     return context.gitOpsOwner().isPresent()
         ? "to deploy it here, run " + context.applyCommand()
-        : "to deploy it here, start a sync if you use Argo CD or Flux. Otherwise, run " + context.applyCommand();
+        : "to deploy it here, start a sync if you use Argo CD or Flux. Otherwise, run "
+            + context.applyCommand();
   }
 
-  /** Returns the line that leads to the restore, unless a running broker shows that the disks exist. */
+  /**
+   * Returns the line that leads to the restore, unless a running broker shows that the disks exist.
+   */
   private String lostClusterAdvice() {
     boolean hasBrokers = context.kafkaPods().stream()
         .anyMatch(pod -> pod.isServing() && context.committed().isBrokerPod(pod.name()));
     boolean isDeleted = context.namespace().filter(PodState::isBeingDeleted).isPresent();
- return hasBrokers && !isDeleted ? "" : new BackupAdvice(context).forLostCluster().orElse("");
+    return hasBrokers && !isDeleted
+        ? ""
+        : new BackupAdvice(context).forLostCluster().orElse("");
   }
 
   private String unreadyPodAdvice() {
     List<PodState> unready = context.kafkaPods(pod -> !pod.isReady());
     return unready.isEmpty()
         ? ""
-        : Help.sentences("a pod that stays unready after that needs a restart", new PodDeletion(context).safeDeletionAdvice(unready));
+        : Help.sentences(
+            "a pod that stays unready after that needs a restart",
+            new PodDeletion(context).safeDeletionAdvice(unready));
   }
 
   private String correctionAdvice(String fields) {
     CommittedManifests committed = context.committed();
     return "correct " + chooseAlternative(fields)
-        + (committed.isGenerated() ? CommittedManifests.APPLY_EDIT_ADVICE : " in " + committed.directory() + ", and deploy the change");
+        + (committed.isGenerated()
+            ? CommittedManifests.APPLY_EDIT_ADVICE
+            : " in " + committed.directory() + ", and deploy the change");
   }
 
   /**

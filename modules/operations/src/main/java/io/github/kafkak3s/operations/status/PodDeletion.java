@@ -31,7 +31,9 @@ record PodDeletion(StatusContext context) {
     return left.stream()
         .filter(pod -> deletionImpact(pod).isEmpty())
         .findFirst()
-        .map(pod -> Help.lines(downtimeWarning(pod), "delete the pod so that Kubernetes recreates it: " + deletePodsCommand(List.of(pod))))
+        .map(pod -> Help.lines(
+            downtimeWarning(pod),
+            "delete the pod so that Kubernetes recreates it: " + deletePodsCommand(List.of(pod))))
         .orElseGet(() -> waitAdvice(left.get(0), deletionImpact(left.get(0)).orElseThrow()));
   }
 
@@ -52,7 +54,8 @@ record PodDeletion(StatusContext context) {
     String first = claims.isEmpty() ? "" : deletePvcsCommand(claims) + " --wait=false; ";
     return deletionImpact(pod)
         .map(loss -> waitAdvice(pod, loss))
-        .orElse("other Kafka nodes have all its data, so you can run " + first + deletePodsCommand(List.of(pod)));
+        .orElse("other Kafka nodes have all its data, so you can run " + first
+            + deletePodsCommand(List.of(pod)));
   }
 
   /**
@@ -74,19 +77,25 @@ record PodDeletion(StatusContext context) {
 
   /** Returns instructions for a rolling restart. */
   String rollingRestartAdvice() {
-    String restart = "to restart the pods one at a time, " + (context.committed().isGenerated()
-        ? "set restart to a new value" + CommittedManifests.APPLY_EDIT_ADVICE
-        : "run " + context.committed().kafkaWorkloads().stream()
-            .map(each -> restartCommand(each.object()))
-            .collect(Collectors.joining("; ")));
+    String restart = "to restart the pods one at a time, "
+        + (context.committed().isGenerated()
+            ? "set restart to a new value" + CommittedManifests.APPLY_EDIT_ADVICE
+            : "run "
+                + context.committed().kafkaWorkloads().stream()
+                    .map(each -> restartCommand(each.object()))
+                    .collect(Collectors.joining("; ")));
     return context.kafkaPods().stream()
-        .filter(pod -> pod.isServing() && (!isUpdatedByRestarter(pod) || new DiskDeletion(context).losesDataWithPod(pod)))
+        .filter(pod -> pod.isServing()
+            && (!isUpdatedByRestarter(pod) || new DiskDeletion(context).losesDataWithPod(pod)))
         .flatMap(pod -> deletionImpact(pod).map(loss -> waitAdvice(pod, loss)).stream())
         .findFirst()
         .orElse(restart);
   }
 
-  /** Returns whether the restarter updates a pod. The restarter itself waits until a restart is safe. */
+  /**
+   * Returns whether the restarter updates a pod. The restarter itself waits until a restart is
+   * safe.
+   */
   private boolean isUpdatedByRestarter(PodState pod) {
     return context.workloadOf(pod).filter(RestarterProblems::manages).isPresent();
   }
@@ -96,8 +105,7 @@ record PodDeletion(StatusContext context) {
    * uses a field manager whose changes Flux does not revert.
    */
   String restartCommand(K8sObject workload) {
-    boolean isFlux =
-        context.gitOpsOwner().filter(GitOpsOwner::isFlux).isPresent();
+    boolean isFlux = context.gitOpsOwner().filter(GitOpsOwner::isFlux).isPresent();
     return context.kubectlCommand("rollout restart " + workload.kind().toLowerCase(Locale.ROOT)
         + "/" + workload.name() + (isFlux ? " --field-manager=flux-client-side-apply" : ""));
   }
@@ -113,7 +121,9 @@ record PodDeletion(StatusContext context) {
         .filter(each -> each.getNotAfter().toInstant().isAfter(context.time()))
         .isPresent();
     if (context.kafkaPods().stream().allMatch(PodState::reloadsCertificates)) {
-      return Help.sentences(isRenewed ? RENEWED : CertificateProblems.RENEWAL_ADVICE, CertificateProblems.NO_RESTART_HINT);
+      return Help.sentences(
+          isRenewed ? RENEWED : CertificateProblems.RENEWAL_ADVICE,
+          CertificateProblems.NO_RESTART_HINT);
     }
     Instant end = expiry.orElse(Instant.MAX);
     Instant renewed = context.kafkaPods(pod -> isBroker(pod) && pod.isServing()).stream()
@@ -126,7 +136,10 @@ record PodDeletion(StatusContext context) {
         .isPresent());
     return isRenewed
         ? Help.lines(RENEWED, simultaneousRestartAdvice(old))
-        : Help.steps(List.of(CertificateProblems.RENEWAL_ADVICE, simultaneousRestartAdvice(old.isEmpty() ? context.kafkaPods(PodState::isServing) : old)));
+        : Help.steps(List.of(
+            CertificateProblems.RENEWAL_ADVICE,
+            simultaneousRestartAdvice(
+                old.isEmpty() ? context.kafkaPods(PodState::isServing) : old)));
   }
 
   /**
@@ -138,7 +151,8 @@ record PodDeletion(StatusContext context) {
     if (pods.isEmpty()) {
       return "wait for the pods that are not ready, which read the Secret at their next start";
     }
-    // A single pod's disk may have replicas elsewhere, but not if all pods lose their disks together.
+    // A single pod's disk may have replicas elsewhere, but not if all pods lose their disks
+    // together.
     if (pods.stream().anyMatch(new DiskDeletion(context)::losesDiskWithPod)) {
       return "the pods with the expired certificate must restart together, but their records would be deleted with them. Copy their log directories to persistent volumes first";
     }
@@ -159,17 +173,21 @@ record PodDeletion(StatusContext context) {
     if (workload
         .filter(each -> !pod.hasOldRevision(each) && !outdatedPods(each).isEmpty())
         .isPresent()) {
-      return problem.withMoreHelp("if the last commit caused this, revert it. Until then, do not delete any other pod, because it would get the same revision");
+      return problem.withMoreHelp(
+          "if the last commit caused this, revert it. Until then, do not delete any other pod, because it would get the same revision");
     }
     // Warn about the impact of restarting the pod with the highest ordinal, because Kubernetes
     // updates that pod first, even if other pods are not ready.
     return workload.stream()
-.filter(each -> !RestarterProblems.manages(each))
-.flatMap(each -> context.live().podsOf(each).stream()).max(Comparator.comparing(PodState::ordinal))
-        .filter(last -> last.isServing() && problem.hasTrait(Trait.EDITS_MANIFESTS)
+        .filter(each -> !RestarterProblems.manages(each))
+        .flatMap(each -> context.live().podsOf(each).stream())
+        .max(Comparator.comparing(PodState::ordinal))
+        .filter(last -> last.isServing()
+            && problem.hasTrait(Trait.EDITS_MANIFESTS)
             && context.committed().isGenerated())
         .flatMap(last -> deletionImpact(last)
-            .map(loss -> problem.withMoreHelp("expect an interruption. The rolling update stops " + last.name() + " first, so " + loss)))
+            .map(loss -> problem.withMoreHelp("expect an interruption. The rolling update stops "
+                + last.name() + " first, so " + loss)))
         .orElse(problem);
   }
 
@@ -184,7 +202,8 @@ record PodDeletion(StatusContext context) {
   /** Describes the impact of deleting a pod now, or returns empty if deleting it is safe. */
   Optional<String> deletionImpact(PodState pod) {
     if (new DiskDeletion(context).losesDataWithPod(pod)) {
-      return Optional.of("its disk would be deleted with it, and may hold the only copy of some data");
+      return Optional.of(
+          "its disk would be deleted with it, and may hold the only copy of some data");
     }
     if (pod.isFailing()) {
       return Optional.empty();
@@ -216,7 +235,8 @@ record PodDeletion(StatusContext context) {
         .filter(each -> !each.equals(pod.name()) && controllers.all().contains(each))
         .count();
     return controllers.all().contains(pod.name()) && all > 2 && others <= all / 2
-        ? Optional.of("only " + others + " of " + all + " controllers would be ready, which is not a majority")
+        ? Optional.of("only " + others + " of " + all
+            + " controllers would be ready, which is not a majority")
         : Optional.empty();
   }
 
@@ -227,7 +247,8 @@ record PodDeletion(StatusContext context) {
             && !each.outOfSyncReplicas().isEmpty()
             && each.inSync().size() <= each.minIsr());
     if (!needed.isEmpty()) {
-      return Optional.of("too few replicas of " + NameLists.joinNames(needed) + " would be in sync");
+      return Optional.of(
+          "too few replicas of " + NameLists.joinNames(needed) + " would be in sync");
     }
     return context.kafkaPods().stream()
         .filter(other -> context.kafka().leader().isEmpty() && !other.isReady())
@@ -264,7 +285,9 @@ record PodDeletion(StatusContext context) {
                 pod,
                 (each, id) -> each.inSync().contains(id) && each.inSync().size() <= each.minIsr())
             .isEmpty();
-    return pod.isServing() && isNeeded ? "clients cannot write while " + pod.name() + " restarts" : "";
+    return pod.isServing() && isNeeded
+        ? "clients cannot write while " + pod.name() + " restarts"
+        : "";
   }
 
   private List<String> matchingPartitionNames(
@@ -280,7 +303,7 @@ record PodDeletion(StatusContext context) {
   }
 
   private static String waitAdvice(PodState pod, String loss) {
- return "do not stop " + pod.name() + " yet, because " + loss + ". Run this goal again later";
+    return "do not stop " + pod.name() + " yet, because " + loss + ". Run this goal again later";
   }
 
   private String deletePodsCommand(List<PodState> pods) {

@@ -28,7 +28,8 @@ record PodProblems(StatusContext context) {
           pod,
           diagnoseTerminatingPod(pod),
           willBeRecreated(pod)
-              ? "will be recreated after stopping" : "will not be recreated, because the StatefulSet was scaled down");
+              ? "will be recreated after stopping"
+              : "will not be recreated, because the StatefulSet was scaled down");
     }
     for (ContainerState container : pod.containers()) {
       if (!container.isReadyOrCompleted()) {
@@ -60,7 +61,9 @@ record PodProblems(StatusContext context) {
 
   /** Returns the problem with the PVC of a pod that is running, whether or not it is ready. */
   Optional<Problem> diagnoseVolumesInUse(PodState pod) {
-    return new VolumeProblems(context).diagnoseVolumes(pod).map(each -> withAffectedPod(pod, each, "will lose the disk at the next restart"));
+    return new VolumeProblems(context)
+        .diagnoseVolumes(pod)
+        .map(each -> withAffectedPod(pod, each, "will lose the disk at the next restart"));
   }
 
   /**
@@ -156,7 +159,9 @@ record PodProblems(StatusContext context) {
       return diagnoseFailingReadiness(pod);
     }
     return withAffectedPod(
-        pod, diagnoseRunningInitContainer(pod, container), "cannot start Kafka until the init container has completed");
+        pod,
+        diagnoseRunningInitContainer(pod, container),
+        "cannot start Kafka until the init container has completed");
   }
 
   /**
@@ -189,7 +194,11 @@ record PodProblems(StatusContext context) {
     if (!pod.isServing()) {
       return withAffectedPod(pod, problem, "cannot serve clients yet");
     }
-    String but = problem.isInfo() ? "should not be stopped yet" : "will stay unready until this is resolved";
-    return withAffectedPod(pod, problem, context.committed().isBrokerPod(pod.name()) ? "can serve clients, but " + but : but);
+    String but =
+        problem.isInfo() ? "should not be stopped yet" : "will stay unready until this is resolved";
+    return withAffectedPod(
+        pod,
+        problem,
+        context.committed().isBrokerPod(pod.name()) ? "can serve clients, but " + but : but);
   }
 }

@@ -75,7 +75,12 @@ record ProcessProblems(StatusContext context) {
 
   /** Returns the problem behind a repeated warning of a running container. */
   Problem diagnoseLoggedWarning(PodState pod, ContainerState container, String warning) {
-    return explainLogMessage(pod, container.name(), warning, "Kafka is running, but keeps logging this error: ", "logs ")
+    return explainLogMessage(
+            pod,
+            container.name(),
+            warning,
+            "Kafka is running, but keeps logging this error: ",
+            "logs ")
         .withSeverity(Severity.WARNING);
   }
 
@@ -152,8 +157,10 @@ record ProcessProblems(StatusContext context) {
     if (warning.isPresent()) {
       return diagnoseLoggedWarning(pod, container, warning.get()).withSeverity(Severity.ERROR);
     }
-    // The line that marks the end of the startup drops out of the log of a pod that has run for long.
-    boolean wasReady = pod.lastTransitionTime("Ready").filter(start.plusSeconds(30)::isBefore).isPresent();
+    // The line that marks the end of the startup drops out of the log of a pod that has run for
+    // long.
+    boolean wasReady =
+        pod.lastTransitionTime("Ready").filter(start.plusSeconds(30)::isBefore).isPresent();
     if (!log.hasStarted() && !(wasReady && container.hasStarted())) {
       return Causes.of(context, log.isRecovering() ? "Kafka recovers" : "Kafka starts", pod.name())
           .withSeverity(
@@ -165,7 +172,10 @@ record ProcessProblems(StatusContext context) {
         .lastFailedProbe(pod)
         .filter(probe -> probe.time().isAfter(started) && !probe.message().matches(".*:\\s*"));
     return last.map(probe -> diagnoseFailingProbe(pod, container, probe))
-        .orElseGet(() -> Causes.of(context, wasReady && container.hasStarted() ? "no longer ready" : "not probed", pod.name()));
+        .orElseGet(() -> Causes.of(
+            context,
+            wasReady && container.hasStarted() ? "no longer ready" : "not probed",
+            pod.name()));
   }
 
   /**
@@ -194,14 +204,20 @@ record ProcessProblems(StatusContext context) {
     Matcher copying = CATCH_UP_PROGRESS_MESSAGE.matcher(probe.message());
     if (copying.find()) {
       return Causes.of(context, "out of sync", pod.name(), copying.group(1))
-.withSeverity(context.isOlderThan(container.runningSince(), 60) ? Severity.WARNING : Severity.INFO);
+          .withSeverity(
+              context.isOlderThan(container.runningSince(), 60) ? Severity.WARNING : Severity.INFO);
     }
-    Optional<Problem> lagging = new ErrorContext(context, pod, container.name()).matchKnownError("probe", probe.message());
+    Optional<Problem> lagging =
+        new ErrorContext(context, pod, container.name()).matchKnownError("probe", probe.message());
     if (lagging.isPresent()) {
       boolean isPastStartup = context.isOlderThan(container.runningSince(), PEER_CONNECT_MINUTES);
-      return lagging.get().withSeverity(isPastStartup ? Severity.WARNING : Severity.INFO).withEvidence(probe);
+      return lagging
+          .get()
+          .withSeverity(isPastStartup ? Severity.WARNING : Severity.INFO)
+          .withEvidence(probe);
     }
-    if (isProbeTimeout(probe)) { return Causes.of(context, "probe timeout").withEvidence(probe);
+    if (isProbeTimeout(probe)) {
+      return Causes.of(context, "probe timeout").withEvidence(probe);
     }
     Matcher silent = NO_RESPONSE_MESSAGE.matcher(probe.message());
     return silent.find()

@@ -69,9 +69,13 @@ record ProvisionProblems(StatusContext context) {
             .flatMap(each -> findErrorMessage(pod, each).stream()))
         .reduce((before, last) -> last);
     if (PodState.isConditionTrue(job, "Failed")) {
-      return Optional.of(
-          Causes.of(context, "failed Job", job.name(), reason.map(": "::concat).orElse(""), rerunJobCommand(job))
-              .withEvidence(PodState.conditionMessage(job, "Failed").orElseThrow()));
+      return Optional.of(Causes.of(
+              context,
+              "failed Job",
+              job.name(),
+              reason.map(": "::concat).orElse(""),
+              rerunJobCommand(job))
+          .withEvidence(PodState.conditionMessage(job, "Failed").orElseThrow()));
     }
     if (pods.isEmpty()) {
       return new MissingPodProblems(context).diagnoseRejectedPods(job);
@@ -112,8 +116,10 @@ record ProvisionProblems(StatusContext context) {
                 .map(end.get()::isBefore)
                 .orElse(false))
         .findFirst()
-        .map(later -> Causes.of(context, "reverted Job", job.name(), later.name(), rerunJobCommand(job))
-            .withEvidence(job.name() + " completed on " + Timestamps.format(end) + ", and " + later.name() + " started on "
+        .map(later -> Causes.of(
+                context, "reverted Job", job.name(), later.name(), rerunJobCommand(job))
+            .withEvidence(job.name() + " completed on " + Timestamps.format(end) + ", and "
+                + later.name() + " started on "
                 + Timestamps.format(Timestamps.parseField(later, "status", "startTime"))));
   }
 

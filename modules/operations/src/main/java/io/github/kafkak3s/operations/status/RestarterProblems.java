@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reports on rolling updates that the restarter performs, and on the restarter itself. The restarter
- * evicts an outdated pod once all other Kafka pods are ready. Its own pod is not ready during an
- * update, which is not a problem.
+ * Reports on rolling updates that the restarter performs, and on the restarter itself. The
+ * restarter evicts an outdated pod once all other Kafka pods are ready. Its own pod is not ready
+ * during an update, which is not a problem.
  */
 record RestarterProblems(StatusContext context) {
   private static final String LABEL = "kafka-k3s/restarter";
@@ -44,7 +44,9 @@ record RestarterProblems(StatusContext context) {
         .flatMap(restarter -> diagnoseMissing(restarter.object())
             .or(() -> diagnoseFailure(restarter))
             .or(() -> diagnoseInaction(restarter.object(), outdated)))
-        .map(problem -> problem.withPods(outdated).withSeverity(outdated.isEmpty() ? Severity.WARNING : Severity.ERROR));
+        .map(problem -> problem
+            .withPods(outdated)
+            .withSeverity(outdated.isEmpty() ? Severity.WARNING : Severity.ERROR));
   }
 
   private Optional<Problem> diagnoseMissing(K8sObject restarter) {
@@ -63,7 +65,8 @@ record RestarterProblems(StatusContext context) {
             .map(new PodProblems(context)::diagnoseUnreadyPod)
             .filter(problem -> !problem.isInfo())
             .findFirst())
-        .map(cause -> Causes.of(context, "failing restarter", helpForFailure(cause, restarter.object()))
+        .map(cause -> Causes.of(
+                context, "failing restarter", helpForFailure(cause, restarter.object()))
             .withEvidence(cause.cause())
             .withEvidence(cause.evidence().stream()));
   }
@@ -71,8 +74,8 @@ record RestarterProblems(StatusContext context) {
   /** Advice on the fields of a node pool does not apply to the restarter, so it is replaced. */
   private String helpForFailure(Problem cause, K8sObject restarter) {
     return cause.hasTrait(Trait.EDITS_MANIFESTS)
-        ? "read its events and its log: " + context.kubectlCommand("describe pod -l " + LABEL) + "; "
-            + context.kubectlCommand("logs --previous deployment/" + restarter.name())
+        ? "read its events and its log: " + context.kubectlCommand("describe pod -l " + LABEL)
+            + "; " + context.kubectlCommand("logs --previous deployment/" + restarter.name())
         : cause.help();
   }
 
@@ -80,11 +83,14 @@ record RestarterProblems(StatusContext context) {
     return pod.runningContainer().filter(container -> !container.isFailing()).isPresent();
   }
 
-  /** Reports a running restarter that has had time to evict a pod or to become ready, but has not. */
+  /**
+   * Reports a running restarter that has had time to evict a pod or to become ready, but has not.
+   */
   private Optional<Problem> diagnoseInaction(K8sObject restarter, List<String> outdated) {
     List<PodState> pods = context.live().podsOf(restarter);
     boolean isSettled = missingPods().isEmpty()
-        && context.kafkaPods().stream().allMatch(pod -> context.isOlderThan(pod.readySince(), REACTION_MINUTES))
+        && context.kafkaPods().stream()
+            .allMatch(pod -> context.isOlderThan(pod.readySince(), REACTION_MINUTES))
         && pods.stream().allMatch(pod -> context.isOlderThan(pod.runningSince(), REACTION_MINUTES));
     return pods.stream()
         .filter(pod -> isSettled && !pod.isReady())
@@ -92,7 +98,9 @@ record RestarterProblems(StatusContext context) {
         .map(pod -> Causes.of(
                 context,
                 "stuck restarter",
-                outdated.isEmpty() ? "does not report the update as complete" : "does not restart the outdated pods",
+                outdated.isEmpty()
+                    ? "does not report the update as complete"
+                    : "does not restart the outdated pods",
                 restarter.name())
             .withEvidence(context.log(pod).lastLine().orElse("")));
   }
@@ -103,7 +111,8 @@ record RestarterProblems(StatusContext context) {
    * @param known the problems found so far, which explain why those pods are not ready
    */
   Optional<Problem> diagnoseUpdate(List<Problem> known) {
-    List<PodState> outdated = outdatedPods().stream().filter(pod -> !pod.isTerminating()).toList();
+    List<PodState> outdated =
+        outdatedPods().stream().filter(pod -> !pod.isTerminating()).toList();
     if (outdated.isEmpty()) {
       return Optional.empty();
     }
@@ -113,14 +122,16 @@ record RestarterProblems(StatusContext context) {
     if (missing.isEmpty() && unready.size() <= 1 && outdated.containsAll(unready)) {
       return Optional.of(Causes.of(context, "rolling update").withPods(PodState.names(outdated)));
     }
-    List<String> names = Stream.concat(missing.stream(), unready.stream().map(PodState::name)).toList();
+    List<String> names =
+        Stream.concat(missing.stream(), unready.stream().map(PodState::name)).toList();
     List<String> reasons = Stream.concat(
             missing.stream().map(name -> name + ", which does not exist"),
             unready.stream().map(pod -> pod.name() + ", which " + describeUnreadiness(pod)))
         .toList();
     List<Problem> causes = known.stream()
         .filter(problem -> !problem.isInfo()
-            && (problem.pods().stream().anyMatch(names::contains) || !missing.isEmpty() && problem.isError()))
+            && (problem.pods().stream().anyMatch(names::contains)
+                || !missing.isEmpty() && problem.isError()))
         .toList();
     return Optional.of(Causes.of(
             context,
@@ -153,7 +164,9 @@ record RestarterProblems(StatusContext context) {
   }
 
   private List<PodState> outdatedPods() {
-    return managedStatefulSets().flatMap(each -> new PodDeletion(context).outdatedPods(each).stream()).toList();
+    return managedStatefulSets()
+        .flatMap(each -> new PodDeletion(context).outdatedPods(each).stream())
+        .toList();
   }
 
   private Stream<K8sObject> managedStatefulSets() {

@@ -11,9 +11,13 @@ final class RetentionRisk {
 
   private RetentionRisk() {}
 
-  /** Returns a help line for changing the given settings, or an empty string if none deletes records. */
+  /**
+   * Returns a help line for changing the given settings, or an empty string if none deletes
+   * records.
+   */
   static String warning(Stream<String> settings) {
-    List<String> names = settings.filter(DELETING_SETTING.asMatchPredicate()).distinct().toList();
+    List<String> names =
+        settings.filter(DELETING_SETTING.asMatchPredicate()).distinct().toList();
     return names.isEmpty()
         ? ""
         : "changing " + NameLists.joinNames(names)

@@ -54,11 +54,14 @@ record StaleRevisions(StatusContext context) {
         ? Causes.of(context, "old revision", delete)
             .withPods(problem.pods())
             .withEvidence(problem.cause())
-        : problem.withMoreHelp(Help.sentences("the pod still has the old revision, and the new revision may remove the cause", delete));
+        : problem.withMoreHelp(Help.sentences(
+            "the pod still has the old revision, and the new revision may remove the cause",
+            delete));
   }
 
   List<Problem> diagnoseUpdatesInProgress() {
-    return statefulSetsWithoutRestarter().stream().map(new PodDeletion(context)::outdatedPods)
+    return statefulSetsWithoutRestarter().stream()
+        .map(new PodDeletion(context)::outdatedPods)
         .filter(old -> !old.isEmpty())
         .map(old -> Causes.of(context, "rolling update").withPods(PodState.names(old)))
         .toList();
@@ -66,6 +69,8 @@ record StaleRevisions(StatusContext context) {
 
   /** Returns the StatefulSets that {@link RestarterProblems} does not report on. */
   private List<K8sObject> statefulSetsWithoutRestarter() {
-    return context.live().ofKind("StatefulSet").stream().filter(each -> !RestarterProblems.manages(each)).toList();
+    return context.live().ofKind("StatefulSet").stream()
+        .filter(each -> !RestarterProblems.manages(each))
+        .toList();
   }
 }

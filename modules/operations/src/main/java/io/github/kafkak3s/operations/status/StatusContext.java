@@ -324,7 +324,8 @@ record StatusContext(
     }
     // Wait for the log query, which may fail with such an error.
     log(pod);
-    return Optional.ofNullable(kafka().unreachable().get(pod.name())).or(() -> logs.kubeletError(pod.name()));
+    return Optional.ofNullable(kafka().unreachable().get(pod.name()))
+        .or(() -> logs.kubeletError(pod.name()));
   }
 
   /** Returns the log of a pod's running container, or an empty log if none is running. */
@@ -348,7 +349,8 @@ record StatusContext(
 
   /** Returns the Argo CD Application or Flux Kustomization that manages the cluster's objects. */
   Optional<GitOpsOwner> gitOpsOwner() {
-    return GitOpsOwner.detect(Stream.concat(live.all().stream(), namespace().stream()).toList());
+    return GitOpsOwner.detect(
+        Stream.concat(live.all().stream(), namespace().stream()).toList());
   }
 
   /** Returns the command that applies the manifests, or that makes Argo CD or Flux apply them. */

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.operations.status;
 
-import java.util.stream.Stream;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reports topics that differ from their declaration in kafka.yaml, or that have lost their records.
@@ -96,7 +96,9 @@ record TopicProblems(
             topic.name(),
             each.getKey(),
             live.getOrDefault(each.getKey(), "not set"),
-            each.getValue(), RetentionRisk.warning(Stream.of(each.getKey())), provisionerRerunCommand()));
+            each.getValue(),
+            RetentionRisk.warning(Stream.of(each.getKey())),
+            provisionerRerunCommand()));
   }
 
   /**
@@ -125,7 +127,12 @@ record TopicProblems(
     for (PodState pod : context.kafkaPods()) {
       List<String> emptied = findEmptiedPartitions(context.log(pod));
       if (!emptied.isEmpty()) {
-        problems.add(Causes.of(context, "lost records", pod.name(), NameLists.joinNames(emptied), new BackupAdvice(context).forLostRecords().orElse("")));
+        problems.add(Causes.of(
+            context,
+            "lost records",
+            pod.name(),
+            NameLists.joinNames(emptied),
+            new BackupAdvice(context).forLostRecords().orElse("")));
       }
     }
     return problems;

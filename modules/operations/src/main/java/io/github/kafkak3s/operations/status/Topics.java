@@ -1,6 +1,5 @@
 package io.github.kafkak3s.operations.status;
 
-import java.util.stream.Collectors;
 import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -54,9 +54,7 @@ record Topics(
         partitions.add(
             parsePartition(partition, configs.getOrDefault(partition.group(1), Map.of())));
       } else if (header.matches()) {
-        configs.put(
-            header.group(1),
-            parseConfig(header.group(2).strip()));
+        configs.put(header.group(1), parseConfig(header.group(2).strip()));
       }
     }
     return new Topics(
@@ -66,7 +64,8 @@ record Topics(
   }
 
   private static Map<String, String> parseConfig(String text) {
-    return CONFIG_SEPARATOR.splitAsStream(text)
+    return CONFIG_SEPARATOR
+        .splitAsStream(text)
         .map(setting -> setting.split("=", 2))
         .filter(parts -> parts.length == 2)
         .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, last) -> last));

@@ -52,11 +52,14 @@ record VolumeProblems(StatusContext context) {
   }
 
   /**
-   * Returns the step that deletes the objects still using a wrong storage class: the pending
-   * PVCs, their pods, and the StatefulSets. Running pods are kept.
+   * Returns the step that deletes the objects still using a wrong storage class: the pending PVCs,
+   * their pods, and the StatefulSets. Running pods are kept.
    */
   private String cleanupCommands(String storageClass) {
-    List<String> claims = pendingPvcs(storageClass).filter(each -> reservedVolume(each).isEmpty()).map(K8sObject::name).toList();
+    List<String> claims = pendingPvcs(storageClass)
+        .filter(each -> reservedVolume(each).isEmpty())
+        .map(K8sObject::name)
+        .toList();
     List<PodState> pods =
         context.kafkaPods(pod -> pod.pvcNames().stream().anyMatch(claims::contains));
     String workloads = pods.stream()
@@ -68,18 +71,25 @@ record VolumeProblems(StatusContext context) {
       return "";
     }
     return "delete the objects that still have the old class. These PVCs were never bound, so they hold no records: "
-        + (workloads.isEmpty() ? "" : context.kubectlCommand("delete statefulset " + workloads + " --cascade=orphan") + "; ")
+        + (workloads.isEmpty()
+            ? ""
+            : context.kubectlCommand("delete statefulset " + workloads + " --cascade=orphan")
+                + "; ")
         + new PodDeletion(context).deleteUnscheduledPodsCommand(pods) + "; "
         + new PodDeletion(context).deletePvcsCommand(claims);
   }
 
-  /** Returns the existing volume that a pending PVC asks for by name, or that is reserved for the PVC. */
+  /**
+   * Returns the existing volume that a pending PVC asks for by name, or that is reserved for the
+   * PVC.
+   */
   private Optional<String> reservedVolume(K8sObject claim) {
     return Optional.of(claim.node().textAt("spec", "volumeName"))
         .filter(name -> !name.isEmpty())
         .or(() -> context.nodes().objects().ofKind("PersistentVolume").stream()
             .filter(volume -> volume.node().textAt("spec", "claimRef", "name").equals(claim.name())
-                && K8sObject.mayBeSameNamespace(volume.node().textAt("spec", "claimRef", "namespace"), claim.namespace()))
+                && K8sObject.mayBeSameNamespace(
+                    volume.node().textAt("spec", "claimRef", "namespace"), claim.namespace()))
             .map(K8sObject::name)
             .findFirst());
   }
@@ -93,10 +103,13 @@ record VolumeProblems(StatusContext context) {
         || context.nodes().isKnown() && !name.isEmpty() && !classes.contains(name);
     Optional<String> reserved = reservedVolume(claim);
     if (reserved.isPresent() && (isAbsent || message.contains("no storage class is set"))) {
-      return Optional.of(Causes.of(context, "class of a reserved volume", claim.name(), reserved.get()).withEvidence(message));
+      return Optional.of(
+          Causes.of(context, "class of a reserved volume", claim.name(), reserved.get())
+              .withEvidence(message));
     }
     if (isAbsent) {
-      String others = classes.isEmpty() ? "" : ". Available storage classes: " + NameLists.joinNames(classes);
+      String others =
+          classes.isEmpty() ? "" : ". Available storage classes: " + NameLists.joinNames(classes);
       return Optional.of(Causes.of(context, "unknown class", name, others, cleanupCommands(name))
           .withEvidence(message));
     }

@@ -13,7 +13,8 @@ import java.util.List;
 record WriteAvailability(boolean isOutage, String text) {
   private static final String CAN_WRITE = "clients can write";
   private static final String CANNOT_WRITE = "clients cannot write";
-  private static final String ONLY_CONNECTED_CLIENTS_PREFIX = "only connected clients can write, because ";
+  private static final String ONLY_CONNECTED_CLIENTS_PREFIX =
+      "only connected clients can write, because ";
 
   static WriteAvailability of(StatusContext context) {
     KafkaState kafka = context.kafka();
@@ -24,8 +25,8 @@ record WriteAvailability(boolean isOutage, String text) {
     if (context.isStopped()) {
       return new WriteAvailability(
           false,
-          CANNOT_WRITE + ", because the cluster " + (context.kafkaPods().isEmpty() ? "is stopped" : "is stopping")
-              + ", as committed");
+          CANNOT_WRITE + ", because the cluster "
+              + (context.kafkaPods().isEmpty() ? "is stopped" : "is stopping") + ", as committed");
     }
     if (down == brokers.size()) {
       return outage(CANNOT_WRITE + ", because no broker is running");
@@ -61,15 +62,16 @@ record WriteAvailability(boolean isOutage, String text) {
     if (kafka.isLeaderless() || !hasMajority) {
       // Without an active controller the ISR cannot shrink, so writes succeed only while every
       // broker is running.
-      String why = ", because the controller quorum has no " + (hasMajority ? "leader" : "majority");
+      String why =
+          ", because the controller quorum has no " + (hasMajority ? "leader" : "majority");
       return down == 0
           ? new WriteAvailability(false, CAN_WRITE + " only until a broker stops" + why)
           : outage(CANNOT_WRITE + why);
     }
     int minimum = intSetting(brokers.get(0), "min.insync.replicas");
     if (brokers.size() - down < minimum && down > 0) {
-      return outage(
-          CANNOT_WRITE + " with acks=all, because " + down + " of " + brokers.size() + " brokers are down");
+      return outage(CANNOT_WRITE + " with acks=all, because " + down + " of " + brokers.size()
+          + " brokers are down");
     }
     // The number of brokers that can be down while partitions with default settings accept writes.
     int spare = intSetting(brokers.get(0), "default.replication.factor") - minimum;

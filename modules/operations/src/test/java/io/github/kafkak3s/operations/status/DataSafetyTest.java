@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that no help of {@code status} endangers records. {@code docs/data-safety.md} lists the advice. */
+/**
+ * Tests that no help of {@code status} endangers records. {@code docs/data-safety.md} lists the
+ * advice.
+ */
 class DataSafetyTest {
   private static final String LOG_DIRECTORY = "/var/lib/kafka/data/kraft";
 
@@ -47,45 +50,46 @@ class DataSafetyTest {
       "(?i)\\b(mounts? an|delete|replace|format|reformat|overwrite|rmdir|fsck|discard)\\b|remove (\\{file|the finalizer)");
 
   /** The templates that use such words, and whose advice has been checked against the page. */
-  private static final Set<String> REVIEWED_TEMPLATES = Set.of("lost disks",
-"no majority",
-"topic not deleted",
-"cannot drain",
-"stuck in Terminating",
-"lost claim",
-"removed node",
-"renamed node",
-"node down",
-"finalizer",
-"immutable field",
-"refused certificate",
-"{nodes DiskPressure} too little free disk space or too few free inodes (DiskPressure)",
-"The Kubernetes node evicted the pod, because the node was low on $1",
-"{Node} has the volume of the pod, but cannot run the pod{other reason}",
-"The volume is still attached to another Kubernetes node",
-"The directory of the pod's volume is missing or inaccessible on node {node}",
-"The Kubernetes node has no disk space left for the image {image}",
-"The disk is full",
-"The disk is full or has failed",
-"The data volume has become read-only, which usually follows I/O errors",
-"The container cannot write {path}, because its root file system is read-only",
-"Kafka cannot read or write its disk",
-"The disk belongs to another Kafka cluster. It has the cluster id $2, but the other pods run with $1",
-"The disk has the cluster id $2, but the manifests have $1",
-"The disks belong to different Kafka clusters (INCONSISTENT_CLUSTER_ID)",
-"The controller has a new disk, but the quorum still expects its old disk",
-"$1",
-"The controller's disk is empty, and bootstrap: false forbids formatting it",
-"The disk holds records of another installation ($1)",
-"Kafka finds no meta.properties in its log directory",
-"The checkpoint file $1 is damaged, which can happen after a power cut",
-"The file $1, which holds the topic id of a partition, is damaged",
-"A file on the disk is damaged",
-"The configuration refers to $1, but the pod was created before that path was added as a mount",
-"Another Kafka process uses the same log directory",
-"log.dirs is the root of a volume, and Kafka mistakes the directory lost+found for a partition",
-"The private key in the Secret does not belong to its certificate",
-"");
+  private static final Set<String> REVIEWED_TEMPLATES = Set.of(
+      "lost disks",
+      "no majority",
+      "topic not deleted",
+      "cannot drain",
+      "stuck in Terminating",
+      "lost claim",
+      "removed node",
+      "renamed node",
+      "node down",
+      "finalizer",
+      "immutable field",
+      "refused certificate",
+      "{nodes DiskPressure} too little free disk space or too few free inodes (DiskPressure)",
+      "The Kubernetes node evicted the pod, because the node was low on $1",
+      "{Node} has the volume of the pod, but cannot run the pod{other reason}",
+      "The volume is still attached to another Kubernetes node",
+      "The directory of the pod's volume is missing or inaccessible on node {node}",
+      "The Kubernetes node has no disk space left for the image {image}",
+      "The disk is full",
+      "The disk is full or has failed",
+      "The data volume has become read-only, which usually follows I/O errors",
+      "The container cannot write {path}, because its root file system is read-only",
+      "Kafka cannot read or write its disk",
+      "The disk belongs to another Kafka cluster. It has the cluster id $2, but the other pods run with $1",
+      "The disk has the cluster id $2, but the manifests have $1",
+      "The disks belong to different Kafka clusters (INCONSISTENT_CLUSTER_ID)",
+      "The controller has a new disk, but the quorum still expects its old disk",
+      "$1",
+      "The controller's disk is empty, and bootstrap: false forbids formatting it",
+      "The disk holds records of another installation ($1)",
+      "Kafka finds no meta.properties in its log directory",
+      "The checkpoint file $1 is damaged, which can happen after a power cut",
+      "The file $1, which holds the topic id of a partition, is damaged",
+      "A file on the disk is damaged",
+      "The configuration refers to $1, but the pod was created before that path was added as a mount",
+      "Another Kafka process uses the same log directory",
+      "log.dirs is the root of a volume, and Kafka mistakes the directory lost+found for a partition",
+      "The private key in the Secret does not belong to its certificate",
+      "");
 
   private static CommittedManifests threeBrokers;
   private static CommittedManifests oneBroker;
@@ -106,7 +110,9 @@ class DataSafetyTest {
       }
     }
     for (YamlMap.Entry source : KnownError.loadTable("errors.yaml").entries()) {
-      source.value().itemsAt().stream().filter(DataSafetyTest::touchesData).forEach(row -> found.add(row.textAt("what")));
+      source.value().itemsAt().stream()
+          .filter(DataSafetyTest::touchesData)
+          .forEach(row -> found.add(row.textAt("what")));
     }
     assertEquals(new TreeSet<>(REVIEWED_TEMPLATES), found);
   }
@@ -119,8 +125,18 @@ class DataSafetyTest {
 
   /** An error of the operating system says nothing about the content of the file that it names. */
   @ParameterizedTest
-  @ValueSource(strings = {"Read-only file system", "Input/output error", "No space left on device", "Permission denied",
-      "Operation not permitted", "Too many open files", "Stale file handle", "Structure needs cleaning", "Device or resource busy"})
+  @ValueSource(
+      strings = {
+        "Read-only file system",
+        "Input/output error",
+        "No space left on device",
+        "Permission denied",
+        "Operation not permitted",
+        "Too many open files",
+        "Stale file handle",
+        "Structure needs cleaning",
+        "Device or resource busy"
+      })
   void systemErrorOnDataPathNeverLeadsToDamage(String error) throws Exception {
     List<String> harmful = new ArrayList<>();
     StatusContext context = contextOf(oneBroker);
@@ -147,7 +163,8 @@ class DataSafetyTest {
       List<String> messages = exampleMessages().filter(sign.asPredicate()).toList();
       assertFalse(messages.isEmpty(), "add an example for " + sign);
       for (String message : messages) {
-        // These two entries advise changing the file that the message names, which holds no records.
+        // These two entries advise changing the file that the message names, which holds no
+        // records.
         if (!message.matches(".*(-checkpoint|partition\\.metadata)].*")) {
           collectHarmfulHelp(context, file + ": " + message, harmful);
           collectHarmfulHelp(context, message + " " + file, harmful);
@@ -211,7 +228,8 @@ class DataSafetyTest {
         """.replace("DIR", LOG_DIRECTORY).lines();
   }
 
-  private static void collectHarmfulHelp(StatusContext context, String message, List<String> harmful) {
+  private static void collectHarmfulHelp(
+      StatusContext context, String message, List<String> harmful) {
     diagnose(context, message).stream()
         .filter(problem -> DIRECT_DAMAGE.matcher(problem.help()).find())
         .forEach(problem -> harmful.add(message + " -> " + problem.help()));
@@ -234,7 +252,10 @@ class DataSafetyTest {
     assertEquals(cause.contains("gc.log"), problem.help().contains("emptyDir"), problem::toString);
   }
 
-  /** The change that makes the manifests match a disk is one that {@code generate} refuses by default. */
+  /**
+   * The change that makes the manifests match a disk is one that {@code generate} refuses by
+   * default.
+   */
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       Invalid cluster.id in: /d/meta.properties. Expected NEW, but read OLD | set clusterId: OLD in kafka.yaml | KK9502
@@ -244,37 +265,47 @@ class DataSafetyTest {
       dev-0 has a disk with records of another installation: /d/meta.properties. To | docs/taking-over-disks.md | KK9506
       AccessDeniedException: /var/lib/kafka/data/kraft/.lock                | set runAsUser of the node pool | KK9506
       """)
-  void namesFieldAndAcceptOptionForIdentityOnDisk(String message, String edit, String rule) throws Exception {
+  void namesFieldAndAcceptOptionForIdentityOnDisk(String message, String edit, String rule)
+      throws Exception {
     String help = diagnose(contextOf(oneBroker), message).get(0).help();
     assertTrue(help.contains(edit), help);
     assertTrue(Pattern.compile("-Dkafka-k3s\\.accept=\\S*" + rule).matcher(help).find(), help);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Invalid cluster.id in: /d/meta.properties. Expected NEW, but read OLD",
-      "Stored node id 7 doesn't match previous node id 0 in /d"})
+  @ValueSource(
+      strings = {
+        "Invalid cluster.id in: /d/meta.properties. Expected NEW, but read OLD",
+        "Stored node id 7 doesn't match previous node id 0 in /d"
+      })
   void keepsIdentityThatOtherPodsRunWith(String message) throws Exception {
     String help = diagnose(contextOf(threeBrokers), message).get(0).help();
     assertTrue(help.startsWith("keep the"), help);
     assertFalse(help.contains("kafka-k3s.accept"), help);
   }
 
-  /** Runs every simulated failure on a cluster whose only broker has the only copy of every record. */
+  /**
+   * Runs every simulated failure on a cluster whose only broker has the only copy of every record.
+   */
   @Test
   void neverPrintsCommandThatDeletesTheOnlyDisk() throws Exception {
     List<String> harmful = new ArrayList<>();
     int failures = 0;
     for (YamlNode state : StatesTest.loadStates()) {
-      if (!state.textAt("bundle").isEmpty() || state.textAt("log").isEmpty() || state.at("kafka") == null) {
+      if (!state.textAt("bundle").isEmpty()
+          || state.textAt("log").isEmpty()
+          || state.at("kafka") == null) {
         continue;
       }
       for (String pvc : List.of("{}", "{deletionTimestamp: '2026-12-20T18:40:00Z'}")) {
         YamlNode crash = YamlNodes.parse("""
             {kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}},
              log: %s, changes: {PersistentVolumeClaim/*: {metadata: %s}}}""".formatted(quote(state.textAt("log")), pvc));
-        String help = new SimulatedKubernetes(oneBroker, crash).problems().stream().map(Problem::help).collect(Collectors.joining("\n"));
+        String help = new SimulatedKubernetes(oneBroker, crash)
+            .problems().stream().map(Problem::help).collect(Collectors.joining("\n"));
         failures++;
-        if (help.contains("delete pvc") || pvc.contains("deletion") && help.contains("delete pod")) {
+        if (help.contains("delete pvc")
+            || pvc.contains("deletion") && help.contains("delete pod")) {
           harmful.add(state.textAt("state") + ": " + help);
         }
       }
@@ -292,6 +323,7 @@ class DataSafetyTest {
   }
 
   private static List<Problem> diagnose(StatusContext context, String message) {
-    return new ErrorContext(context, context.kafkaPods().get(0), "kafka").matchKnownError("kafka", message).stream().toList();
+    return new ErrorContext(context, context.kafkaPods().get(0), "kafka")
+        .matchKnownError("kafka", message).stream().toList();
   }
 }

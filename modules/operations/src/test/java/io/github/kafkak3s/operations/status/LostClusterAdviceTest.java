@@ -9,7 +9,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that the advice after a disaster leads to the backups, and suits the tool that deploys the cluster. */
+/**
+ * Tests that the advice after a disaster leads to the backups, and suits the tool that deploys the
+ * cluster.
+ */
 class LostClusterAdviceTest {
   private static final String RESTORE_SECTION = "Restore a lost cluster";
 
@@ -18,14 +21,15 @@ class LostClusterAdviceTest {
        events: [{reason: FailedMount, message: 'MountVolume.SetUp failed for volume "tls" : secret "kafka-tls" not found'}]%s}""";
 
   @ParameterizedTest
-  @ValueSource(strings = {
-    "changes: {Pod/*: null, StatefulSet/*: null, PersistentVolumeClaim/*: null}",
-    "changes: {Namespace/kafka: {status: {phase: Terminating}, metadata: {deletionTimestamp: '2026-12-20T18:40:00Z'}}}",
-    "{unscheduled: '0/3 nodes are available', changes: {Node/*: {status: {conditions: [{type: Ready, status: Unknown}]}}}}",
-    "{unscheduled: '0/1 nodes are available', changes: {Node/*: null, Node/new: {kind: Node, metadata: {name: new}}}}",
-    "{unscheduled: '0/3 nodes are available', changes: {PersistentVolumeClaim/*: {status: {phase: Lost}}}}",
-    "{format: {state: {running: {startedAt: '2026-12-20T18:44:00Z'}}}, log: 'kafka-1 cannot form a new cluster: bootstrap is false.'}"
-  })
+  @ValueSource(
+      strings = {
+        "changes: {Pod/*: null, StatefulSet/*: null, PersistentVolumeClaim/*: null}",
+        "changes: {Namespace/kafka: {status: {phase: Terminating}, metadata: {deletionTimestamp: '2026-12-20T18:40:00Z'}}}",
+        "{unscheduled: '0/3 nodes are available', changes: {Node/*: {status: {conditions: [{type: Ready, status: Unknown}]}}}}",
+        "{unscheduled: '0/1 nodes are available', changes: {Node/*: null, Node/new: {kind: Node, metadata: {name: new}}}}",
+        "{unscheduled: '0/3 nodes are available', changes: {PersistentVolumeClaim/*: {status: {phase: Lost}}}}",
+        "{format: {state: {running: {startedAt: '2026-12-20T18:44:00Z'}}}, log: 'kafka-1 cannot form a new cluster: bootstrap is false.'}"
+      })
   void firstProblemLeadsToRestoreOnlyIfThereAreBackups(String state) throws Exception {
     String help = firstHelp("with-backup", state);
     assertTrue(help.contains(RESTORE_SECTION), help);
@@ -52,11 +56,18 @@ class LostClusterAdviceTest {
       {} | kubectl apply -k deploy/kafka
       """)
   void deploysWithTheToolThatOwnsTheNamespace(String metadata, String command) throws Exception {
-    String help = firstHelp("smallest", "changes: {Pod/*: null, StatefulSet/*: null, Namespace/kafka: {metadata: %s}}".formatted(metadata));
+    String help = firstHelp(
+        "smallest",
+        "changes: {Pod/*: null, StatefulSet/*: null, Namespace/kafka: {metadata: %s}}"
+            .formatted(metadata));
     assertEquals(command, help.substring(help.lastIndexOf("run ") + "run ".length()));
   }
 
   private static String firstHelp(String bundle, String state) throws Exception {
-    return new SimulatedKubernetes(StatesTest.loadCommittedManifests(bundle), YamlNodes.parse(state)).problems().get(0).help();
+    return new SimulatedKubernetes(
+            StatesTest.loadCommittedManifests(bundle), YamlNodes.parse(state))
+        .problems()
+        .get(0)
+        .help();
   }
 }

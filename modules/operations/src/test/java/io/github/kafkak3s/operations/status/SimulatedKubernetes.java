@@ -367,7 +367,8 @@ final class SimulatedKubernetes implements ClusterQueries {
   @Override
   public QueryResult log(String pod, String container, boolean isPrevious) {
     if (isUnreachable(pod)) {
-      return QueryResult.failure("Error from server: Get \"https://192.168.1.13:10250/containerLogs\": dial tcp 192.168.1.13:10250: connect: no route to host");
+      return QueryResult.failure(
+          "Error from server: Get \"https://192.168.1.13:10250/containerLogs\": dial tcp 192.168.1.13:10250: connect: no route to host");
     }
     return new QueryResult(
         states.stream()
@@ -382,14 +383,15 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   @Override
   public QueryResult queryKafkaState(ToolPod pod) {
-    
+
     if (!stateText("exec").isEmpty()) {
       return stateText("exec").equals("timeout")
           ? new QueryResult(
               "", "kubectl exec did not respond within 45 s", QueryResult.Outcome.TIMED_OUT)
           : QueryResult.failure(stateText("exec"));
     }
-    return isUnreachable(pod.pod()) ? QueryResult.failure(
+    return isUnreachable(pod.pod())
+        ? QueryResult.failure(
             "Error from server: error dialing backend: dial tcp 192.168.1.13:10250:"
                 + " connect: no route to host")
         : new QueryResult(
