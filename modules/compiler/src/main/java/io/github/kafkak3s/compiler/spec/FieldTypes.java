@@ -32,20 +32,20 @@ final class FieldTypes {
    */
   static final ValueType<String> DNS_LABEL = ValueTypes.name(
       "a DNS label",
-      "lower-case letters, digits and inner hyphens, at most 63 characters",
+      "up to 63 lower-case letters, digits and hyphens, with no hyphen at either end",
       DNS_LABEL_REGEX,
       63);
 
   /** A DNS subdomain: DNS labels separated by dots, at most 253 characters in total. */
   static final ValueType<String> DNS_NAME = ValueTypes.name(
       "a DNS name",
-      "lower-case letters, digits, inner hyphens and dots, at most 253 characters",
+      "up to 253 lower-case letters, digits, hyphens and dots, with a letter or digit at each end",
       DNS_SUBDOMAIN_REGEX,
       253);
 
   /** A DNS name or an IPv4 address. */
   static final ValueType<String> HOST = ValueTypes.name(
-      "a host",
+      "a host name or address",
       "a DNS name or an IPv4 address",
       "(?![0-9.]+$)" + DNS_SUBDOMAIN_REGEX
           + "|(?:(?:25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])(?:\\.(?!$)|$)){4}",
@@ -54,21 +54,21 @@ final class FieldTypes {
   /** The key of a label or annotation. */
   static final ValueType<String> LABEL_KEY = ValueTypes.name(
       "a label key",
-      "an optional DNS prefix and a slash, then letters, digits, '-', '_' and '.'",
+      "up to 63 letters, digits, '-', '_' and '.', optionally after a prefix such as example.com/",
       "(?:" + DNS_SUBDOMAIN_REGEX + "/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?",
       317);
 
   /** The value of a label. */
   static final ValueType<String> LABEL_VALUE = ValueTypes.name(
       "a label value",
-      "letters, digits, '-', '_' and '.', at most 63 characters",
+      "up to 63 letters, digits, '-', '_' and '.', with a letter or digit at each end",
       "(?:" + QUALIFIED_NAME_REGEX + ")?",
       63);
 
   /** A Kafka listener name. */
   static final ValueType<String> LISTENER_NAME = ValueTypes.name(
       "a listener name",
-      "upper-case letters, digits and inner single '_', a letter first",
+      "upper-case letters, digits and single underscores, starting with a letter, as in CLIENT_TLS",
       "[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)*",
       63);
 
@@ -139,7 +139,7 @@ final class FieldTypes {
         return ValueTypes.reportInvalid(
             scalar,
             description(),
-            scalar.text().endsWith("i") ? "the JVM does not know Mi and Gi: use m or g" : "",
+            scalar.text().endsWith("i") ? "use the unit m or g, because the JVM does not accept Mi or Gi" : "",
             WRONG_TYPE,
             findings);
       }
@@ -172,11 +172,13 @@ final class FieldTypes {
           findings.add(
               WRONG_TYPE,
               entry.keyLocation(),
-              "\"%s\" is not the name of a Kafka option".formatted(Texts.shortenForDisplay(name)),
+              "\"%s\" is not the name of a Kafka config property".formatted(Texts.shortenForDisplay(name)),
               "");
           continue;
         }
-        Optional<String> text = readPropertyValue(entry.value(), findings);
+        Optional<String> text = readPropertyValue(entry.value(), findings)
+            .flatMap(value ->
+                DurationProperties.convert(name, value, entry.value().location(), findings));
         if (text.isPresent()) {
           options.put(
               name, new Option(text.get(), entry.keyLocation(), entry.value().location()));
@@ -195,9 +197,9 @@ final class FieldTypes {
             ",", list.items().stream().map(item -> ((YamlScalar) item).text()).toList()));
       }
       String help =
-          node instanceof YamlMap ? "write the full name on one line: log.retention.hours: 72" : "";
+          node instanceof YamlMap ? "write the whole property name on one line, as in \"log.retention.hours: 72\"" : "";
       return ValueTypes.reportWrongType(
-          node, "a string, a number, true or false, or a list of them", help, findings);
+          node, "a single value or a list", help, findings);
     }
 
     @Override
@@ -211,7 +213,7 @@ final class FieldTypes {
 
     @Override
     public String description() {
-      return "a map of Kafka options";
+      return "a map of Kafka config properties";
     }
   }
 }

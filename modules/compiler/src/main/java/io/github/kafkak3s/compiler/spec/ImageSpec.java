@@ -10,7 +10,7 @@ public final class ImageSpec extends SpecSection<ImageSpec> {
   public static final Field<ImageSpec, String> REPOSITORY = SECTION_TYPE.optional(
       "repository",
       ValueTypes.text(
-          "an image repository without tag",
+          "an image repository without a tag",
           "[a-z0-9]+(?:[-._a-z0-9]*[a-z0-9])?(?::[0-9]+)?(?:/[a-z0-9]+(?:[-._a-z0-9]*[a-z0-9])?)*"),
       "docker.io/apache/kafka",
       "docker.io/apache/kafka",
@@ -24,7 +24,7 @@ public final class ImageSpec extends SpecSection<ImageSpec> {
           + " numbers.");
   public static final Field<ImageSpec, String> DIGEST = SECTION_TYPE.optional(
       "digest",
-      ValueTypes.text("a digest", "sha256: and 64 hexadecimal digits", "sha256:[0-9a-f]{64}"),
+      ValueTypes.text("a digest", "\"sha256:\" followed by 64 hexadecimal digits", "sha256:[0-9a-f]{64}"),
       "none",
       "The image digest. If set, it determines the image and the tag is only informational.");
   public static final Field<ImageSpec, String> PULL_POLICY = SECTION_TYPE.optional(

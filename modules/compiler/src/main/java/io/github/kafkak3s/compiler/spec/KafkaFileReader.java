@@ -6,7 +6,9 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.UNSUPPORTED_VERSION
 import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 
 import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
@@ -34,8 +36,8 @@ public final class KafkaFileReader {
   static final String ENVIRONMENTS = "environments";
 
   private static final String MANIFEST_INPUT_HELP =
-      "to check it, run mvn kafka-k3s:lint -Dkafka-k3s.manifests=%s. To make a kafka.yaml of it,"
-          + " rename it, and run mvn kafka-k3s:init -Dkafka-k3s.manifests=<its new name>";
+      "to check it, run mvn kafka-k3s:lint -Dkafka-k3s.manifests=%s. To convert it, rename the"
+          + " file and run mvn kafka-k3s:init -Dkafka-k3s.manifests=<its new name>";
 
   /** The directory of the GitOps objects, which cannot be used as a cluster or environment name. */
   public static final String RESERVED_DIRECTORY = "gitops";
@@ -98,19 +100,20 @@ public final class KafkaFileReader {
         || environments.value() instanceof YamlScalar scalar && scalar.isNull()) {
       parseCluster("", SourceLocation.ofFile(file), base, findings).ifPresent(files::add);
     } else if (environments.value() instanceof YamlMap named) {
+      YamlMap expanded = (YamlMap) Document.SECTION_TYPE.expandNameLists(base);
       for (YamlMap.Entry entry : named.entries()) {
-        parseEnvironment(base, entry, findings).ifPresent(files::add);
+        parseEnvironment(expanded, entry, findings).ifPresent(files::add);
       }
       rejectDuplicateClusterIds(files, findings);
       if (named.entries().isEmpty()) {
         findings.add(
-            WRONG_TYPE, named.location(), "no environment is declared", "remove \"environments\"");
+            WRONG_TYPE, named.location(), "environments is empty", "add an environment, or remove the field");
       }
     } else {
       ValueTypes.reportWrongType(
           environments.value(),
-          "a map from a name to a merge patch",
-          "write each environment below its name: dev: {spec: {…}}",
+          "a map",
+          "write each environment under its name, as in \"dev: {spec: {…}}\"",
           findings);
     }
     boolean complete = findings.errorCount() == before;
@@ -132,14 +135,13 @@ public final class KafkaFileReader {
       findings.add(
           isFirst ? UNSUPPORTED_VERSION : SYNTAX,
           document.at("apiVersion").location(),
-          "this is a Kubernetes manifest (%s), not a %s of %s"
+          "this document is a Kubernetes manifest (%s), but kafka.yaml must contain a %s"
               .formatted(
                   Texts.shortenForDisplay((version + " " + document.textAt("kind")).strip()),
-                  KIND,
-                  API_VERSION),
+                  KIND),
           isFirst
               ? MANIFEST_INPUT_HELP.formatted(file)
-              : "move it to a file of its own, and name that file under spec.extraManifests");
+              : "move it to a separate file, and list that file under spec.extraManifests");
       return true;
     }
     return false;
@@ -157,9 +159,9 @@ public final class KafkaFileReader {
       findings.add(
           UNSUPPORTED_VERSION,
           node.location(),
-          "unsupported %s \"%s\"; this plugin reads %s"
-              .formatted(name, Texts.shortenForDisplay(scalar.text()), expected),
-          "write " + expected);
+          "the %s \"%s\" is not supported"
+              .formatted(name, Texts.shortenForDisplay(scalar.text())),
+          "write %s: %s".formatted(name, expected));
       return false;
     }
     return true;
@@ -178,12 +180,12 @@ public final class KafkaFileReader {
       findings.add(
           WRONG_TYPE,
           location,
-          "%s have the same clusterId: a broker of one cluster would start on a disk of another"
+          "the environments %s have the same clusterId, so Kafka could not tell their disks apart"
               .formatted(EnvironmentAdvice.joinNames(names, names.size())),
           location.pointer().startsWith("/" + ENVIRONMENTS + "/")
-              ? "write another clusterId, or none"
-              : "if one of them is already running, move the clusterId there: environments.<name>.spec."
-                  + " If none is, remove it");
+              ? "set a different clusterId, or remove it so that one is derived"
+              : "if one of these clusters is already running, move clusterId to"
+ + " environments.<name>.spec of that cluster. Otherwise, remove it");
     });
   }
 
@@ -216,10 +218,11 @@ public final class KafkaFileReader {
           : Optional.empty();
     }
     if (!(entry.value() instanceof YamlMap patch)) {
-      return ValueTypes.reportWrongType(entry.value(), "a merge patch, a map", findings);
+      return ValueTypes.reportWrongType(entry.value(), "a map with metadata or spec", findings);
     }
     int before = findings.errorCount();
     UnknownFieldReporter.report(Document.SECTION_TYPE, patch, findings);
+    warnAboutNamesWithoutValue(base, patch, findings);
     YamlMap merged = dropInheritedClusterId(base, patch, MergePatch.apply(base, patch));
     if (findings.errorCount() > before
         || !hasSupportedApiVersionAndKind(merged, findings)
@@ -227,6 +230,30 @@ public final class KafkaFileReader {
       return Optional.empty();
     }
     return parseCluster(entry.name(), entry.keyLocation(), merged, findings);
+  }
+
+  /**
+   * Warns about a name without a value that removes nothing. In the base, such a name declares an
+   * entry, so the user probably meant the same in the environment.
+   */
+  private static void warnAboutNamesWithoutValue(YamlMap base, YamlMap patch, Findings findings) {
+    for (String pointer : List.of("spec/topics", "spec/users", "spec/restore/topics")) {
+      String[] path = pointer.split("/", -1);
+      for (YamlMap.Entry entry : patch.entriesAt(path)) {
+        boolean isEmpty =
+            entry.value() instanceof YamlScalar value && value.isNull() && value.text().isEmpty();
+        if (isEmpty && (base.at(path) == null || base.at(path).at(entry.name()) == null)) {
+          String name = Texts.shortenForDisplay(entry.name());
+          findings.add(new Finding(
+              WRONG_TYPE,
+              Severity.WARNING,
+              entry.keyLocation(),
+              "\"%s\" is ignored, because a name without a value removes an entry in an environment"
+                  .formatted(name),
+              "write \"%s: {}\" to add it".formatted(name)));
+        }
+      }
+    }
   }
 
   /**
@@ -247,7 +274,7 @@ public final class KafkaFileReader {
       findings.add(
           INVALID_NAME,
           environment.isEmpty() ? metadata.get(Metadata.NAME).location() : location,
-          "the name \"%s\" is reserved: its directory contains the objects of Argo CD and Flux"
+          "the name \"%s\" is reserved for the directory with the Argo CD and Flux objects"
               .formatted(RESERVED_DIRECTORY),
           "choose another name");
     }

@@ -37,10 +37,9 @@ public final class KafkaYamlSchema {
         "additionalProperties",
         patch);
     properties.put("environments", environments);
-    Map<String, Object> schema = Json.object(
-        "$schema", "http://json-schema.org/draft-07/schema#",
-        "title", "kafka.yaml of kafka-k3s-maven-plugin");
+    Map<String, Object> schema = Json.object("$schema", "http://json-schema.org/draft-07/schema#");
     schema.putAll(document);
+    schema.put("title", "kafka.yaml of kafka-k3s-maven-plugin");
     schema.put("properties", properties);
     // Environments can supply fields that the base omits, so require fewer top-level fields.
     schema.remove("required");

@@ -17,11 +17,11 @@ public final class LintSpec extends SpecSection<LintSpec> {
       SECTION_TYPE.optional(
           "rules",
           ValueTypes.mapOf(
-              ValueTypes.text("a rule id or slug", "KK[0-9]{4}|[a-z][a-z0-9-]*"),
+              ValueTypes.text("a rule id or name", "KK[0-9]{4}|[a-z][a-z0-9-]*"),
               RuleOverride.SECTION_TYPE),
           Map.of(),
           "none",
-          "Severity overrides by rule id or slug, such as `KK7007: {severity: off, reason: …}`.");
+          "Severity overrides by rule id or name, such as `KK7007: {severity: off, reason: …}`.");
 
   private LintSpec(ParsedEntries values) {
     super(values);
@@ -62,7 +62,7 @@ public final class LintSpec extends SpecSection<LintSpec> {
         "The severity of the rule's findings. `off` disables the rule.");
     public static final Field<RuleOverride, String> REASON = SECTION_TYPE.required(
         "reason",
-        ValueTypes.text("a reason", "(?s).*\\S.*"),
+        ValueTypes.text("non-empty text", "(?s).*\\S.*"),
         "The reason for the override. An override without a reason has no effect.");
 
     private RuleOverride(ParsedEntries values) {

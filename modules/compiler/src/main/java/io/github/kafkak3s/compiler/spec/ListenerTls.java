@@ -53,7 +53,7 @@ public record ListenerTls(boolean isEncrypted, Optional<Located<String>> secret)
 
     @Override
     public String description() {
-      return BOOLEAN_TYPE.description() + ", or a map with secret";
+      return BOOLEAN_TYPE.description() + ", or a map with the field secret";
     }
 
     @Override

@@ -6,7 +6,7 @@ package io.github.kafkak3s.compiler.spec;
  */
 public final class OAuthSpec extends SpecSection<OAuthSpec> {
   private static final ValueType<String> URL =
-      ValueTypes.text("a URL", "https?://[^\\s,;'\"\\\\$*]+");
+      ValueTypes.text("an http or https URL", "https?://[^\\s,;'\"\\\\$*]+");
 
   static final SectionType<OAuthSpec> SECTION_TYPE =
       new SectionType<>("an OpenID Connect provider", OAuthSpec::new);
@@ -21,7 +21,7 @@ public final class OAuthSpec extends SpecSection<OAuthSpec> {
       "The expected `aud` claim. Tokens for other audiences are rejected.");
   public static final Field<OAuthSpec, String> USERNAME_CLAIM = SECTION_TYPE.optional(
       "usernameClaim",
-      ValueTypes.text("the name of a claim", "[^\\s,;'\"\\\\$]+"),
+      ValueTypes.text("a claim name such as preferred_username", "[^\\s,;'\"\\\\$]+"),
       "`azp` for Keycloak and Entra, otherwise `sub`",
       "The claim that holds the user name. For services this is usually the client id.");
   public static final Field<OAuthSpec, String> JWKS_URL = SECTION_TYPE.optional(
@@ -37,7 +37,7 @@ public final class OAuthSpec extends SpecSection<OAuthSpec> {
       "The provider's `token_endpoint`. Only used in the generated `client.properties`.");
   public static final Field<OAuthSpec, String> SCOPE = SECTION_TYPE.optional(
       "scope",
-      ValueTypes.text("a scope", "[^'\"\\\\$;]+"),
+      ValueTypes.text("a scope name without quotes, '$' or ';'", "[^'\"\\\\$;]+"),
       "`<audience>/.default` for Entra, otherwise none",
       "The scope that clients request. Only used in the generated `client.properties`.");
   public static final Field<OAuthSpec, String> CERTIFICATE_AUTHORITY = SECTION_TYPE.optional(

@@ -78,8 +78,8 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
         findings.add(
             WRONG_TYPE,
             map.get("op").orElse(map).location(),
-            "\"%s\" is not one of %s"
-                .formatted(Texts.shortenForDisplay(op), String.join(", ", OPS)),
+            "op must be one of %s, but it is \"%s\""
+                .formatted(String.join(", ", OPS), Texts.shortenForDisplay(op)),
             NearestName.didYouMeanHint(op, OPS));
       }
       String path = readJsonPointer(map, "path", findings);
@@ -106,7 +106,7 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
             WRONG_TYPE,
             map.get(name).orElse(map).location(),
             "\"%s\" is not a JSON pointer".formatted(Texts.shortenForDisplay(text)),
-            "it starts with '/'; inside a name '/' is written ~1 and '~' is written ~0");
+            "start it with '/', as in /spec/replicas. Within a name, write ~1 for '/' and ~0 for '~'");
         return null;
       }
       return text;
@@ -129,7 +129,7 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
       findings.add(
           MISSING_FIELD,
           map.location(),
-          "the field \"%s\" is missing in this patch operation".formatted(name),
+          "this patch operation is missing the required field \"%s\"".formatted(name),
           "");
     }
 
@@ -153,7 +153,7 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
 
     @Override
     public String description() {
-      return "a map with op, path and value";
+      return "a map with the fields op, path and value";
     }
   }
 }

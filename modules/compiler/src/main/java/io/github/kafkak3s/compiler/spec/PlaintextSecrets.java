@@ -69,9 +69,10 @@ public final class PlaintextSecrets {
     findings.add(
         PLAIN_SECRET,
         location,
-        "\"%s\" is a secret in plain text: everyone with read access to this repository, its history or"
+        "\"%s\" contains a secret in plain text. Anyone who can read this repository, its history or"
                 .formatted(Texts.shortenForDisplay(name))
-            + " the ConfigMap can read it",
-        "remove it, change it, and refer to a mounted file: ${file:/path/file.properties:key}");
+            + " the generated ConfigMap can see it",
+        "replace the exposed secret with a new one, store that in a mounted file, and refer to it as"
+ + " ${file:/path/file.properties:key}");
   }
 }

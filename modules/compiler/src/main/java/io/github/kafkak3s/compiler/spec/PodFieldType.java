@@ -73,8 +73,13 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
         findings.add(
             UNKNOWN_FIELD,
             entry.keyLocation(),
-            "Kubernetes has no field \"%s\" here".formatted(Texts.shortenForDisplay(entry.name())),
+            "%s has no field \"%s\"".formatted(SectionType.dottedPathOf(map), Texts.shortenForDisplay(entry.name())),
             NearestName.didYouMeanHint(entry.name(), type.fields().keySet()));
+      } else if (entry.name().endsWith("Seconds")
+          && DurationText.parse(entry.value().textAt()).isPresent()) {
+        TimeTypes.seconds(0, Integer.MAX_VALUE)
+            .read(entry.value(), findings)
+            .ifPresent(seconds -> fields.put(entry.name(), seconds.longValue()));
       } else if (!(entry.value() instanceof YamlScalar scalar && scalar.isNull())) {
         fields.put(entry.name(), parseValue(entry.value(), field, findings));
       }

@@ -5,6 +5,7 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.MISSING_FIELD;
 import io.github.kafkak3s.compiler.spec.SpecSection.ParsedEntries;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.JsonPointer;
 import io.github.kafkak3s.core.yaml.MalformedEntry;
@@ -35,7 +36,7 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
   /**
    * Creates a declaration without fields.
    *
-   * @param title a short description for the reference page
+   * @param title a short description, which editors show from the JSON Schema
    * @param build creates the section from validated values
    */
   SectionType(String title, Function<ParsedEntries, M> build) {
@@ -72,7 +73,7 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
   public Optional<M> read(YamlNode node, Findings findings) {
     if (!(node instanceof YamlMap map)) {
       return ValueTypes.reportWrongType(
-          node, "a map of fields", helpForNonMapValue(node), findings);
+          node, "a map", helpForNonMapValue(node), findings);
     }
     int before = findings.errorCount();
     // Use an IdentityHashMap, because the first call to a record's hashCode method takes the JVM
@@ -91,8 +92,8 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
         findings.add(
             MISSING_FIELD,
             value == null ? map.location() : value.location(),
-            "the field \"%s\" is missing in %s".formatted(field.name(), dottedPathOf(map)),
-            "add \"%s\": %s".formatted(field.name(), field.type().description()));
+            "%s is missing the required field \"%s\"".formatted(dottedPathOf(map), field.name()),
+            "add \"%s\" and set it to %s".formatted(field.name(), field.type().description()));
       }
     }
     if (findings.errorCount() > before) {
@@ -103,23 +104,43 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
     return Optional.of(read);
   }
 
-  /** Returns a map's path for messages, such as {@code spec.nodePools.kafka}. */
-  static String dottedPathOf(YamlNode map) {
-    String path = String.join(".", JsonPointer.tokens(map.pointer()));
-    return path.isEmpty() ? "kafka.yaml" : path;
+  @Override
+  public YamlNode expandNameLists(YamlNode node) {
+    if (!(node instanceof YamlMap map)) {
+      return node;
+    }
+    YamlMap expanded = map;
+    for (Field<M, ?> field : fields) {
+      YamlMap.Entry entry = map.byName().get(field.name());
+      if (entry != null) {
+        expanded = expanded.withEntry(entry.key(), field.type().expandNameLists(entry.value()));
+      }
+    }
+    return expanded;
+  }
+
+  /** Returns a node's path for messages, such as {@code spec.patches[0].target}. */
+  static String dottedPathOf(YamlNode node) {
+    StringBuilder path = new StringBuilder();
+    for (String token : JsonPointer.tokens(node.pointer())) {
+      path.append(
+          token.matches("[0-9]{1,6}") ? "[" + token + "]" : "." + Texts.shortenForDisplay(token));
+    }
+    return path.isEmpty() ? "kafka.yaml" : path.toString().replaceFirst("^\\.", "");
   }
 
   private String helpForNonMapValue(YamlNode node) {
-    String list = String.join(", ", fieldNames());
-    if (!(node instanceof YamlScalar scalar)) {
-      return "its fields are " + list;
-    }
-    if (scalar.isNull() && fields.stream().noneMatch(Field::required)) {
-      return "write {} for the defaults, or any of its fields: " + list;
-    }
-    return MalformedEntry.suggestCorrection(scalar.text())
-        .map(e -> "write " + e)
-        .orElse("its fields are " + list);
+    String help = requiredFieldNames().isEmpty()
+        ? "write {} for the defaults, or set some of these fields: "
+            + String.join(", ", fieldNames())
+        : "write " + description();
+    return node instanceof YamlScalar scalar
+        ? MalformedEntry.suggestCorrection(scalar.text()).map(e -> "write " + e).orElse(help)
+        : help;
+  }
+
+  List<String> requiredFieldNames() {
+    return fields.stream().filter(Field::required).map(Field::name).toList();
   }
 
   List<String> fieldNames() {
@@ -143,9 +164,8 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
       }
       properties.put(field.name(), value);
     }
-    Map<String, Object> schema = Json.object("type", "object", "additionalProperties", false);
-    List<String> required =
-        fields.stream().filter(Field::required).map(Field::name).toList();
+    Map<String, Object> schema = Json.object("title", title, "type", "object", "additionalProperties", false);
+    List<String> required = requiredFieldNames();
     if (!partial && !required.isEmpty()) {
       schema.put("required", required);
     }
@@ -161,7 +181,17 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
 
   @Override
   public String description() {
-    return "a map: " + title;
+    List<String> required = requiredFieldNames();
+    return switch (required.size()) {
+      case 0 -> "a map";
+      case 1 -> "a map with the field " + required.get(0);
+      default -> "a map with the fields " + Texts.joinWithAnd(required);
+    };
+  }
+
+  @Override
+  public String describeForReferencePage(Map<String, String> types) {
+    return "a map of fields";
   }
 
   @Override

@@ -31,7 +31,7 @@ public final class StorageSpec extends SpecSection<StorageSpec> {
   public static final Field<StorageSpec, String> LOG_DIR = SECTION_TYPE.optional(
       "logDir",
       ValueTypes.text(
-          "a directory such as data, kafka/data or kafka-log<id>, or a dot", LOG_DIR_PATTERN),
+          "a relative directory such as data, kafka/data, kafka-log<id> or \".\"", LOG_DIR_PATTERN),
       "none (the volumes are new)",
       "The existing log directory on each volume. Set it only to reuse the volumes of"
           + " another installation. `<id>` is replaced by the node id, and `.` means the volume"

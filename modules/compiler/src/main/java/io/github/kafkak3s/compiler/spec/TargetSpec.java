@@ -116,7 +116,7 @@ public final class TargetSpec extends SpecSection<TargetSpec> {
 
     @Override
     public String description() {
-      return "a map with servers and agents, or a list of nodes";
+      return "a map with the fields servers and agents, or a list of nodes";
     }
 
     @Override

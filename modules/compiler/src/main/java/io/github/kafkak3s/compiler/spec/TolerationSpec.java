@@ -26,7 +26,7 @@ public final class TolerationSpec extends SpecSection<TolerationSpec> {
       "The taint effect to tolerate: NoSchedule, PreferNoSchedule or NoExecute.");
   public static final Field<TolerationSpec, Integer> SECONDS = SECTION_TYPE.optional(
       "tolerationSeconds",
-      ValueTypes.integer(0, Integer.MAX_VALUE),
+      TimeTypes.seconds(0, Integer.MAX_VALUE),
       "forever",
       "The number of seconds for which a NoExecute taint is tolerated.");
 
@@ -38,18 +38,18 @@ public final class TolerationSpec extends SpecSection<TolerationSpec> {
   void checkFieldConflicts(Findings findings) {
     boolean exists = optionalValue(OPERATOR).filter("Exists"::equals).isPresent();
     if (find(KEY).isEmpty() && !exists) {
-      reportInvalidToleration("a toleration without a key needs the operator Exists", findings);
+      reportInvalidToleration("that has no key, unless its operator is Exists", "add a key, or set operator: Exists", findings);
     }
     if (exists && find(VALUE).isPresent()) {
-      reportInvalidToleration("a toleration with the operator Exists takes no value", findings);
+      reportInvalidToleration("that has both the operator Exists and a value", "remove the value, or set operator: Equal", findings);
     }
     if (find(SECONDS).isPresent()
         && optionalValue(EFFECT).filter("NoExecute"::equals).isEmpty()) {
-      reportInvalidToleration("tolerationSeconds needs the effect NoExecute", findings);
+      reportInvalidToleration("that has tolerationSeconds, unless its effect is NoExecute", "set effect: NoExecute, or remove tolerationSeconds", findings);
     }
   }
 
-  private void reportInvalidToleration(String message, Findings findings) {
-    findings.add(WRONG_TYPE, location(), message + "; the API server rejects it", "");
+  private void reportInvalidToleration(String condition, String help, Findings findings) {
+    findings.add(WRONG_TYPE, location(), "the API server rejects a toleration " + condition, help);
   }
 }

@@ -59,7 +59,7 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
 
     private static final String TYPE_NAME = "a topic name";
     private static final String DEFINITION =
-        "letters, digits, '.', '_' and '-', at most 249 characters";
+        "up to 249 ASCII letters, digits, '.', '_' and '-'";
 
     @Override
     public Optional<String> parse(YamlScalar scalar, Findings findings) {
@@ -68,8 +68,9 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
         findings.add(
             TopicRules.INVALID_NAME,
             scalar.location(),
-            "%s is an internal topic of Kafka".formatted(name),
-            "remove it; its replication and partitions are options under spec.config");
+            "%s is an internal topic, which Kafka creates itself".formatted(name),
+            "remove it. To change its replication factor or partition count, set Kafka's properties"
+ + " under spec.config");
         return Optional.empty();
       }
       if (!name.matches(SYNTAX) || name.equals(".") || name.equals("..")) {
@@ -81,18 +82,18 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
 
     /**
      * Returns help for an invalid topic name. The help explains that wildcards are not allowed, or
-     * suggests a name with hyphens in place of invalid separators. Returns an empty string if
-     * neither applies.
+     * suggests a name with hyphens in place of invalid separators. Otherwise, it lists the
+     * allowed characters.
      */
     private static String suggestValidName(String name) {
       if (name.matches("[a-zA-Z0-9._-]{0,249}\\*")) {
-        return "write the whole name of each topic. A prefix belongs to the ACLs of a user: reads: [%s]"
+        return "write the full name of each topic. Wildcards work only in a user's permissions, as in reads: [%s]"
             .formatted(name.length() == 1 ? "\"*\"" : name);
       }
       String proposal =
           name.strip().replaceAll("(?<=[a-zA-Z0-9])[\\s/\\\\:,;|]+(?=[a-zA-Z0-9])", "-");
       boolean isUsable = proposal.matches(SYNTAX) && proposal.matches(".*[a-zA-Z0-9].*");
-      return isUsable ? "write " + proposal : "";
+      return isUsable ? "write " + proposal : "use " + DEFINITION + ", with at least one letter or digit";
     }
 
     @Override
@@ -102,7 +103,7 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
 
     @Override
     public String description() {
-      return TYPE_NAME + " (" + DEFINITION + ")";
+      return TYPE_NAME;
     }
 
     @Override

@@ -61,7 +61,7 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
       YamlMap.Entry first = map.entries().iterator().next();
       reportUnknownField(
           first,
-          "\"%s\" above it is a field of spec: indent it less".formatted(tooDeep.get()),
+          "move \"%s\" out of nodePools by indenting it less, because it is a field of spec".formatted(tooDeep.get()),
           findings);
       return Set.copyOf(allowedNames);
     }
@@ -81,7 +81,7 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
             .orElse("did you mean \"" + near + "\"?"));
       }
       reportUnknownField(
-          entry, help.orElse("its fields are " + String.join(", ", allowedNames)), findings);
+          entry, help.orElse("use one of these fields: " + String.join(", ", allowedNames)), findings);
     }
     return meant;
   }
@@ -119,10 +119,10 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
     if (entry.value() instanceof YamlMap item && !item.entries().isEmpty()) {
       Optional<String> field = findFieldAcceptingEntry(item);
       if (field.isPresent()) {
-        return Optional.of("write it below %s, indented further".formatted(field.get()));
+        return Optional.of("move it under %s".formatted(field.get()));
       }
     } else if (name.indexOf('.') > 0 && allowedNames.contains("config")) {
-      return Optional.of("write it below config, where Kafka options belong");
+      return Optional.of("move it under config, because it looks like a Kafka config property");
     }
     return findEquivalentField(name).isPresent()
         ? Optional.empty()
@@ -179,12 +179,12 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
       return fieldLocationHint("spec", name);
     }
     return TOP_LEVEL_FIELDS.contains(name)
-        ? fieldLocationHint("kafka.yaml", name).map(hint -> hint + ", without indentation")
+        ? Optional.of("move it to the top level of kafka.yaml, without indentation")
         : Optional.empty();
   }
 
   private static Optional<String> fieldLocationHint(String section, String name) {
-    return Optional.of("%s has a field \"%s\"".formatted(section, name));
+    return Optional.of("set %s.%s instead".formatted(section, name));
   }
 
   /**
@@ -204,7 +204,7 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
       return Optional.empty();
     }
     return Optional.of(
-        "add pod fields with spec.patches, with op: add and path: %s/%s;".formatted(path, name)
-            + " it replaces what the StatefulSet has there");
+        "set it with a patch in spec.patches that adds the path %s/%s.".formatted(path, name)
+            + " The patch replaces any generated value at that path");
   }
 }

@@ -14,7 +14,7 @@ public final class UserSpec extends SpecSection<UserSpec> {
    */
   static final ValueType<String> NAME = ValueTypes.name(
       "a user name",
-      "letters, digits, '.', '_', '-' and '@', at most 63 characters",
+      "up to 63 letters, digits, '.', '_', '-' and '@'",
       "[A-Za-z0-9_][A-Za-z0-9._@-]*",
       63);
 
@@ -25,7 +25,7 @@ public final class UserSpec extends SpecSection<UserSpec> {
           "[A-Za-z0-9._-]{1,249}\\*?|\\*"));
   private static final ValueType<String> GROUP_ID = ValueTypes.name(
       "a group id",
-      "letters, digits, '.', '_' and '-', at most 200 characters",
+      "up to 200 letters, digits, '.', '_' and '-'",
       "[A-Za-z0-9._-]+",
       200);
 
@@ -65,7 +65,7 @@ public final class UserSpec extends SpecSection<UserSpec> {
       "mirrorFrom",
       ValueTypes.name(
           "a cluster alias",
-          "letters, digits, '_' and '-', at most 200 characters",
+          "up to 200 letters, digits, '_' and '-'",
           "[A-Za-z0-9_-]+",
           200),
       "none",

@@ -34,6 +34,14 @@ interface ValueType<T> {
     return Optional.empty();
   }
 
+  /**
+   * Replaces each list of names that stands for a map with that map, so that an environment can be
+   * merged into it. Returns other nodes unchanged.
+   */
+  default YamlNode expandNameLists(YamlNode node) {
+    return node;
+  }
+
   /** Describes the type for messages, such as {@code an integer from 1 to 9}. */
   String description();
 

@@ -8,12 +8,10 @@ import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.Json;
+import io.github.kafkak3s.core.yaml.JsonPointer;
 import io.github.kafkak3s.core.yaml.MalformedEntry;
-import io.github.kafkak3s.core.yaml.YamlList;
-import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -53,13 +51,19 @@ final class ValueTypes {
       YamlScalar scalar, String typeDescription, String help, Rule rule, Findings findings) {
     boolean isPlaceholder =
         scalar.text().matches("(?s).*\\$(?:\\{[^}]*\\}|[A-Za-z_]\\w*).*|@[A-Za-z][A-Za-z0-9._-]*@");
+    String text = Texts.shortenForDisplay(scalar.text());
+    // A key has the pointer of its value, so its path ends with its own text.
+    boolean isKey = scalar.pointer().endsWith("/" + JsonPointer.escape(scalar.text()));
     findings.add(
         rule,
         scalar.location(),
-        "\"%s\" is not %s".formatted(Texts.shortenForDisplay(scalar.text()), typeDescription),
+        isKey
+            ? "\"%s\" is not valid as %s".formatted(text, typeDescription)
+            : "%s must be %s, but it is \"%s\""
+                .formatted(SectionType.dottedPathOf(scalar), typeDescription, text),
         isPlaceholder
-            ? "write the value itself: variables are not expanded here. Use environments "
-                + "for what differs between clusters"
+            ? "write the value itself, because variables are not expanded in kafka.yaml. Use"
+                + " environments for values that differ between clusters"
             : help);
     return Optional.empty();
   }
@@ -70,7 +74,7 @@ final class ValueTypes {
 
     @Override
     public String description() {
-      return definition.isEmpty() ? name : name + " (" + definition + ")";
+      return name;
     }
 
     @Override
@@ -82,10 +86,11 @@ final class ValueTypes {
     public Optional<String> parse(YamlScalar scalar, Findings findings) {
       String text = scalar.text();
       if (text.length() > maxLength || !text.matches(pattern)) {
-        String length = text.length() > maxLength
-            ? " (it has %s characters, %s are allowed)".formatted(text.length(), maxLength)
-            : "";
-        return reportInvalid(scalar, description() + length, "", rule, findings);
+        String help = definition.isEmpty() ? "" : "use " + definition;
+        if (text.length() > maxLength) {
+          help = "shorten it from %s to at most %s characters".formatted(text.length(), maxLength);
+        }
+        return reportInvalid(scalar, name, help, rule, findings);
       }
       return Optional.of(text);
     }
@@ -118,9 +123,7 @@ final class ValueTypes {
       }
       long value = Long.parseLong(scalar.text());
       if (value < min || value > max) {
-        findings.add(
-            WRONG_TYPE, scalar.location(), "%s is not %s".formatted(value, description()), "");
-        return Optional.empty();
+        return reportInvalid(scalar, description(), "", WRONG_TYPE, findings);
       }
       return Optional.of((int) value);
     }
@@ -203,168 +206,30 @@ final class ValueTypes {
 
     @Override
     public String description() {
+      String last = choices.get(choices.size() - 1);
+      String others = String.join(", ", choices.subList(0, choices.size() - 1));
       return switch (choices.size()) {
-        case 1 -> "the word " + choices.get(0);
-        case 2 -> choices.get(0) + " or " + choices.get(1);
-        default -> "one of " + String.join(", ", choices);
+        case 1 -> "\"" + last + "\"";
+        case 2 -> plainOnly ? others + " or " + last : "either " + others + " or " + last;
+        default -> "one of " + others + " or " + last;
       };
     }
   }
 
-  /** A list of values of one type. */
+  /**
+   * A list of values of one type. The brackets around scalars are optional: {@code reads: a, b}
+   * means {@code reads: [a, b]}.
+   */
   static <T> ValueType<List<Located<T>>> listOf(ValueType<T> item) {
-    return new ListOf<>(item);
+    return new ListType<>(item);
   }
 
-  private record ListOf<T>(ValueType<T> item) implements ValueType<List<Located<T>>> {
-    @Override
-    public Optional<List<Located<T>>> read(YamlNode node, Findings findings) {
-      if (node instanceof YamlScalar scalar && !scalar.isNull()) {
-        String help =
-            "write it in brackets: [%s]".formatted(Texts.shortenForDisplay(scalar.text()));
-        return reportWrongType(node, description(), help, findings);
-      }
-      if (!(node instanceof YamlList list)) {
-        return reportWrongType(node, description(), findings);
-      }
-      List<Located<T>> values = new ArrayList<>();
-      for (YamlNode value : list.items()) {
-        Optional<T> read = item.read(value, findings);
-        if (read.isPresent()) {
-          values.add(Located.at(value.location(), read.get()));
-        }
-      }
-      return Optional.of(List.copyOf(values));
-    }
-
-    @Override
-    public Map<String, Object> schema(boolean partial) {
-      // A merge patch replaces a list as a whole (RFC 7396), so list items always use the full
-      // schema with required fields.
-      return Json.object("type", "array", "items", item.schema(false));
-    }
-
-    @Override
-    public String description() {
-      return "a list, each " + item.description();
-    }
-
-    @Override
-    public String describeForReferencePage(Map<String, String> types) {
-      return "a list; each item is " + item.describeForReferencePage(types);
-    }
-
-    @Override
-    public Map<String, SectionType<?>> nestedSections() {
-      return prefixPaths("[]", item.nestedSections());
-    }
-  }
-
-  /** A map with user-defined keys. Each value gets the source location of its key. */
+  /**
+   * A map with user-defined keys. Each value gets the source location of its key. If the values are
+   * sections without required fields, {@code [orders]} and {@code orders:} mean {@code orders: {}}.
+   */
   static <T> ValueType<Map<String, Located<T>>> mapOf(ValueType<String> key, ValueType<T> value) {
-    return new MapOf<>(key, value);
-  }
-
-  private record MapOf<T>(ValueType<String> key, ValueType<T> value)
-      implements ValueType<Map<String, Located<T>>> {
-    @Override
-    public Optional<Map<String, Located<T>>> read(YamlNode node, Findings findings) {
-      if (node instanceof YamlList) {
-        return reportWrongType(
-            node, description(), "write each item under its name, without '-'", findings);
-      }
-      if (!(node instanceof YamlMap map)) {
-        return reportWrongType(node, description(), findings);
-      }
-      if (reportIfIndentationMissing(map, findings)) {
-        return Optional.empty();
-      }
-      Map<String, Located<T>> values = new LinkedHashMap<>();
-      for (YamlMap.Entry entry : map.entries()) {
-        key.read(entry.key(), findings);
-        Optional<T> read = value.read(entry.value(), findings);
-        if (read.isPresent()) {
-          values.put(entry.name(), Located.at(entry.keyLocation(), read.get()));
-        }
-      }
-      return Optional.of(values);
-    }
-
-    @Override
-    public Map<String, Object> schema(boolean partial) {
-      Map<String, Object> schema = Json.object("type", "object");
-      Map<String, Object> type = value.schema(partial);
-      Object pattern = key.schema(partial).get("pattern");
-      if (pattern != null) {
-        schema.put("propertyNames", Map.of("pattern", pattern));
-      }
-      schema.put(
-          "additionalProperties",
-          partial ? Map.of("anyOf", List.of(type, Map.of("type", "null"))) : type);
-      return schema;
-    }
-
-    /**
-     * Reports a field that is not indented below the name of a map entry, such as {@code replicas}
-     * directly under {@code nodePools}. Returns whether such a field was found.
-     */
-    private boolean reportIfIndentationMissing(YamlMap map, Findings findings) {
-      YamlMap.Entry named = null;
-      for (YamlMap.Entry entry : map.entries()) {
-        if (!isEntryFieldName(entry.name()) || looksLikeEntry(entry.value())) {
-          named = entry;
-        } else if (named == null) {
-          findings.add(
-              WRONG_TYPE,
-              entry.keyLocation(),
-              "the field \"%s\" is in the place of a name".formatted(entry.name()),
-              "write a name of your choice above it, and indent the fields below that name");
-          return true;
-        } else {
-          findings.add(
-              WRONG_TYPE,
-              entry.keyLocation(),
-              "\"%s\" is next to \"%s\", not below it"
-                  .formatted(entry.name(), Texts.shortenForDisplay(named.name())),
-              "indent it, and the other fields that belong to \"%s\", further"
-                  .formatted(Texts.shortenForDisplay(named.name())));
-          return true;
-        }
-      }
-      return false;
-    }
-
-    /**
-     * Returns whether a node looks like an entry: it is empty or has one of the entry type's
-     * fields.
-     */
-    private boolean looksLikeEntry(YamlNode node) {
-      return node instanceof YamlScalar scalar && scalar.isNull()
-          || node instanceof YamlMap map
-              && (map.entries().isEmpty()
-                  || map.entries().stream().anyMatch(entry -> isEntryFieldName(entry.name())));
-    }
-
-    private boolean isEntryFieldName(String name) {
-      SectionType<?> shape = value.nestedSections().get("");
-      return shape != null && shape.fieldNames().contains(name);
-    }
-
-    @Override
-    public String description() {
-      return "a map from %s to %s".formatted(key.description(), value.description());
-    }
-
-    @Override
-    public String describeForReferencePage(Map<String, String> types) {
-      return "a map from %s to %s"
-          .formatted(key.describeForReferencePage(types), value.describeForReferencePage(types));
-    }
-
-    @Override
-    public Map<String, SectionType<?>> nestedSections() {
-      return prefixPaths(".<name>", value.nestedSections());
-    }
+    return new MapType<>(key, value);
   }
 
   /** Reports a node of the wrong YAML type, and returns empty. */
@@ -380,15 +245,21 @@ final class ValueTypes {
   /** Reports a node of the wrong YAML type with the given help text, and returns empty. */
   static <T> Optional<T> reportWrongType(
       YamlNode node, String typeDescription, String help, Findings findings) {
+    String kind = node.describeKind();
+    if (node instanceof YamlScalar scalar) {
+      kind = scalar.isNull() ? "empty" : "a single value";
+    }
     findings.add(
         WRONG_TYPE,
         node.location(),
-        "this must be %s, not %s".formatted(typeDescription, node.describeKind()),
+        "%s must be %s, but it is %s"
+            .formatted(SectionType.dottedPathOf(node), typeDescription, kind),
         help);
     return Optional.empty();
   }
 
-  private static Map<String, SectionType<?>> prefixPaths(
+  /** Prepends a step to the paths of {@link ValueType#nestedSections}. */
+  static Map<String, SectionType<?>> prefixPaths(
       String prefix, Map<String, SectionType<?>> shapes) {
     Map<String, SectionType<?>> result = new LinkedHashMap<>();
     shapes.forEach((path, shape) -> result.put(prefix + path, shape));

@@ -30,6 +30,10 @@ final class KafkaYamlReferencePage {
       `version: 4.10` is the string `4.10`. A `null` or empty field counts as omitted. Anchors, aliases and merge keys (`<<`)
       are supported; duplicate keys, multiple documents and custom tags are not.
 
+      A list of simple values needs no brackets: `reads: orders` means `reads: [orders]`. A topic or user with default settings
+      needs only its name: `topics: [orders, payments]`. Kafka's own config properties whose names end in `.ms`, `.seconds`,
+      `.minutes` or `.hours` also accept [a duration](#types), as in `retention.ms: 7d`.
+
       `environments` declares variants of the cluster. Each entry is a JSON Merge Patch (RFC 7396) on `metadata` and `spec`.
       If it is present, only the environments are compiled, each into a directory with its name
       ([environments.md](environments.md)).
@@ -50,13 +54,6 @@ final class KafkaYamlReferencePage {
       Set `log.retention.bytes` in `config` to override the default. If `config` sets a retention time above 168 hours, there is
       no default size limit. To keep all records of a topic, set `retention.bytes: -1` and `retention.ms: -1` in its `config`;
       KK6002 then warns that the topic may fill the disk.
-
-      ## When the plugin is upgraded
-
-      A committed bundle keeps the defaults that it was generated with, so a plugin upgrade alone changes no file and restarts no
-      pod. Newer defaults are adopted with the next change that restarts all pods anyway, such as changing `spec.restart`, and
-      `generate` lists them. The `kafka-k3s/defaults` annotation on the StatefulSets records the version of the defaults. A
-      cluster that was created without a default `log.retention.bytes` never gets one automatically.
       """;
 
   private KafkaYamlReferencePage() {}
