@@ -125,7 +125,7 @@ final class CompilationBuilder {
                 each -> findings.add(
                     CompilerRules.VERSION_MISMATCH,
                     each.location(),
-                    "environments have Kafka %s and %s with the same digest, which decides what runs"
+                    "environments with Kafka %s and %s share this image digest, so they would run the same version"
                         .formatted(
                             pinned.get(digest).tag().orElse(""), reference.tag().orElse("")),
                     "write version and image.digest together in each environment, or remove the digest"));

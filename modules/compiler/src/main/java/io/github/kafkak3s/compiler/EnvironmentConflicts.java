@@ -83,10 +83,8 @@ final class EnvironmentConflicts {
   private String describeConflict(List<String> directories, List<String> sharedResources) {
     String names = EnvironmentAdvice.joinNames(directories, directories.size());
     return sharedResources.stream().anyMatch(statefulSets::contains)
-        ? names + " have the same namespace and name: on one Kubernetes cluster each replaces the"
-            + " other. Set another metadata.namespace in one of them, unless each has a Kubernetes"
-            + " cluster of its own"
-        : "%s both have %s: on one Kubernetes cluster only one of them can. Change it in one of them, unless each has a Kubernetes cluster of its own"
+        ? names + " have the same namespace and name, so they would replace each other in one Kubernetes cluster. Unless they run in separate Kubernetes clusters, set another metadata.namespace in one of them"
+        : "%s both have %s, which would conflict in one Kubernetes cluster. Unless they run in separate Kubernetes clusters, change one of them"
             .formatted(
                 names,
                 String.join(

@@ -114,7 +114,7 @@ final class ExtraManifests {
       findings.add(
           PATCH_FAILED,
           pattern,
-          "the extra manifest %s has the name of another file of the bundle"
+          "the extra manifest %s has the same name as another file in the bundle"
               .formatted(manifest.get().name()),
           "rename it");
       return;
@@ -144,8 +144,8 @@ final class ExtraManifests {
       findings.add(
           WRONG_TYPE,
           pattern.location(),
-          "\"%s\" is not a pattern for files next to or below kafka.yaml".formatted(text),
-          "write it like src/main/k8s/*.yaml: relative, with '/', without '..'");
+          "\"%s\" is not a relative path inside the directory of kafka.yaml".formatted(text),
+          "write a path such as src/main/k8s/*.yaml, with '/' as the separator and without '..'");
       return found;
     }
     try {
@@ -225,7 +225,7 @@ final class ExtraManifests {
       own.add(
           PATCH_FAILED,
           SourceLocation.ofFile(name),
-          "this manifest is generated: the output directory cannot be part of extraManifests",
+          "this manifest is generated, and the output directory cannot be part of extraManifests",
           "write a pattern that does not match the output directory");
     }
     documents.forEach(document -> checkDocument(document, own));
@@ -258,14 +258,14 @@ final class ExtraManifests {
         findings.add(
             PATCH_FAILED,
             SourceLocation.ofFile(name),
-            "this link points out of the project",
-            "copy the file");
+            "this symbolic link points outside the project",
+            "replace the link with a copy of the file");
       }
     } catch (IOException e) {
       findings.add(
           PATCH_FAILED,
           SourceLocation.ofFile(name),
-          "this cannot be read: " + YamlSource.describeError(e),
+          "this file cannot be read: " + YamlSource.describeError(e),
           "");
     }
   }
@@ -275,7 +275,7 @@ final class ExtraManifests {
       findings.add(
           PATCH_FAILED,
           document.location(),
-          "this is not a Kubernetes object: it has no apiVersion and kind",
+          "this is not a Kubernetes object, because it lacks apiVersion or kind",
           "");
       return;
     }
@@ -283,15 +283,15 @@ final class ExtraManifests {
       findings.add(
           PATCH_FAILED,
           document.location(),
-          "a kustomization cannot be part of the bundle, which has its own",
-          "leave it out");
+          "a kustomization cannot be part of the bundle, which already has a generated kustomization",
+          "write a pattern in extraManifests that does not match this file");
     }
     if (!document.textAt("kind").endsWith("List")
         && document.textAt("metadata", "name").isBlank()) {
       findings.add(
           PATCH_FAILED,
           document.location(),
-          "this object has no metadata.name; Kustomize rejects it",
+          "this object has no metadata.name, so Kustomize rejects it",
           "");
     }
   }

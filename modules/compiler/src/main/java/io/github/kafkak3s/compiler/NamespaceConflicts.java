@@ -27,9 +27,7 @@ final class NamespaceConflicts {
     if (first != null
         && !first.cluster().equals(owner.cluster())
         && !first.text().equals(text)) {
-      notes.add(("%s and %s both contain the Namespace %s, with different labels: in the "
-              + "same Kubernetes cluster each sync reverts the other's; set namespace: "
-              + "{create: false} in one of them")
+      notes.add(("%s and %s both contain the Namespace %s, with different labels. In one Kubernetes cluster, each sync would overwrite the other's labels, so set \"namespace: {create: false}\" in one of them")
           .formatted(first.directory(), owner.directory(), namespace));
     }
   }

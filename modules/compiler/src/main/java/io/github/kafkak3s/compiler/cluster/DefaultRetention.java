@@ -76,8 +76,7 @@ public final class DefaultRetention {
       String kept = pool.nodes().get(0).options().get(RETENTION_BYTES_PROPERTY);
       if (kept != null && !isRetentionSizeConfigured(cluster.spec(), pool)) {
         return List.of(
-            ("log.retention.bytes is %s MiB for each partition, derived from the disk size %s; "
-                    + "set it in spec.config to change that")
+            ("log.retention.bytes is %s MiB for each partition, derived from the disk size %s. To change this limit, set it in spec.config")
                 .formatted(Long.parseLong(kept) / MEBI, pool.storage().size()));
       }
     }

@@ -40,8 +40,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
           "add a pool of brokers for them, or remove a pod from drain");
     } else if (staying.size() < highestReplicationFactor()) {
       notes.add(
-          ("drain leaves %s of %s brokers, but topics have up to %s replicas: only topics with"
-                  + " fewer replicas move, and the drained brokers cannot be removed")
+          ("drain leaves %s of %s brokers, but topics have up to %s replicas. Only topics with fewer replicas can move, so the drained brokers cannot be removed")
               .formatted(staying.size(), brokers.size(), highestReplicationFactor()));
     }
   }
@@ -63,7 +62,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
         cluster.controllers().stream().anyMatch(node -> node.podName().equals(pod.value()));
     boolean wasBroker = cluster.defaults().quorum().placement().brokers().containsKey(pod.value());
     String help = wasBroker
-        ? "drain and remove a broker in separate commits: keep it in nodePools until it is empty,"
+        ? "drain and remove a broker in separate commits. Keep it in nodePools until it is empty,"
             + " then remove it from both nodePools and drain"
         : NearestName.didYouMeanHint(pod.value(), brokers);
     findings.add(
@@ -71,7 +70,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
         pod.location(),
         "drain contains \"%s\", which is not a %s of this cluster"
             .formatted(pod.value(), isController ? "broker" : "pod"),
-        isController ? "remove it from drain: a controller has no replicas to move" : help);
+        isController ? "remove it from drain, because a dedicated controller has no replicas to move" : help);
   }
 
   private int highestReplicationFactor() {

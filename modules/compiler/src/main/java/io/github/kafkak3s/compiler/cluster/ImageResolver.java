@@ -39,7 +39,7 @@ final class ImageResolver {
       findings.add(
           WRONG_TYPE,
           spec.get(ImageSpec.REPOSITORY).location(),
-          "unsupported image \"%s\"".formatted(spec.value(ImageSpec.REPOSITORY)),
+          "the image \"%s\" is not supported".formatted(spec.value(ImageSpec.REPOSITORY)),
           "use apache/kafka or confluentinc/cp-kafka, from any registry");
       return Optional.empty();
     }
@@ -47,8 +47,8 @@ final class ImageResolver {
       findings.add(
           MISSING_FIELD,
           spec.location(),
-          "the field \"tag\" is missing: Confluent numbers its images differently from Kafka",
-          "set the tag");
+          "spec.image needs a tag, because Confluent's version numbers differ from Kafka's",
+          "set tag to the Confluent Platform version that contains your Kafka version");
       return Optional.empty();
     }
     String tag = spec.optionalValue(ImageSpec.TAG).orElse(release.version());
@@ -58,7 +58,7 @@ final class ImageResolver {
         findings.add(
             CompilerRules.VERSION_MISMATCH,
             spec.find(ImageSpec.TAG).get().location(),
-            misfit.get() + ": its options and disk format may differ",
+            misfit.get() + ", so its config properties and disk format may differ",
             "change the tag or spec.version");
       }
       KafkaRelease runs = releaseInImage(spec, release);
@@ -67,7 +67,7 @@ final class ImageResolver {
             CompilerRules.VERSION_MISMATCH,
             Severity.INFO,
             spec.find(ImageSpec.TAG).get().location(),
-            "the image has Kafka %s, not %s; options are checked against it"
+            "the image has Kafka %s, not %s, so config properties are checked against the image's version"
                 .formatted(runs.version(), release.version()),
             "set version: " + runs.version()));
       }

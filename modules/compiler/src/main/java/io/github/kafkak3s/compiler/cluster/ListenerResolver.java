@@ -91,8 +91,8 @@ final class ListenerResolver {
       findings.add(
           WRONG_TYPE,
           certificate.get().location(),
-          "listener %s has a certificate of its own, but only pods connect to it".formatted(name),
-          "add expose, or remove tls: pods trust the certificate of spec.tls");
+          "listener %s has its own certificate, which only an external listener can have".formatted(name),
+          "add expose, or remove tls from the listener. Clients in pods trust the certificate of spec.tls");
     }
     Optional<Exposure> exposure = listener
         .find(ListenerSpec.EXPOSE)
@@ -111,10 +111,9 @@ final class ListenerResolver {
       findings.add(
           WRONG_TYPE,
           listener.get(ListenerSpec.TLS).location(),
-          "listener %s must use TLS: with spec.tls, brokers and controllers connect by TLS"
+          "listener %s cannot be plaintext, because brokers and controllers use TLS when spec.tls is set"
               .formatted(name),
-          "remove tls: false; only a running cluster that moves to TLS has plaintext listeners, with"
-              + " spec.tls.plaintext");
+          "remove \"tls: false\". To migrate a running cluster to TLS, use spec.tls.plaintext");
     }
     Optional<Authentication> own = listener.optionalValue(ListenerSpec.AUTHENTICATION);
     if (own.equals(Optional.of(Authentication.OAUTH))
@@ -123,9 +122,9 @@ final class ListenerResolver {
           WRONG_TYPE,
           listener.get(ListenerSpec.AUTHENTICATION).location(),
           isEncrypted
-              ? "listener %s is for %s, which authenticate with their certificate"
+              ? "listener %s cannot set authentication, because %s always authenticate with their certificate"
                   .formatted(name, purpose.name().toLowerCase(Locale.ROOT))
-              : "listener %s has authentication: oauth, but no TLS: anyone on the network could copy"
+              : "listener %s uses OAuth without TLS, so anyone on the network could copy"
                       .formatted(name)
                   + " the tokens",
           isEncrypted ? "remove authentication" : "add spec.tls, and remove tls: false");
@@ -216,9 +215,9 @@ final class ListenerResolver {
       findings.add(
           WRONG_TYPE,
           each.location(),
-          "two listeners for %s, %s and %s: Kafka allows exactly one"
+          "Kafka allows only one listener for %s, but both %s and %s are declared for them"
               .formatted(word, same.get(0).listener().name(), each.listener().name()),
-          "write \"for: clients\", or remove one");
+          "change one of them to \"for: clients\", or remove it");
     }
   }
 
@@ -234,19 +233,18 @@ final class ListenerResolver {
             each.portLocation(),
             "listeners %s and %s have the same port %s"
                 .formatted(samePort, listener.name(), listener.port()),
-            "write port: %s; undeclared listeners have default ports: %s"
+            "use a free port, such as %s. The default listeners use these ports: %s"
                 .formatted(
                     freePort(),
                     plaintext.isEmpty()
                         ? "REPLICATION 9091, CLIENT 9092, CONTROLLER 9093"
-                        : "REPLICATION_TLS 9094, CLIENT_TLS 9095, CONTROLLER_TLS 9096; plaintext ones"
-                            + " 9091 to 9093"));
+                        : "REPLICATION_TLS 9094, CLIENT_TLS 9095, CONTROLLER_TLS 9096, and 9091 to 9093 for plaintext"));
       }
       if (listener.portName().length() > MAX_PORT_NAME_LENGTH) {
         findings.add(
             INVALID_NAME,
             each.location(),
-            "listener %s results in the port name \"%s\" of %s characters; Kubernetes allows %s"
+            "the port of listener %s would be named \"%s\", which has %s characters, but Kubernetes allows only %s"
                 .formatted(
                     listener.name(),
                     listener.portName(),
@@ -259,9 +257,9 @@ final class ListenerResolver {
         findings.add(
             INVALID_NAME,
             each.location(),
-            "two listeners have the name %s: this one and the default listener of another purpose"
+            "the name %s is already used by a default listener with a different purpose"
                 .formatted(sameName),
-            "choose another name, or declare a listener for that purpose");
+            "choose another name, or declare your own listener in place of that default listener");
       }
     }
   }

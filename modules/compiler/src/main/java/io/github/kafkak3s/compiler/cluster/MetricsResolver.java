@@ -24,8 +24,8 @@ record MetricsResolver(Findings findings) {
         findings.add(
             MISSING_FIELD,
             located.location(),
-            "with exporter: none and without jmxPort there are no metrics",
-            "set jmxPort to the port of the agent, or remove metrics");
+            "no metrics would be exported, because exporter is none and jmxPort is not set",
+            "set jmxPort to the port of the JMX exporter agent, or remove metrics");
       }
       for (Located<Boolean> needing :
           List.of(metrics.get(MetricsSpec.ALERTS), metrics.get(MetricsSpec.DASHBOARD))) {
@@ -60,7 +60,7 @@ record MetricsResolver(Findings findings) {
         findings.add(
             WRONG_TYPE,
             port.location(),
-            "the pods would have two ports named %s: this one and the one of the listener %s"
+            "the JMX port is named %s, which is also the port name of listener %s"
                 .formatted(Metrics.PORT_NAME, listener.name()),
             "rename the listener");
       }

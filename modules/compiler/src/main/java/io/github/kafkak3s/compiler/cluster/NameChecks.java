@@ -55,8 +55,7 @@ record NameChecks(boolean isScaledUp, Findings findings) {
       findings.add(
           INVALID_NAME,
           name.location(),
-          ("the name \"%s\" starts with a digit; the name of a Service starts with a"
-                  + " letter (RFC 1035)")
+          ("the name \"%s\" starts with a digit, but Service names must start with a letter")
               .formatted(name.value()),
           "start it with a letter");
     }
@@ -79,11 +78,11 @@ record NameChecks(boolean isScaledUp, Findings findings) {
       checkPool(file, pool.getKey(), pool.getValue());
     }
     rejectReservedKeys(
-        file.metadata().value(Metadata.LABELS), GENERATED_LABELS, "the compiler's own label");
+        file.metadata().value(Metadata.LABELS), GENERATED_LABELS, "a label that the plugin sets itself");
     rejectReservedKeys(
         file.metadata().value(Metadata.ANNOTATIONS),
         PLUGIN_KEYS + "|" + GITOPS_PROTECTION_ANNOTATIONS,
-        "an annotation that protects objects from being pruned or rewritten");
+        "an annotation that the plugin sets itself, to protect objects from being pruned or rewritten");
   }
 
   /** Returns whether a pool name would collide with one of the provisioner's objects. */
@@ -106,8 +105,7 @@ record NameChecks(boolean isScaledUp, Findings findings) {
       findings.add(
           INVALID_NAME,
           pool.location(),
-          ("the pool name \"%s\" is reserved: other objects already have the name "
-                  + "that it would result in")
+          ("the pool name \"%s\" is reserved, because the pool's objects would have the same names as other generated objects")
               .formatted(poolName),
           "choose another name");
     }
@@ -129,9 +127,9 @@ record NameChecks(boolean isScaledUp, Findings findings) {
     rejectReservedKeys(
         pool.value().value(PoolSpec.POD_LABELS),
         GENERATED_LABELS + "|" + LABELS_SET_BY_KUBERNETES,
-        "a label that the compiler or Kubernetes sets");
+        "a label that the plugin or Kubernetes sets itself");
     rejectReservedKeys(
-        pool.value().value(PoolSpec.POD_ANNOTATIONS), PLUGIN_KEYS, "the compiler's own annotation");
+        pool.value().value(PoolSpec.POD_ANNOTATIONS), PLUGIN_KEYS, "an annotation that the plugin sets itself");
   }
 
   private void checkLength(
@@ -140,9 +138,9 @@ record NameChecks(boolean isScaledUp, Findings findings) {
       findings.add(
           INVALID_NAME,
           location,
-          "%s would be named \"%s\", %s characters; %s are allowed"
+          "%s would be named \"%s\", which has %s characters, but the limit is %s"
               .formatted(description, objectName, objectName.length(), maxLength),
-          "choose a shorter name; names are never truncated");
+          "choose a shorter name");
     }
   }
 
@@ -154,7 +152,7 @@ record NameChecks(boolean isScaledUp, Findings findings) {
         findings.add(
             INVALID_NAME,
             entry.getValue().location(),
-            "\"%s\" is %s".formatted(entry.getKey(), reason),
+            "\"%s\" cannot be set, because it is %s".formatted(entry.getKey(), reason),
             "remove it");
       }
     }

@@ -59,7 +59,7 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
       findings.add(
           InputRules.COMPILER_MANAGED_PROPERTY,
           option.keyLocation(),
-          "\"%s\" cannot be set: %s is not supported"
+          "\"%s\" cannot be set, because the plugin does not support %s authentication"
               .formatted(name, other.group(1) == null ? "Kerberos" : other.group(1)),
           "set authentication: scram-sha-512 (passwords), mutual-tls (certificates) or oauth"
               + " (tokens)");
@@ -68,8 +68,8 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
     findings.add(
         InputRules.COMPILER_MANAGED_PROPERTY,
         option.keyLocation(),
-        "\"%s\" is computed by the compiler and cannot be set here".formatted(name),
-        "set it with " + field);
+        "\"%s\" cannot be set in config, because the plugin generates it".formatted(name),
+        "remove it, and configure it through " + field);
   }
 
   private void checkValue(KafkaOption definition, String name, Option option) {
@@ -82,9 +82,9 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
       findings.add(
           CompilerRules.INVALID_OPTION_VALUE,
           option.location(),
-          "%s: %s; Kafka would not start".formatted(name, problem.get()),
+          "Kafka would not start with this value of %s: %s".formatted(name, problem.get()),
           option.text().startsWith("$")
-              ? "write the value itself: variables are not expanded here"
+              ? "write the value itself, because variables are not expanded in kafka.yaml"
               : definition.unitHelp(option.text()));
     }
   }

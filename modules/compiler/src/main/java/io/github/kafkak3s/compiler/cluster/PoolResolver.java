@@ -59,7 +59,7 @@ record PoolResolver(
     int before = findings.errorCount();
     List<PoolWithNodeIds> numbered = assignNodeIds();
     rejectOverlappingNodeIds(numbered);
-    rejectMissingRole(Role.CONTROLLER, "no quorum can form, so no broker starts");
+    rejectMissingRole(Role.CONTROLLER, "no quorum can form and no broker can start");
     rejectMissingRole(Role.BROKER, "the cluster cannot store records");
     if (findings.errorCount() > before) {
       return List.of();
@@ -86,10 +86,9 @@ record PoolResolver(
         findings.add(
             MISSING_FIELD,
             pool.location(),
-            ("the field \"firstNodeId\" is missing in pool %s: with several pools each needs it, since node"
-                    + " ids must never change")
+            ("pool %s needs firstNodeId, because the cluster has several pools and node ids must never change")
                 .formatted(name),
-            "firstNodeId: 0 for the first pool, 100 for the next, and so on");
+            "set firstNodeId to 0 for the first pool, 100 for the next, and so on");
       }
       numbered.add(new PoolWithNodeIds(
           name,
@@ -107,16 +106,16 @@ record PoolResolver(
         findings.add(
             WRONG_TYPE,
             role.location(),
-            "duplicate role %s".formatted(role.value().configValue()),
-            "remove one");
+            "the role %s is listed twice".formatted(role.value().configValue()),
+            "remove one of them");
       }
     }
     if (roles.isEmpty()) {
       findings.add(
           WRONG_TYPE,
           pool.roles().location(),
-          "a pool without a role",
-          "roles: [controller], [broker] or [controller, broker]");
+          "this pool has no role",
+          "set roles to [controller], [broker] or [controller, broker]");
     }
     return Collections.unmodifiableSet(roles);
   }
@@ -134,7 +133,7 @@ record PoolResolver(
           findings.add(
               CompilerRules.NODE_ID_OVERLAP,
               pool.spec().get(PoolSpec.FIRST_NODE_ID).location(),
-              ("pool %s has the node ids %s to %s, pool %s has %s to %s: node ids must be unique")
+              ("the node ids of pool %s (%s to %s) overlap those of pool %s (%s to %s)")
                   .formatted(
                       pool.name(),
                       pool.firstNodeId(),
@@ -155,7 +154,7 @@ record PoolResolver(
     findings.add(
         CompilerRules.MISSING_ROLE,
         file.spec().get(KafkaSpec.NODE_POOLS).location(),
-        "no pool has the role %s: %s".formatted(role.configValue(), consequence),
+        "no pool has the role %s, so %s".formatted(role.configValue(), consequence),
         "add %s to the roles of a pool".formatted(role.configValue()));
   }
 

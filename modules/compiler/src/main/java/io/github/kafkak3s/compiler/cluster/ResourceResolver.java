@@ -73,7 +73,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
           CompilerRules.HEAP_ABOVE_LIMIT,
           Severity.ERROR,
           pool.find(PoolSpec.HEAP).map(Located::location).orElse(limit.location()),
-          ("the heap of %sm does not fit into the memory limit of %s: the container would be OOMKilled")
+          ("the heap of %sm does not fit into the memory limit of %s, so the container would be OOMKilled")
               .formatted(heap, limit.value().toCanonicalForm()),
           "set resources.limits.memory to at least %sMi, twice the heap".formatted(2L * heap)));
     }
@@ -106,8 +106,8 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
       findings.add(
           WRONG_TYPE,
           cpu.location(),
-          "%s means %s cores".formatted(cpu.value().toCanonicalForm(), cores),
-          "write the unit: 500m is half a core");
+          "the CPU value %s has no unit, so it means %s cores".formatted(cpu.value().toCanonicalForm(), cores),
+          "add the unit m for millicores, such as 500m for half a core");
     }
   }
 
@@ -118,9 +118,9 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
       findings.add(
           WRONG_TYPE,
           size.location(),
-          "%s is %s".formatted(text, isMilli ? "thousandths of a byte" : "less than 1 MiB"),
-          "write the unit: %s"
-              .formatted(isMilli ? text.substring(0, text.length() - 1) + "Mi" : "512Mi, 10Gi"));
+          "the size %s is %s".formatted(text, isMilli ? "tiny, because the unit m means thousandths of a byte" : "less than 1 MiB"),
+          "write the size with a binary unit, such as %s"
+              .formatted(isMilli ? text.substring(0, text.length() - 1) + "Mi" : "512Mi or 10Gi"));
     }
   }
 
@@ -134,8 +134,8 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
         findings.add(
             COMPILER_MANAGED_PROPERTY,
             option.location(),
-            "\"%s\" sets the heap size a second time".formatted(option.value()),
-            "use nodePools.<pool>.heap instead");
+            "\"%s\" conflicts with the heap size that the plugin sets".formatted(option.value()),
+            "remove this option, and set the pool's heap field instead");
       }
     }
   }
@@ -146,7 +146,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
       findings.add(
           WRONG_TYPE,
           request.isExplicit() ? request.location() : limit.location(),
-          "the %s request %s%s is above the limit %s%s; the API server rejects that"
+          "the %s request %s%s is above the limit %s%s, so the API server would reject the pods"
               .formatted(
                   name,
                   request.value().toCanonicalForm(),

@@ -66,8 +66,8 @@ final class RetentionCapacityCheck {
       findings.add(
           UNBOUNDED_RETENTION,
           location,
-          "\"%s\" has retention.bytes=%s: its partitions have no size limit".formatted(name, bytes),
-          "write the bytes that a partition may have: a broker exits when its disk is full");
+          "topic \"%s\" has retention.bytes=%s, so its partitions have no size limit".formatted(name, bytes),
+          "set retention.bytes to the maximum size of a partition, because a broker exits when its disk is full");
     }
   }
 
@@ -96,10 +96,10 @@ final class RetentionCapacityCheck {
       findings.add(
           topicLimitsMib >= disks ? RETENTION_EXCEEDS_DISK : UNBOUNDED_RETENTION,
           largestTopicLocation,
-          "retention.bytes and the active segments allow the topics %s MiB on each broker, but a broker has %s MiB"
+          "the topics can grow to %s MiB on each broker (retention.bytes plus active segments), but a broker has only %s MiB of disk space"
               .formatted((long) (all / brokers), smallest),
           fit.help("")
-              + " in each topic that has or inherits more, or enlarge the volumes: a broker exits when its disk is full");
+              + " in each topic with higher limits, or enlarge the volumes. A broker exits when its disk is full");
     }
   }
 }

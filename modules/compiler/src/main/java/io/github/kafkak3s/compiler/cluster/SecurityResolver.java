@@ -83,7 +83,7 @@ final class SecurityResolver {
       findings.add(
           MISSING_FIELD,
           authentication.location(),
-          "authentication: %s needs tls".formatted(authentication.value().yamlValue()),
+          "%s authentication requires tls".formatted(authentication.value().yamlValue()),
           "add tls: {secret: %s%s}, and create that Secret with mvn kafka-k3s:secrets"
               .formatted(cluster, TLS_SECRET_SUFFIX));
     }
@@ -91,7 +91,7 @@ final class SecurityResolver {
       findings.add(
           USERS_WITHOUT_AUTHENTICATION,
           spec.value(KafkaSpec.USERS).values().iterator().next().location(),
-          "users have no effect without authentication: every client is allowed everything",
+          "users have no effect without authentication, so every client has full access",
           "set authentication: scram-sha-512, or remove users");
     }
     Optional<OAuth> oauth = resolveOAuth();
@@ -117,7 +117,7 @@ final class SecurityResolver {
       wanted.ifPresent(each -> findings.add(
           MISSING_FIELD,
           each.location(),
-          "authentication: oauth needs a provider of tokens",
+          "OAuth authentication requires an identity provider in spec.oauth",
           "add spec.oauth: {issuer: <URL>, audience: <name of this cluster at the provider>}"));
       return Optional.empty();
     }
@@ -127,21 +127,20 @@ final class SecurityResolver {
       findings.add(
           MISSING_FIELD,
           provider.location(),
-          "oauth has no effect without authentication: every client is allowed everything",
-          "set authentication: oauth; listeners that stay open get authentication: none");
+          "oauth has no effect without authentication, so every client has full access",
+          "set \"authentication: oauth\". To keep a listener open, set \"authentication: none\" on that listener");
     } else if (authentication == Authentication.MUTUAL_TLS) {
       findings.add(
           WRONG_TYPE,
           provider.location(),
-          "oauth cannot be combined with authentication: mutual-tls: the ACLs are for the names in"
-              + " certificates (CN=shop), not for those in tokens (shop)",
-          "set authentication: scram-sha-512, which accepts tokens as well, or oauth");
+          "oauth cannot be combined with mutual-tls authentication, because a user has different principals in certificates (CN=shop) and in tokens (shop)",
+          "set authentication to oauth, or to scram-sha-512, which accepts both passwords and tokens");
     } else if (authentication == Authentication.OAUTH && MetricsResolver.needsExporterUser(spec)) {
       findings.add(
           WRONG_TYPE,
           spec.find(KafkaSpec.METRICS).get().location(),
           "the metrics exporter cannot authenticate with a token",
-          "set authentication: scram-sha-512, which accepts tokens as well, or metrics.exporter: none");
+          "set authentication to scram-sha-512, which accepts both passwords and tokens, or set metrics.exporter to none");
     }
     Optional<OAuth> oauth = OAuth.of(provider.value());
     Located<String> issuer = provider.value().get(OAuthSpec.ISSUER);
@@ -149,8 +148,8 @@ final class SecurityResolver {
       findings.add(
           MISSING_FIELD,
           issuer.location(),
-          "the URL of the keys of %s is unknown".formatted(issuer.value()),
-          "add jwksEndpointUrl: it is jwks_uri in %s/.well-known/openid-configuration"
+          "the URL of the signing keys cannot be derived from the issuer %s".formatted(issuer.value()),
+          "set jwksEndpointUrl to the value of jwks_uri in %s/.well-known/openid-configuration"
               .formatted(issuer.value().replaceFirst("/$", "")));
     }
     if (oauth.filter(OAuth::isRequiredScopeMissing).isPresent()) {
@@ -159,8 +158,8 @@ final class SecurityResolver {
               MISSING_FIELD,
               Severity.WARNING,
               issuer.location(),
-              "clients request a token from Okta without a scope, and it rejects them (invalid_scope)",
-              "add scope: the name of a scope of the authorization server, which each client is granted"));
+              "oauth.scope is not set, so Okta rejects the clients' token requests with invalid_scope",
+              "set scope to a scope of the authorization server that every client is granted"));
     }
     return oauth;
   }
@@ -176,7 +175,7 @@ final class SecurityResolver {
           secret.isPresent()
               ? "tls has both secret and certManager"
               : "tls has neither secret nor certManager",
-          "write secret for an existing certificate, or certManager for one that cert-manager issues");
+          "set either secret, to use an existing certificate, or certManager, to have cert-manager issue the certificate");
       return Optional.empty();
     }
     return Optional.of(new Security(
@@ -214,7 +213,7 @@ final class SecurityResolver {
         .ifPresent(clients -> findings.add(
             BLOCKED_NAMESPACE,
             namespace.location(),
-            "pods in namespace %s cannot connect: it is not in networkPolicy.clients"
+            "pods in namespace %s cannot connect, because that namespace is not in networkPolicy.clients"
                 .formatted(namespace.value()),
             "add {namespace: %s} to networkPolicy.clients".formatted(namespace.value())));
   }
@@ -237,8 +236,8 @@ final class SecurityResolver {
         .forEach(pattern -> findings.add(
             MISSING_TOPIC,
             pattern.location(),
-            "\".*\" is not a regular expression: it matches names that start with a dot",
-            "write \"*\" for every name"));
+            "ACL patterns are not regular expressions, so \".*\" matches only names that start with a dot",
+            "write \"*\" to match every name"));
     Set<Permission> permissions = new LinkedHashSet<>();
     if (spec.value(UserSpec.SUPER_USER)) {
       for (Resource resource : Resource.values()) {
@@ -319,7 +318,7 @@ final class SecurityResolver {
           .forEach(pattern -> findings.add(
               STREAMS_WITHOUT_CREATE,
               pattern.location(),
-              "\"%s\" may write the topics %s, which do not exist, but not create them, as Kafka Connect does for source connectors"
+              "user \"%s\" may write to the undeclared topics %s but may not create them, which Kafka Connect needs for source connectors"
                   .formatted(name, pattern.value()),
               "add acls: [{operations: [create], resource: topic, name: \"%s\"}]"
                   .formatted(pattern.value())));
@@ -338,9 +337,9 @@ final class SecurityResolver {
         findings.add(
             STREAMS_WITHOUT_CREATE,
             pattern.location(),
-            "\"%s\" may read and write the topics %s, but not create them, as Kafka Streams does"
+            "user \"%s\" may read and write the topics %s but may not create them, which Kafka Streams needs"
                 .formatted(name, pattern.value()),
-            "write streams: %s, which also allows its group and transactions".formatted(id));
+            "set \"streams: %s\", which grants access to the application's topics, group and transactions".formatted(id));
       }
     }
   }
@@ -394,8 +393,8 @@ final class SecurityResolver {
             MISSING_TOPIC,
             pattern.location(),
             isPrefix
-                ? "no topic under topics starts with \"%s\"".formatted(start)
-                : "the topic \"%s\" is not declared under topics".formatted(name),
+                ? "no declared topic starts with \"%s\"".formatted(start)
+                : "the topic \"%s\" is not declared in spec.topics".formatted(name),
             hint);
       }
     }

@@ -72,9 +72,9 @@ record StateTopicCheck(
       findings.add(
           STATE_TOPIC_NOT_COMPACTED,
           option.map(Option::location).orElse(topic.location()),
-          "\"%s\" has cleanup.policy=%s: Kafka deletes the state that %s stores there"
+          "topic \"%s\" has cleanup.policy=%s, so Kafka deletes the state that %s stores there"
               .formatted(name, policy, program),
-          "write cleanup.policy: compact into its config");
+          "set \"cleanup.policy: compact\" in the topic's config");
     }
   }
 
@@ -88,10 +88,9 @@ record StateTopicCheck(
       findings.add(
           STATE_TOPIC_NOT_COMPACTED,
           location,
-          "\"%s\" has %s partitions: %s needs a single one, to read its records in order"
+          "topic \"%s\" has %s partitions, but %s needs exactly one to read the records in order"
               .formatted(name, partitions, program),
-          "write partitions: 1. Kafka cannot remove partitions: an existing topic needs a successor"
-              + " with another name");
+          "set \"partitions: 1\". If the topic already exists, declare a new topic with another name, because Kafka cannot remove partitions");
     }
   }
 }

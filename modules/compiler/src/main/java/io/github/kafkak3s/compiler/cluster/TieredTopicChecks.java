@@ -19,7 +19,7 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
   private static final String REMOTE_STORAGE_ENABLE = "remote.storage.enable";
   private static final String LOCAL_RETENTION_MS = "local.retention.ms";
   private static final String LOCAL_RETENTION_BYTES = "local.retention.bytes";
-  private static final String REJECTION_SUFFIX = ": Kafka would reject the topic";
+  private static final String REJECTION_SUFFIX = ", so Kafka would reject the topic";
 
   /** Returns the property that limits a partition's size on local disk. */
   static String diskLimitProperty(Map<String, String> config) {
@@ -45,8 +45,8 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
           findings.add(
               RETENTION_WITHOUT_EFFECT,
               declaredOptions.get(option).keyLocation(),
-              "\"%s\" has no tiered storage, so its %s has no effect".formatted(name, option),
-              "add %s: true, or write %s"
+              "topic \"%s\" has no tiered storage, so its %s has no effect".formatted(name, option),
+              "add %s: true, or use %s instead"
                   .formatted(REMOTE_STORAGE_ENABLE, option.replace("local.", "")));
         }
       }
@@ -59,7 +59,7 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
         findings.add(
             UNKNOWN_OPTION,
             enable.keyLocation(),
-            "\"%s\" has %s=true, but %s is not true in the node pool %s"
+            "topic \"%s\" has %s=true, but %s is not true in the node pool %s"
                     .formatted(
                         name, REMOTE_STORAGE_ENABLE, REMOTE_STORAGE_SYSTEM_ENABLE, pool.name())
                 + REJECTION_SUFFIX,
@@ -74,9 +74,9 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
       findings.add(
           UNKNOWN_OPTION,
           declaredOptions.getOrDefault("cleanup.policy", enable).keyLocation(),
-          "\"%s\" has %s=true and cleanup.policy=%s".formatted(name, REMOTE_STORAGE_ENABLE, policy)
+          "topic \"%s\" has %s=true and cleanup.policy=%s".formatted(name, REMOTE_STORAGE_ENABLE, policy)
               + REJECTION_SUFFIX,
-          "write cleanup.policy: delete, or remove %s: compacted topics stay on the disks"
+          "write cleanup.policy: delete, or remove %s. Compacted topics cannot use tiered storage"
               .formatted(REMOTE_STORAGE_ENABLE));
     }
     long millis = controller.longValue(config, "retention.ms");
@@ -93,7 +93,7 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
       findings.add(
           RETENTION_WITHOUT_EFFECT,
           enable.keyLocation(),
-          "\"%s\" has %s=true, but the disks keep all its records too"
+          "topic \"%s\" has %s=true, but all its records also stay on the local disks"
               .formatted(name, REMOTE_STORAGE_ENABLE),
           "add %s or %s to limit how much stays on local disk after the upload"
               .formatted(LOCAL_RETENTION_MS, LOCAL_RETENTION_BYTES));
@@ -115,12 +115,12 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
       findings.add(
           UNKNOWN_OPTION,
           location.keyLocation(),
-          "\"%s\" has %s=%s and %s=%s".formatted(name, option, local, all, total)
+          "topic \"%s\" has %s=%s and %s=%s".formatted(name, option, local, all, total)
               + (differs ? ", but remote.log.copy.disable=true" : "")
               + REJECTION_SUFFIX,
           differs
               ? "write %s: -2, which means the same as %s".formatted(option, all)
-              : "%s must not be above %s, which includes what is uploaded".formatted(option, all));
+              : "lower %s to at most %s, which covers both local and uploaded records".formatted(option, all));
     }
   }
 }

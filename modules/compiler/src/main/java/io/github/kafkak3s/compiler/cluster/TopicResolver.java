@@ -86,7 +86,7 @@ final class TopicResolver {
           findings.add(
               COLLIDING_NAMES,
               spec.location(),
-              "\"%s\" and \"%s\" differ only in '.' and '_': Kafka rejects the second"
+              "the topic names \"%s\" and \"%s\" differ only in '.' and '_', so Kafka would reject the second topic"
                   .formatted(other, name),
               "rename one of them");
         }
@@ -104,7 +104,7 @@ final class TopicResolver {
         findings.add(
             WRONG_TYPE,
             spec.find(TopicSpec.STATE).get().location(),
-            "\"%s\" has state: absent, and other fields".formatted(name),
+            "topic \"%s\" is marked for deletion with \"state: absent\", but also has other fields".formatted(name),
             "remove the other fields, or remove state to keep the topic");
       }
       return new Topic(name, true, Optional.empty(), Optional.empty(), Map.of());
@@ -144,7 +144,7 @@ final class TopicResolver {
       findings.add(
           UNKNOWN_OPTION,
           option.location(),
-          "%s: variables (${…}) are not expanded in topic options".formatted(name),
+          "%s contains a variable (${…}), but variables are not expanded in a topic's config".formatted(name),
           "write the value itself");
       return Optional.empty();
     }
@@ -156,7 +156,7 @@ final class TopicResolver {
       findings.add(
           UNKNOWN_OPTION,
           option.location(),
-          "%s: %s; Kafka would reject the topic".formatted(name, problem.get()),
+          "Kafka would reject the topic because of its %s: %s".formatted(name, problem.get()),
           status.option().map(definition -> definition.unitHelp(text)).orElse(""));
       return Optional.empty();
     }
@@ -173,7 +173,7 @@ final class TopicResolver {
       findings.add(
           WRONG_TYPE,
           location,
-          "\"%s\" has the replication factor %s, but there %s: Kafka would reject the topic"
+          "topic \"%s\" has the replication factor %s, but there %s, so Kafka would reject the topic"
               .formatted(
                   name, factor, brokers == 1 ? "is 1 broker" : "are " + brokers + " brokers"),
           "write replicationFactor: %s or less".formatted(brokers));
@@ -188,9 +188,9 @@ final class TopicResolver {
           spec.value(TopicSpec.CONFIG).containsKey(option)
               ? spec.value(TopicSpec.CONFIG).get(option).location()
               : location,
-          "\"%s\" has %s replicas and %s=%s: any restart of a broker blocks writes with acks=all"
+          "topic \"%s\" has %s replicas and %s=%s, so any restart of a broker blocks writes with acks=all"
               .formatted(name, factor, option, least),
-          "write %s: %s into its config".formatted(option, factor - 1));
+          "set \"%s: %s\" in the topic's config".formatted(option, factor - 1));
     }
     // Topics with two replicas are not reported, because they need min ISR 1 to stay writable
     // during a broker restart.
@@ -198,7 +198,7 @@ final class TopicResolver {
       findings.add(
           MIN_ISR_ONE,
           spec.value(TopicSpec.CONFIG).get(option).location(),
-          "\"%s\" has %s replicas and %s=1: an acknowledged record may be on one disk only"
+          "topic \"%s\" has %s replicas and %s=1, so an acknowledged record may be stored on only one disk"
               .formatted(name, factor, option),
           "write %s: 2".formatted(option));
     }
@@ -214,7 +214,7 @@ final class TopicResolver {
           findings.add(
               RETENTION_WITHOUT_EFFECT,
               spec.value(TopicSpec.CONFIG).get(option).keyLocation(),
-              "\"%s\" has cleanup.policy=compact, so its %s has no effect: the last record of each key is kept"
+              "topic \"%s\" has cleanup.policy=compact, so its %s has no effect. Kafka keeps the last record of each key"
                   .formatted(name, option),
               "write %s: [compact, delete], or remove %s".formatted(CLEANUP_POLICY, option));
         }
@@ -233,9 +233,9 @@ final class TopicResolver {
       findings.add(
           RETENTION_WITHOUT_EFFECT,
           spec.value(TopicSpec.CONFIG).get(RETENTION_MS).location(),
-          "\"%s\" has retention.ms=%s, but the cluster keeps at most %s MiB of a partition"
+          "topic \"%s\" has retention.ms=%s, but records may be deleted earlier, because the cluster limits each partition to %s MiB"
               .formatted(name, millis, bound / MEBI),
-          "add %s: the bytes that a partition may have".formatted(RETENTION_BYTES));
+          "set %s in the topic's config to the maximum size of a partition".formatted(RETENTION_BYTES));
     }
   }
 

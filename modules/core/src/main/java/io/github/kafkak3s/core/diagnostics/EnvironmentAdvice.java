@@ -47,23 +47,28 @@ public record EnvironmentAdvice(String file, List<String> environments) {
       return finding;
     }
     String target = count > 1
-        ? joinNames(List.copyOf(affected), count) + " below environments"
+        ? "the environments " + joinNames(List.copyOf(affected), count)
         : "environments." + affected.iterator().next();
     if (!pointsToSharedLine(finding)) {
       // Name the environment in the help, because the help may refer to inherited fields that other
       // environments share.
       return finding.help().isEmpty()
           ? finding
-          : finding.withHelp("change %s alone: %s".formatted(target, finding.help()));
+          : finding.withHelp(append(finding.help(), "make the change in %s only".formatted(target)));
     }
     List<String> others =
         environments.stream().filter(name -> !affected.contains(name)).toList();
-    String help = "change %s, since %s also applies to %s"
+    String help = "make the change in %s only, because %s also applies to %s"
         .formatted(target, fieldPathOf(finding), joinNames(others, environments.size() - count));
     return finding
-        .withHelp(finding.help().isEmpty() ? help : help + ": " + finding.help())
+        .withHelp(finding.help().isEmpty() ? help : append(finding.help(), help))
         .withFix(Optional.empty())
         .markedAsInSharedLine();
+  }
+
+  /** Appends a sentence in brackets, which keeps it apart from a value that ends the help. */
+  private static String append(String help, String sentence) {
+    return "%s (%s)".formatted(help, sentence);
   }
 
   /** Returns the dotted path of the finding's field, such as {@code spec.topics.orders}. */

@@ -34,7 +34,7 @@ final class AvailableMemory {
   void requireAvailable(long requiredMib, String breakdown, String help) throws LocalException {
     if (availableMib() < requiredMib) {
       throw new LocalException("The cluster needs about " + requiredMib + " MiB of memory ("
-          + breakdown + "), and this machine has " + availableMib() + " MiB left. " + help);
+          + breakdown + "), but this machine has only " + availableMib() + " MiB available. " + help);
     }
   }
 

@@ -54,7 +54,7 @@ final class ChildProcesses implements AutoCloseable {
   private Process launch(ProcessBuilder builder, Map<String, String> environment)
       throws LocalException {
     if (isClosed) {
-      throw new LocalException("The cluster is closed.");
+      throw new LocalException("The local cluster has already been stopped.");
     }
     builder.environment().keySet().retainAll(INHERITED_VARIABLES);
     builder.environment().putAll(environment);

@@ -68,7 +68,7 @@ record ClusterBuilder(
         // run directory.
         throw new LocalException(
             object.locationOf("metadata", "name") + ": the name of " + object.displayName() + " is "
-                + fault.get() + ", so Kubernetes creates no pod for it. Correct it.");
+                + fault.get() + ", so Kubernetes creates no pod for it. Correct the name.");
       }
       if (!names.add(node.podName())) {
         throw new LocalException(
@@ -89,7 +89,7 @@ record ClusterBuilder(
         .toList();
     if (!others.isEmpty()) {
       sentences.add((others.size() == 1 ? "pod " : "pods ") + String.join(", ", others) + ": "
-          + nodes.get(0).podName() + " runs in place of all");
+          + nodes.get(0).podName() + " replaces all pods");
     }
     for (Workload workload : bundle.workloads()) {
       if (bundle.nodesOf(workload).isEmpty() && !Provisioner.isRunBy(workload)) {
@@ -108,7 +108,7 @@ record ClusterBuilder(
           .forEach(sentences::add);
     }
     if (!bundle.policies().isEmpty()) {
-      sentences.add("network policies: they are not enforced here");
+      sentences.add("network policies: local brokers do not enforce them");
     }
     return List.copyOf(sentences);
   }
@@ -148,7 +148,7 @@ record ClusterBuilder(
             "host names",
             "the cluster's DNS",
             "a file with the names of Services and pods",
-            "there is no Kubernetes here");
+            "local brokers run without Kubernetes");
       }
     }
     DefaultLogging logging = DefaultLogging.writeConfig(jars.release(), directory);
@@ -227,7 +227,7 @@ record ClusterBuilder(
     long left = Files.getFileStore(directory).getUsableSpace() >> 20;
     if (left < (long) pods * DISK_PER_POD_MIB) {
       throw new LocalException("The disk of " + directory + " has " + left
-          + " MiB left, and the pods write about " + pods * DISK_PER_POD_MIB
+          + " MiB free, but the pods need about " + pods * DISK_PER_POD_MIB
           + " MiB. Free some space, or use a directory on another disk.");
     }
   }

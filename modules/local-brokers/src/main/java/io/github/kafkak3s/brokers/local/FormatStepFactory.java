@@ -38,8 +38,7 @@ record FormatStepFactory(
     }
     if (format.formatter() == FormatCommand.Formatter.UNKNOWN) {
       throw new LocalException(format.location() + ": this plugin cannot tell how the disk of pod "
-          + node.podName() + " is formatted, so it cannot do the same here. Call kafka-storage"
-          + " format in a plain command or script of the manifests.");
+          + node.podName() + " is formatted, so it cannot format a local disk. Call kafka-storage format directly in a command or script in the manifests.");
     }
     boolean isByImage = format.formatter() == FormatCommand.Formatter.IMAGE;
     List<String> words = isByImage
@@ -80,8 +79,8 @@ record FormatStepFactory(
     return node.formatCommand()
         .clusterId()
         .orElseThrow(() -> new LocalException(node.formatCommand().clusterIdLocation()
-            + ": the cluster id that pod " + node.podName()
-            + " formats its disk with is not in the manifests. Write it there."));
+            + ": the manifests do not contain the cluster id that pod " + node.podName()
+            + " formats its disk with. Write the id into the manifests."));
   }
 
   /**
@@ -127,7 +126,7 @@ record FormatStepFactory(
       if (!ShellText.isKnown(word)) {
         throw new LocalException(node.formatCommand().location()
             + ": an argument of kafka-storage format of pod " + node.podName()
-            + " is not in the manifests: " + ShellText.ofRaw(word) + ". Write it there.");
+            + " is not in the manifests: " + ShellText.ofRaw(word) + ". Write its value into the manifests.");
       }
     }
     return words;
@@ -151,9 +150,7 @@ record FormatStepFactory(
         .flatMap(String::lines)
         .anyMatch(("reformat=" + node.podName())::equals);
     return isShut && !isAllowed && node.isController()
-        ? Optional.of(node.podName() + " has an empty disk, and the cluster has already formed: the"
-            + " policy of the script at " + format.location() + " does not let an empty disk of a"
-            + " controller be formatted.")
+        ? Optional.of(node.podName() + " is a controller with an empty disk. The cluster has already formed, so the script at " + format.location() + " refuses to format that disk.")
         : Optional.empty();
   }
 }

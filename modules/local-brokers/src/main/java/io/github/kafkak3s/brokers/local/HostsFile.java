@@ -88,7 +88,7 @@ final class HostsFile {
                 .allMatch(Optional.of(port.port())::equals);
         if (!isSame) {
           sentences.add("port " + port.port() + " of Service " + service.name() + " ("
-              + port.node().location() + "): Services are not simulated, connect to port "
+              + port.node().location() + "): Services are not simulated, so connect to port "
               + port.targetPort()
               + " of the pods");
         }

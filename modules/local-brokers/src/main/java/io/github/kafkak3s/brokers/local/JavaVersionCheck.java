@@ -30,7 +30,7 @@ final class JavaVersionCheck {
             .flatMap(node -> node.listeners().stream())
             .anyMatch(NodeListener::isSasl)) {
       throw new LocalException(
-          "Kafka %s cannot authenticate clients on Java %s: set JAVA_HOME to Java 17 to %s, or use Kafka %s or later"
+          "Kafka %s cannot authenticate clients on Java %s. Set JAVA_HOME to Java 17 to %s, or use Kafka %s or later"
               .formatted(
                   release.version(),
                   java,

@@ -169,7 +169,7 @@ public final class LocalCluster implements AutoCloseable {
   public Path writeClientProperties(String listener) throws LocalException {
     String servers = bootstrapServers().get(listener);
     if (servers == null) {
-      throw new LocalException("No pod has a listener " + listener + " for clients here.");
+      throw new LocalException("No pod has a listener " + listener + " that local clients can connect to.");
     }
     Path file = clientPropertiesPath(listener);
     try {
@@ -210,7 +210,7 @@ public final class LocalCluster implements AutoCloseable {
                     credentials.describeUnsupportedMechanisms().stream())
                 .map(each -> "; " + each)
                 .collect(Collectors.joining())
-            + ". Add a listener that is advertised by the name of the pod or its Service."));
+            + ". Add a listener that advertises the host name of the pod or its Service."));
   }
 
   /**
@@ -229,7 +229,7 @@ public final class LocalCluster implements AutoCloseable {
         .filter(each -> credentials.supportsAuthentication(each, authenticationMethod))
         .findFirst()
         .orElseThrow(() -> new LocalException(
-            "No broker has a listener where users authenticate by " + authenticationMethod + "."));
+            "No broker has a listener where users authenticate with " + authenticationMethod + "."));
     users = Optional.of(credentials.writeUserConfigs(names, listener, servers.get(listener)));
     return authenticationMethod.startsWith("scram-")
         ? List.of(credentials.writePasswordFiles(names).toString(), servers.get(listener))

@@ -57,7 +57,7 @@ public record LocalSettings(
             ? "run a single node (kafka-k3s.local.nodes=1), "
             : "")
         + "or give each pod a smaller heap (" + heapParameter()
-        + "; a broker needs 128 MiB for its log cleaner and about as much again).";
+        + "). A broker needs about 256 MiB of heap, half of it for the log cleaner.";
   }
 
   /**

@@ -41,7 +41,7 @@ final class LoopbackAddresses implements AutoCloseable {
   static LoopbackAddresses reserve(int pods) throws LocalException {
     if (pods > MAX_PODS) {
       throw new LocalException(
-          "The cluster has " + pods + " pods; at most " + MAX_PODS + " are run on one machine.");
+          "The cluster has " + pods + " pods, but at most " + MAX_PODS + " can run on one machine.");
     }
     int start = (int) (ProcessHandle.current().pid() % ADDRESS_BLOCK_COUNT);
     if (!canBind(addressPrefixOf(start) + FIRST_POD_OCTET, 0)) {
@@ -54,8 +54,8 @@ final class LoopbackAddresses implements AutoCloseable {
         return new LoopbackAddresses(prefix, true, socket.get());
       }
     }
-    throw new LocalException("Every block of loopback addresses is taken on port "
-        + RESERVATION_PORT + "; stop what listens there.");
+    throw new LocalException("No loopback addresses can be reserved, because other processes listen on port "
+        + RESERVATION_PORT + ". Stop those processes.");
   }
 
   private static LoopbackAddresses reserveFixedAddresses(int pods) throws LocalException {
@@ -75,7 +75,7 @@ final class LoopbackAddresses implements AutoCloseable {
         .orElseThrow(
             () -> new LocalException("The loopback addresses from " + prefix + FIRST_POD_OCTET
                 + " are used by another run on this machine (port " + RESERVATION_PORT
-                + " is taken); wait until it has ended."));
+                + " is in use). Wait until that run has finished."));
     return new LoopbackAddresses(prefix, false, socket);
   }
 

@@ -153,8 +153,7 @@ final class LoopbackNetwork implements Network {
   private static void requireFreePort(ListenerAddress listener) throws LocalException {
     if (!LoopbackAddresses.canBind(listener.host(), listener.port())) {
       throw new LocalException("Port " + listener.port() + " (listener " + listener.name()
-          + ") is taken on " + listener.host() + ": another process listens on that port of every"
-          + " address, perhaps another Kafka or a container. Stop it, or change the port in the"
+          + ") is in use on " + listener.host() + ". Another process, perhaps Kafka or a container, listens on that port on all addresses. Stop that process, or change the port in the"
           + " manifests.");
     }
   }
@@ -182,7 +181,7 @@ final class LoopbackNetwork implements Network {
       return Optional.of(address + ":" + listener.port());
     }
     unreachableListeners.add("listener " + listener.name() + ": advertised as " + host + ":"
-        + known.port() + ", which leads to no pod on this machine");
+        + known.port() + ", which does not resolve to a local broker");
     return Optional.empty();
   }
 

@@ -62,21 +62,20 @@ final class PodBuilder {
   private void requireRunnablePod() throws LocalException {
     if (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.UNKNOWN) {
       throw new LocalException(node.startMethod().location() + ": the start command of pod "
-          + node.podName() + " is not supported, so the pod cannot run here. Start Kafka by"
-          + " kafka-server-start with a properties file of the bundle, or by the entrypoint of"
+          + node.podName() + " is not supported, so the pod cannot run locally. Start Kafka with kafka-server-start and a properties file from the manifests, or with the entrypoint of"
           + " apache/kafka, confluentinc/cp-kafka or bitnami/kafka.");
     }
     if (node.roles().isEmpty()) {
       throw new LocalException(
           node.declaredConfig().locationForMissingProperty() + ": the roles of pod "
-              + node.podName() + " are not known, so it cannot run here. Set process.roles.");
+              + node.podName() + " are not known, so the pod cannot run locally. Set process.roles.");
     }
     if (node.nodeId().isEmpty()) {
       throw new LocalException(node.nodeIdProperty()
               .map(NodeProperty::valueLocation)
               .orElse(node.declaredConfig().locationForMissingProperty())
           + ": the id of pod " + node.podName()
-          + " is not known, so it cannot run here. Set node.id.");
+          + " is not known, so the pod cannot run locally. Set node.id.");
     }
   }
 
@@ -100,7 +99,7 @@ final class PodBuilder {
         server.override(
             option,
             withoutUnsupportedListeners(given.get()),
-            "there are no test credentials for the others");
+            "there are no test credentials for the other listeners");
       }
     }
   }

@@ -33,7 +33,7 @@ public final class RunDirectory implements AutoCloseable {
   private static final String HEADER = "A cluster of kafka-k3s runs, or ran, in this directory.";
   private static final String CLOSED_LINE = "closed";
   private static final String USE_EMPTY_DIRECTORY_HELP =
-      "Name an empty directory; mvn clean removes what a build has left.";
+      "Choose an empty directory, or run mvn clean to remove the files of earlier builds.";
   private static final int MAX_MARKER_BYTES = 1 << 20;
   // The position of the byte to lock. It is far beyond the end of the marker file, so that other
   // processes can still read the file on systems with mandatory locks.
@@ -76,7 +76,7 @@ public final class RunDirectory implements AutoCloseable {
       if (!isEmpty(path) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
         throw new LocalException(
             "The directory " + path + " contains files, but no marker file of this plugin ("
-                + MARKER_FILE + "), so it is left alone. " + USE_EMPTY_DIRECTORY_HELP);
+                + MARKER_FILE + "), so the plugin does not use it. " + USE_EMPTY_DIRECTORY_HELP);
       }
       RandomAccessFile mark = new RandomAccessFile(file.toFile(), "rw");
       try {
@@ -101,7 +101,7 @@ public final class RunDirectory implements AutoCloseable {
     }
     if (!lines.isEmpty() && !lines.get(0).equals(HEADER)) {
       throw new LocalException("The file " + path.resolve(MARKER_FILE)
-          + " was not written by this plugin, so the directory is left alone. "
+          + " was not written by this plugin, so the plugin does not use the directory. "
           + USE_EMPTY_DIRECTORY_HELP);
     }
     if (!lines.contains(CLOSED_LINE)
@@ -119,7 +119,7 @@ public final class RunDirectory implements AutoCloseable {
   private static LocalException unusableDirectoryException(Path path, IOException e) {
     return new LocalException(
         "The directory " + path + " cannot be used: " + YamlSource.describeError(e)
-            + ". Correct that, or name another directory.",
+            + ". Fix the cause, or choose another directory.",
         e);
   }
 
@@ -127,7 +127,7 @@ public final class RunDirectory implements AutoCloseable {
     String owner =
         Owner.parse(lines).map(each -> " (process " + each.pid() + ")").orElse("");
     return new LocalException("Another run" + owner + " uses the directory " + path
-        + "; wait until it has ended, or end it.");
+        + ". Wait until that run has finished, or stop it.");
   }
 
   private static boolean tryLockMarker(FileChannel mark) throws IOException {

@@ -220,7 +220,6 @@ final class ServerPropertiesBuilder {
         .flatMap(raw -> ShellText.ofRaw(raw).valueIfKnown())
         .orElseThrow(() -> new LocalException(
             option.valueLocation() + ": the value of " + option.name() + " of pod " + node.podName()
-                + " is not in the bundle, so Kafka cannot be started with it here. Write it"
-                + " there, or use a bundle that has it."));
+                + " is not in the manifests, so Kafka cannot be started locally. Write the value into the manifests."));
   }
 }

@@ -60,14 +60,13 @@ final class SharedAddressNetwork implements Network {
         .findFirst()
         .orElseThrow(() -> new LocalException("No block of ports from " + FIRST_PORT + " to "
             + (FIRST_PORT + PORT_BLOCK_COUNT * PORTS_PER_BLOCK) + " of " + address
-            + " is free; stop what listens there."));
+            + " is free. Stop the processes that use these ports."));
     this.last = claim.getLocalPort();
   }
 
   /** Resolves a host name and checks that the address belongs to this machine. */
   private static String resolveLocalAddress(String host) throws LocalException {
-    String help = " Brokers listen on the address that clients use: write 127.0.0.1, or one that"
-        + " containers reach too, as 172.17.0.1 of Docker on Linux.";
+    String help = " Use 127.0.0.1, or an address that containers can also reach, such as 172.17.0.1 for Docker on Linux.";
     try {
       InetAddress address = InetAddress.getByName(host);
       if (address.isAnyLocalAddress()) {
@@ -82,7 +81,7 @@ final class SharedAddressNetwork implements Network {
       return address.getHostAddress();
     } catch (UnknownHostException e) {
       throw new LocalException(
-          "This machine does not know the name " + host + ". Add it to the hosts file, as in"
+          "This machine cannot resolve the host name " + host + ". Add it to the hosts file, as in"
               + " \"127.0.0.1 " + host + "\".",
           e);
     }
@@ -99,7 +98,7 @@ final class SharedAddressNetwork implements Network {
       }
     }
     throw new LocalException("The cluster has more listeners than there are ports for it on this"
-        + " machine (" + (PORTS_PER_BLOCK - 1) + "); run fewer nodes.");
+        + " machine (" + (PORTS_PER_BLOCK - 1) + "). Run fewer nodes.");
   }
 
   @Override
@@ -148,8 +147,7 @@ final class SharedAddressNetwork implements Network {
   private void reserveFixedPort(int port, String listenerDescription) throws LocalException {
     if (port > LAST_PORT) {
       throw new LocalException(
-          "No port is left for " + listenerDescription + ": each broker takes the next one,"
-              + " and " + LAST_PORT + " is the last. Start with a lower port.");
+          "No port is left for " + listenerDescription + ", because brokers use consecutive ports and " + LAST_PORT + " is the highest port. Start with a lower port.");
     }
     Optional<DatagramSocket> own = tryReserveUdpPort(port);
     own.ifPresent(fixedClaims::add);
@@ -157,10 +155,8 @@ final class SharedAddressNetwork implements Network {
       throw new LocalException(
           "Port " + port + " of " + address + ", for " + listenerDescription + ", is taken"
               + (own.isEmpty()
-                  ? " by other brokers that start or run has started. Stop them, or begin with another"
-                      + " port; modules that are built at the same time need ports of their own."
-                  : ", perhaps by another Kafka or a container. Stop what listens there, or begin with"
-                      + " another port."));
+                  ? " by other local brokers. Stop them, or choose another first port. Modules that are built in parallel need different ports."
+                  : ", perhaps by another Kafka or a container. Stop that process, or choose another first port."));
     }
   }
 
@@ -185,7 +181,7 @@ final class SharedAddressNetwork implements Network {
       throw new LocalException(
           pod.node().declaredConfig().locationForMissingProperty() + ": the listeners of pod "
               + pod.node().podName() + " cannot be read: " + pod.listenersText()
-              + ". Write them as NAME://host:port, with commas between.");
+              + ". Write them as NAME://host:port, separated by commas.");
     }
     Map<String, Integer> own = ports.computeIfAbsent(pod.node(), node -> new LinkedHashMap<>());
     List<String> bound = new ArrayList<>();

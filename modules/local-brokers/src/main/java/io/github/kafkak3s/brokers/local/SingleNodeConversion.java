@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Reduces a cluster to its first broker, which also acts as the only controller. */
 final class SingleNodeConversion {
-  private static final String OVERRIDE_REASON = "one node runs in place of all";
+  private static final String OVERRIDE_REASON = "a single node replaces the whole cluster";
   private static final String CONTROLLER_LISTENER = "CONTROLLER";
   private static final int QUORUM_PORT = 9093;
   private static final List<String> REPLICA_COUNT_PROPERTIES =

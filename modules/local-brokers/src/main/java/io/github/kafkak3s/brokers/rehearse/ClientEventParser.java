@@ -17,7 +17,7 @@ record ClientEventParser(RecordLedger ledger, TimelineRecorder recorder) {
         ledger.recordFailure(line[1], (int) parseLong(line[2]), parseLong(line[4]), line[5]);
       case "read" -> ledger.recordConsumption(line[1], (int) parseLong(line[2]));
       case "found" -> ledger.recordProbeRead(line[1], parseLong(line[2]));
-      case "ended" -> recorder.recordClientError("the " + line[1] + " has ended: " + line[2]);
+      case "ended" -> recorder.recordClientError("the " + line[1] + " stopped: " + line[2]);
       case "quorum" -> recorder.recordQuorumLeader((int) parseLong(line[2]), parseLong(line[1]));
       case "followed" -> recorder.recordVotersCaughtUp(parseLong(line[1]));
       case "partition" ->

@@ -51,7 +51,7 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
         requests.flush();
       }
     } catch (IOException e) {
-      asking.answer().completeExceptionally(new RequestFailedException("the client has ended"));
+      asking.answer().completeExceptionally(new RequestFailedException("the test client exited"));
     }
     return asking.answer();
   }
@@ -66,7 +66,7 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
       process.destroyForcibly();
     } finally {
       for (PendingRequest each : pendingRequests.values()) {
-        each.answer().completeExceptionally(new RequestFailedException("the client has ended"));
+        each.answer().completeExceptionally(new RequestFailedException("the test client exited"));
       }
     }
   }
@@ -88,8 +88,8 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
   @Override
   public void requireRunning() throws LocalException {
     if (!process.isAlive()) {
-      throw new LocalException("The clients of the rehearsal have ended with exit code "
-          + process.exitValue() + "; their log is " + log + ".");
+      throw new LocalException("The rehearsal's test client exited with code "
+          + process.exitValue() + ". Its log is in " + log + ".");
     }
   }
 

@@ -20,22 +20,22 @@ record ClientRejectionCheck(RehearsalContext context) {
             .sendAndAwaitResponse(TIMEOUT, "refusal", client.properties().toString(), topic)
             .get(0);
         if (row.get(0).isEmpty()) {
-          failures.add(describe(client) + " and is accepted instead of getting "
-              + client.exception() + ": every client can read and write");
+          failures.add(describe(client) + " was accepted instead of getting "
+              + client.exception() + ", so every client can read and write");
         } else if (!row.get(0).equals(client.exception())) {
-          failures.add(describe(client) + " and should get " + client.exception() + ", but gets "
+          failures.add(describe(client) + " should have got " + client.exception() + ", but got "
               + row.get(1));
         }
       } catch (RehearsalClients.RequestFailedException e) {
-        failures.add(describe(client) + " and should get " + client.exception()
-            + "; the answer is not known: " + e.getMessage());
+        failures.add(describe(client) + " should have got " + client.exception()
+            + ", but the check failed: " + e.getMessage());
       }
     }
     return failures;
   }
 
   private static String describe(RefusedClient client) {
-    return "a client connects to listener " + client.listener() + " with " + client.description();
+    return "a client that connected to listener " + client.listener() + " with " + client.description();
   }
 
   /** Returns the text to append to the step summary if all clients were rejected. */
@@ -43,8 +43,8 @@ record ClientRejectionCheck(RehearsalContext context) {
     int count = context.refusedClients().size();
     return switch (count) {
       case 0 -> "";
-      case 1 -> ", and one client without access rejected";
-      default -> ", and " + count + " clients without access rejected";
+      case 1 -> "; Kafka rejected one unauthorized client";
+      default -> "; Kafka rejected " + count + " unauthorized clients";
     };
   }
 }

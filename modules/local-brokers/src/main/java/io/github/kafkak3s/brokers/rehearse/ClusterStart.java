@@ -46,7 +46,7 @@ final class ClusterStart implements StepRunner {
   record ClusterSnapshot(
       int leader, Map<Integer, Long> voters, Map<Integer, String> brokers, String error) {
     static final ClusterSnapshot NONE =
-        new ClusterSnapshot(-1, Map.of(), Map.of(), "no broker has been asked");
+        new ClusterSnapshot(-1, Map.of(), Map.of(), "no broker could be queried");
 
     /** Returns the voters that have never fetched from the leader. */
     List<Integer> votersThatNeverFetched() {

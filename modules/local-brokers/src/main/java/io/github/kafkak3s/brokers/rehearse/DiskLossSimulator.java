@@ -116,7 +116,7 @@ final class DiskLossSimulator {
     if (!lost.isEmpty()) {
       String howBack =
           "; " + RehearsalContext.joinNames(refused, " formatted its", " formatted their")
-              + " disk once reformat in kafka.yaml allowed it";
+              + " disk after being listed under reformat";
       losses.add(new SimulatedDiskLoss(lost, refused.isEmpty() ? "" : howBack));
     }
     return formatRefusalMessages(context, lost);
@@ -150,7 +150,7 @@ final class DiskLossSimulator {
           "reformat",
           "",
           name,
-          "its disk was emptied, and formatting it needs this permission");
+          "the pod's disk was wiped, and the pod needs this permission to format it");
     }
     return refused;
   }
@@ -168,7 +168,7 @@ final class DiskLossSimulator {
     boolean isVolatile =
         pod.node().logDirectories().stream().anyMatch(directory -> !directory.isPersistent());
     if (isVolatile) {
-      context.reportAction(Step.ROLL, "the volumes of " + pod.name() + " are deleted with it");
+      context.reportAction(Step.ROLL, "the volumes of " + pod.name() + " are deleted with the pod");
       pod.wipeDisks();
       isAnyReplaced = true;
     }
@@ -230,7 +230,7 @@ final class DiskLossSimulator {
               each.pods(),
               Optional.of(false),
               Optional.empty(),
-              "not tried: it would prevent further tests; run the disks step to test it")));
+              "not tested, because only the disks step loses records on purpose")));
     }
     return claims;
   }
@@ -274,10 +274,10 @@ final class DiskLossSimulator {
   private String reasonNotTested(AvailabilityGuarantee guarantee) {
     Optional<MinimalFailure> smallest = model.smallestFailure(guarantee);
     if (smallest.isPresent() && smallest.get().size() <= guarantee.toleratedFailures()) {
-      return "according to the model it does not hold, so only the disks step tests it";
+      return "lint predicts that it does not hold, so only the disks step tests it";
     }
     if (smallest.isPresent() && affectedPods(guarantee).isEmpty()) {
-      return "with so many disks lost, the controllers could not form their quorum again";
+      return "the controllers could not form a quorum again after losing that many disks";
     }
     return "no disk was lost in the steps that ran";
   }

@@ -41,7 +41,7 @@ final class DiskLossStep implements StepRunner {
   @Override
   public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     if (!RecordVerificationStep.readAllPartitions(context, details)) {
-      return new Result(false, "the acknowledged records could not be read beforehand", details);
+      return new Result(false, "the acknowledged records could not be read before the disks were wiped", details);
     }
     known = context.ledger().trafficStatistics(context.now()).lost();
     List<String> copies = smallestReplicaSet();
@@ -118,7 +118,7 @@ final class DiskLossStep implements StepRunner {
         names,
         Optional.of(Guarantees.NO_TRUNCATION_BY_EMPTY_DISKS),
         predictRecordsSurvive(names, isRefused),
-        isRefused ? ": the pods refuse to form another cluster" : "");
+        isRefused ? "; the pods refused to form a new cluster" : "");
     return claim.observed().orElse(false);
   }
 

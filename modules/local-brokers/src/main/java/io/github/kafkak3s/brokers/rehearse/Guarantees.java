@@ -50,7 +50,7 @@ record Guarantees(List<AvailabilityGuarantee> declaredGuarantees) {
     for (AvailabilityGuarantee each : declaredGuarantees) {
       if (each.capability() != Capability.DURABILITY
           && model.smallestFailure(each).isEmpty()) {
-        untried.add("the guarantee %s: it is not known which pods a %s failure takes down"
+        untried.add("the guarantee %s: the manifests do not show which pods a %s failure would stop"
             .formatted(describe(each), each.domain().displayName()));
       }
     }

@@ -134,12 +134,12 @@ final class Outage {
     boolean isWrites = promise == Capability.WRITES;
     if (at != null) {
       return "every partition %s after %s"
-          .formatted(isWrites ? "acknowledged" : "was read", formatSeconds(at - begin));
+          .formatted(isWrites ? "accepted writes" : "served reads", formatSeconds(at - begin));
     }
-    return "%s %s in %s"
+    return "%s %s for %s"
         .formatted(
             RehearsalContext.joinNames(isWrites ? unwritten : unread),
-            isWrites ? "acknowledged nothing" : "could not be read",
+            isWrites ? "accepted no writes" : "could not be read",
             formatSeconds(durationMillis()));
   }
 }

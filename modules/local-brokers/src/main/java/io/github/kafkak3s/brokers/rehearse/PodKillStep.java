@@ -93,7 +93,7 @@ final class PodKillStep implements StepRunner {
       restartStoppedPods();
     }
     RecordLedger.AcknowledgementGap gap = context.ledger().takeLongestGap(context.now());
-    String figure = "%s of %s %s killed, longest wait for an acknowledgement %s"
+    String figure = "killed %s of %s %s; the longest write pause was %s"
         .formatted(
             done,
             sets.size(),
@@ -102,8 +102,7 @@ final class PodKillStep implements StepRunner {
     return new Result(
         details.isEmpty(),
         sets.isEmpty()
-            ? "no set of several pods to kill: the model knows none, or losing any one of the pods"
-                + " breaks the guarantees already"
+            ? "nothing to test, because no guarantee depends on several pods failing together"
             : figure,
         details);
   }
@@ -150,13 +149,13 @@ final class PodKillStep implements StepRunner {
     context.predictions().add(claim);
     if (claim.violatesGuarantee()) {
       details.add(
-          "%s stop when %s: %s".formatted(promise.displayName(), event, claim.measurement()));
+          "the guarantee for %s does not hold when %s (%s)".formatted(promise.displayName(), event, claim.measurement()));
     }
     if (claim.isDisagreement()) {
-      details.add("the model predicts that %s %s when %s, but on the brokers: %s; this is a bug of"
+      details.add("lint predicted that %s would be %s when %s, but %s. This is a bug in"
               .formatted(
                   promise.displayName(),
-                  expected.get() ? "continue" : "stop",
+                  expected.get() ? "available" : "unavailable",
                   event,
                   claim.measurement())
           + " this plugin");
@@ -172,7 +171,7 @@ final class PodKillStep implements StepRunner {
     }
     boolean isWhole = context.awaitHealthy();
     if (!isWhole) {
-      details.add("after " + formatSeconds(RehearsalContext.START_TIMEOUT) + " "
+      details.add("after " + formatSeconds(RehearsalContext.START_TIMEOUT) + ", "
           + context.describeHealthProblems());
     }
     return isWhole;

@@ -14,14 +14,13 @@ final class PodLogDiagnosis {
           "its disk is formatted for a different cluster id than the nodes it connects to"
               + " (INCONSISTENT_CLUSTER_ID)"),
       new LogMessageExplanation(
-          "matches the local node.id", "another node has its id (matches the local node.id)"),
+          "matches the local node.id", "another node has the same node id (matches the local node.id)"),
       new LogMessageExplanation(
           "DUPLICATE_BROKER_REGISTRATION",
-          "a broker with its id is already registered (DUPLICATE_BROKER_REGISTRATION)"),
+          "a broker with the same node id is already registered (DUPLICATE_BROKER_REGISTRATION)"),
       new LogMessageExplanation(
           "AuthorizerNotReadyException",
-          "it rejects the other nodes: super.users lacks their principal, and ACLs are known only"
-              + " once there is a quorum (AuthorizerNotReadyException)"),
+          "it rejects the other nodes, because their principal is not in super.users and ACLs are not loaded before the quorum forms (AuthorizerNotReadyException)"),
       new LogMessageExplanation(
           "No space left on device", "the disk of this machine is full (No space left on device)"),
       new LogMessageExplanation(

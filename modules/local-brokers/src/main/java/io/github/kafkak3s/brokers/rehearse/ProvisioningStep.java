@@ -23,17 +23,17 @@ record ProvisioningStep(RehearsalContext context, ProvisionerLauncher provisione
     if (program.isEmpty()) {
       return next.run();
     }
-    context.reportProgress(Step.TOPICS, "the declared topics are created");
+    context.reportProgress(Step.TOPICS, "creating the declared topics");
     context.await(TIMEOUT, program.get()::isDone);
     int changes;
     try {
       changes = program.get().stopAndGetChanges().size();
     } catch (LocalException e) {
-      return new Result(false, "the declared topics cannot be created", List.of(e.getMessage()));
+      return new Result(false, "the declared topics could not be created", List.of(e.getMessage()));
     }
     Result result = next.run();
     String made =
-        "the declared topics took " + NumberFormat.countWithNoun(changes, "change") + "; ";
+        "the provisioner made " + NumberFormat.countWithNoun(changes, "change") + "; ";
     return new Result(result.hasPassed(), made + result.summary(), result.details());
   }
 }

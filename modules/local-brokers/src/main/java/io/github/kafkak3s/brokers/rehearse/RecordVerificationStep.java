@@ -23,7 +23,7 @@ record RecordVerificationStep(
   @Override
   public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<String> details = new ArrayList<>();
-    context.reportProgress(Step.VERIFY, "writing ends, and every record is read");
+    context.reportProgress(Step.VERIFY, "stopping the producer and reading all records");
     if (!readAllPartitions(context, details)) {
       return new Result(false, "the acknowledged records could not be read", details);
     }
@@ -58,13 +58,13 @@ record RecordVerificationStep(
     try {
       String waiting = context.sendAndAwaitResponse(TIMEOUT, "stop").get(0).get(0);
       if (!waiting.equals("0")) {
-        details.add(waiting + " records were neither acknowledged nor given up in "
+        details.add(waiting + " records were still waiting for an acknowledgement after "
             + formatSeconds(TIMEOUT));
       }
       for (List<String> row : context.sendAndAwaitResponse(TIMEOUT, "verify")) {
         context.ledger().recordFullRead(row.get(0), row.get(1));
         if (!row.get(2).isEmpty()) {
-          details.add(row.get(0) + " cannot be read to its end: " + row.get(2));
+          details.add(row.get(0) + " could not be read to the end: " + row.get(2));
         }
       }
       return true;

@@ -142,7 +142,7 @@ record RehearsalContext(
   static List<List<String>> responseOf(CompletableFuture<List<List<String>>> answer)
       throws RehearsalClients.RequestFailedException, InterruptedException {
     if (!answer.isDone()) {
-      throw new RehearsalClients.RequestFailedException("no answer in time");
+      throw new RehearsalClients.RequestFailedException("the request timed out");
     }
     try {
       return answer.get();

@@ -116,7 +116,7 @@ public final class RehearsalRun {
       boolean isFirst = results.stream().noneMatch(each -> each.outcome() == Outcome.UNFINISHED);
       Outcome outcome = isFirst ? Outcome.UNFINISHED : Outcome.SKIPPED;
       return new StepResult(
-          step, from, from, outcome, "not tried: the time limit was reached", List.of());
+          step, from, from, outcome, "not tried, because the time limit was reached", List.of());
     }
     Optional<String> obstacle = skipReason(step);
     return obstacle.isPresent()
@@ -207,7 +207,7 @@ public final class RehearsalRun {
     allLeftOut.addAll(guarantees.untestedGuarantees(model));
     allLeftOut.addAll(disks.untestedGuarantees());
     if (cluster.oldestRelease().isAtLeast(Threshold.SHARE_GROUPS)) {
-      allLeftOut.add("share groups: only the replicas of their topic are tested");
+      allLeftOut.add("share groups, apart from the replication of their state topic");
     }
     return new Rehearsal(
         cluster.workloads().get(0).object().file(),

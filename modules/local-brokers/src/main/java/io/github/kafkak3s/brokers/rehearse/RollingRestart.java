@@ -115,7 +115,7 @@ final class RollingRestart implements StepRunner {
     }
     RecordLedger.AcknowledgementGap gap = context.ledger().takeLongestGap(context.now());
     recordPredictions(gap);
-    String figure = "%s of %s pods replaced in %s, longest wait for an acknowledgement %s"
+    String figure = "replaced %s of %s pods in %s; the longest write pause was %s"
         .formatted(
             turns.stream().filter(turn -> turn.phase == Phase.DONE).count(),
             context.pods().size(),
@@ -124,8 +124,7 @@ final class RollingRestart implements StepRunner {
     boolean hasPassed = details.isEmpty();
     if (isTogether && outages().anyMatch(each -> !each.holds(Capability.WRITES))) {
       details.add(
-          "writes stop when all workloads are updated at once, since too many replicas are down"
-              + " together: apply changes to one workload after the other");
+          "writes stop when all workloads are updated at once, because too many replicas are down together. Update one workload at a time");
     }
     return new Result(hasPassed, figure, details);
   }
@@ -142,7 +141,7 @@ final class RollingRestart implements StepRunner {
       context
           .untestedParts()
           .add("the update of " + name
-              + ": its pods are only replaced when they are deleted by hand");
+              + ", because its pods are replaced only when someone deletes them");
       return;
     }
     lanes.add(lane);
@@ -152,7 +151,7 @@ final class RollingRestart implements StepRunner {
           "minReadySeconds",
           Long.toString(lane.minReady / 1_000),
           "until every replica and every voter is in sync again",
-          "waiting longer would show nothing more");
+          "a longer wait would not change the result");
     }
     Probe.of(pods.get(0).node().container(), "readinessProbe")
         .ifPresent(probe -> context.recordLocalChange(
@@ -176,7 +175,7 @@ final class RollingRestart implements StepRunner {
       PodReplacement turn = new PodReplacement(rollout.left.remove(0), context.now());
       rollout.turns.add(turn);
       turns.add(turn);
-      context.reportAction(Step.ROLL, turn.pod.name() + " is ended");
+      context.reportAction(Step.ROLL, turn.pod.name() + " is shutting down");
       context.supervisor().terminate(turn.pod);
     }
   }
@@ -190,7 +189,7 @@ final class RollingRestart implements StepRunner {
         if (replacement.pod.state() == State.DOWN || length > replacement.gracePeriodMillis()) {
           if (replacement.pod.state() != State.DOWN) {
             context.reportAction(
-                Step.ROLL, replacement.pod.name() + " is killed: its grace period is over");
+                Step.ROLL, replacement.pod.name() + " is killed, because its grace period has expired");
             context.supervisor().kill(List.of(replacement.pod));
           }
           replacement.outage =
@@ -211,7 +210,7 @@ final class RollingRestart implements StepRunner {
         if (context.supervisor().isReady(replacement.pod)) {
           replacement.enterPhase(Phase.SETTLING, now);
         } else if (length > RehearsalContext.START_TIMEOUT) {
-          details.add("%s is not ready %s after its start%s"
+          details.add("%s was still not ready %s after it started%s"
               .formatted(
                   replacement.pod.name(), formatSeconds(length), errorSuffix(replacement.pod)));
         }
@@ -240,14 +239,14 @@ final class RollingRestart implements StepRunner {
           seen.stream().filter(each -> !each.holds(promise)).findFirst();
       Prediction claim = new Prediction(
           promise,
-          lanes.size() > 1 ? "an update of all workloads at once" : "an update",
+          lanes.size() > 1 ? "a rolling update of all workloads at once" : "a rolling update",
           List.of(),
           isPromised && promise == Capability.WRITES
               ? Optional.of(Guarantees.WRITES_DURING_ROLLING_UPDATE)
               : Optional.empty(),
           predictIsAvailable(promise),
           seen.isEmpty() ? Optional.empty() : Optional.of(worst.isEmpty()),
-          seen.isEmpty() ? "no broker was left to ask" : describeMeasurement(promise, worst, gap));
+          seen.isEmpty() ? "not measured, because no broker was running" : describeMeasurement(promise, worst, gap));
       context.predictions().add(claim);
       if (claim.violatesGuarantee()) {
         details.add(promise.displayName() + " stopped while "
@@ -258,13 +257,13 @@ final class RollingRestart implements StepRunner {
 
   private static String describeMeasurement(
       Capability promise, Optional<Outage> worst, RecordLedger.AcknowledgementGap gap) {
-    String stall = "longest wait for an acknowledgement " + formatSeconds(gap.length());
+    String stall = "the longest write pause was " + formatSeconds(gap.length());
     return worst
         .map(each -> "while %s was down, %s%s"
             .formatted(
                 each.downPods().get(0),
                 each.describeMeasurement(promise),
-                promise == Capability.WRITES ? ", " + stall : ""))
-        .orElse(promise == Capability.WRITES ? stall : "continued while each pod was down");
+                promise == Capability.WRITES ? "; " + stall : ""))
+        .orElse(promise == Capability.WRITES ? stall : "no interruption while any pod was down");
   }
 }

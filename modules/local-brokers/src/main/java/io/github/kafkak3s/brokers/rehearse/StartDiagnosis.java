@@ -45,7 +45,7 @@ final class StartDiagnosis {
     }
     byId.forEach((id, pods) -> {
       if (pods.size() > 1) {
-        sentences.add("%s %s have the node id %s: only one of them can be in the cluster"
+        sentences.add("%s %s have the node id %s, so only one of them can join the cluster"
             .formatted(RehearsalContext.joinNames(pods), pods.size() == 2 ? "both" : "all", id));
       }
     });
@@ -71,7 +71,7 @@ final class StartDiagnosis {
         .filter(pod -> pod.node().isController())
         .forEach(pod -> controllers.add(pod.id()));
     if (census.leader() >= 0 && !census.voters().keySet().equals(controllers)) {
-      sentences.add("the quorum that node %s leads has the voters %s, and the controllers are %s"
+      sentences.add("the quorum led by node %s has the voters %s, but the controllers are %s"
           .formatted(
               census.leader(), joinSorted(census.voters().keySet()), joinSorted(controllers)));
     }
@@ -93,7 +93,7 @@ final class StartDiagnosis {
   private void checkBrokers() {
     List<Integer> missing = census.missingBrokerIds(context.brokers());
     if (!missing.isEmpty()) {
-      sentences.add("brokers that are registered and ready: %s; missing: %s"
+      sentences.add("these brokers are not registered and ready: %2$s (ready brokers: %1$s)"
           .formatted(
               census.brokers().isEmpty() ? "none" : joinSorted(census.brokers().keySet()),
               joinSorted(missing)));
@@ -115,15 +115,15 @@ final class StartDiagnosis {
     }
     String state;
     if (refusal.isPresent()) {
-      state = "is not started, because its disk is not formatted: " + refusal.get();
+      state = "did not start, because its disk could not be formatted: " + refusal.get();
     } else if (!supervisor.podsThatShouldRun().contains(pod)) {
-      state = "was not started, because it waits for the pod before it";
+      state = "did not start, because it is waiting for the previous pod";
     } else if (supervisor.failedPods().contains(pod)) {
       List<Integer> exits = supervisor.exitCodes(pod);
-      state = "exited by itself " + formatRepeatCount(exits.size()) + ", with exit code "
+      state = "exited " + formatRepeatCount(exits.size()) + ", with exit code "
           + exits.stream().distinct().map(String::valueOf).collect(Collectors.joining(" and "));
     } else {
-      state = isReady ? "runs" : "runs, but is not ready";
+      state = isReady ? "is running" : "is running, but is not ready";
     }
     List<String> words = new ArrayList<>(meanings);
     if (!isReady) {

@@ -82,14 +82,14 @@ final class TopicSetup implements StepRunner {
     ClientRejectionCheck refusals = new ClientRejectionCheck(context);
     details.addAll(
         refusals.findUnexpectedResults(context.topics().keySet().iterator().next()));
-    String what = countWithNoun(made, "topic") + " with "
-        + countWithNoun(totalPartitionCount(), "partition") + " written to and read, ";
+    String what = "created " + countWithNoun(made, "test topic") + " with "
+        + countWithNoun(totalPartitionCount(), "partition");
     return new Result(
         details.isEmpty(),
         what
             + (details.isEmpty()
-                ? "a consumer group and a transaction committed" + refusals.summary()
-                : "but not everything works"),
+                ? "; writes, reads, a consumer group and a transaction worked" + refusals.summary()
+                : ", but some checks failed"),
         details);
   }
 
@@ -109,7 +109,7 @@ final class TopicSetup implements StepRunner {
     Optional<TopicGroup> model = settings.flatMap(all -> all.stream()
         .filter(each -> each.name().equals(TopicGroup.DEFAULT_TOPICS_NAME))
         .findFirst());
-    context.reportProgress(Step.TOPICS, "a topic is created with the cluster's defaults");
+    context.reportProgress(Step.TOPICS, "creating a topic with the cluster's defaults");
     try {
       CreatedTopic topic = CreatedTopic.of(context
           .sendAndAwaitResponse(
@@ -137,7 +137,7 @@ final class TopicSetup implements StepRunner {
     boolean isAsWritten = topic.replicas() == factor && topic.minIsr() == least;
     if (!isAsWritten) {
       details.add(
-          "the brokers' files give a topic %s replicas, min.insync.replicas %s, but it has %s: %s"
+          "the brokers' configuration specifies %s replicas and min.insync.replicas %s, but a new topic has %s, because %s"
               .formatted(factor, least, figure, explainMismatch(topic, factor)));
     }
     recordPrediction(
@@ -150,19 +150,18 @@ final class TopicSetup implements StepRunner {
         .ifPresent(each -> {
           String assumed = each.replicas() + " replicas, min.insync.replicas " + each.minIsr();
           recordPrediction(
-              "a topic is what the model assumes",
+              "a new topic has the predicted settings",
               Optional.of(true),
               false,
-              figure + "; the model assumes " + assumed);
-          details.add("the model assumes that a topic has " + assumed + ", but it has " + figure);
+              figure + "; lint predicted " + assumed);
+          details.add("lint predicted that a new topic has " + assumed + ", but it has " + figure);
         });
   }
 
   private String explainMismatch(CreatedTopic topic, int factor) {
     return topic.replicas() != factor
-        ? "for a topic that a client creates, the controllers' " + DEFAULT_REPLICATION_FACTOR
-            + " applies"
-        : "from Kafka 4.1 on, the controllers' " + MIN_ISR + " at the first start applies";
+        ? "Kafka uses the controllers' " + DEFAULT_REPLICATION_FACTOR
+        : "Kafka 4.1 and later keep the " + MIN_ISR + " that the controllers first started with";
   }
 
   /**
@@ -192,7 +191,7 @@ final class TopicSetup implements StepRunner {
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     String name =
         TEST_TOPIC + "-" + setting.name().replaceAll("[^a-z]+", "-").replaceAll("^-|-$", "");
-    String event = "a topic is created like " + setting.name();
+    String event = "a topic is created with the settings of " + setting.name();
     boolean isPossible = setting.replicas() <= context.brokers().size();
     try {
       String factor = Integer.toString(setting.replicas());
@@ -272,7 +271,7 @@ final class TopicSetup implements StepRunner {
                 e.getMessage(),
                 hasEnoughBrokers()
                     ? ""
-                    : "; %s=%s of %s"
+                    : ". %s is %s, but the cluster has only %s"
                         .formatted(option, replicationFactor(), describeBrokerCount())));
       }
     }
@@ -283,12 +282,12 @@ final class TopicSetup implements StepRunner {
     return List.of(
         new InternalTopicCheck(
             "group",
-            "consumer groups hang: no offset could be committed",
+            "consumer groups do not work. No offset could be committed",
             "offsets.topic.replication.factor",
             topic),
         new InternalTopicCheck(
             "transaction",
-            "transactions hang: none could be committed",
+            "transactions do not work. No transaction could be committed",
             "transaction.state.log.replication.factor",
             topic));
   }
@@ -299,7 +298,7 @@ final class TopicSetup implements StepRunner {
 
   private void startTraffic()
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    context.reportProgress(Step.TOPICS, "writing and reading begin");
+    context.reportProgress(Step.TOPICS, "starting the producer and the consumer");
     long begin = context.now();
     try {
       context.sendAndAwaitResponse(
@@ -309,7 +308,7 @@ final class TopicSetup implements StepRunner {
               .map(each -> each.getKey() + "=" + each.getValue().partitions())
               .toArray(String[]::new));
     } catch (RehearsalClients.RequestFailedException e) {
-      details.add("nothing can be written: " + e.getMessage());
+      details.add("the producer could not start: " + e.getMessage());
       return;
     }
     boolean goesOn = context.await(
@@ -321,12 +320,12 @@ final class TopicSetup implements StepRunner {
     if (!goesOn) {
       List<String> unwritten = context.ledger().partitionsNotWrittenSince(begin);
       List<String> unread = context.ledger().partitionsNotReadSince(begin);
-      details.add("with all pods running, in %s these partitions acknowledged nothing: %s;"
+      details.add("all pods are running, but some partitions did not work within %s. Partitions without writes: %s."
               .formatted(formatSeconds(context.now() - begin), joinOrNone(unwritten))
-          + " these could not be read: " + joinOrNone(unread)
+          + " Partitions without reads: " + joinOrNone(unread)
           + (context.ledger().lastSendError().isEmpty()
               ? ""
-              : "; the producer reports: " + context.ledger().lastSendError()));
+              : ". The producer reported: " + context.ledger().lastSendError()));
     }
   }
 

@@ -69,7 +69,7 @@ public final class RehearsalConsoleReport {
     addWrapped(isError, "  ", RehearsalMessages.verdictReason(rehearsal));
     List<Prediction> disagreements = RehearsalMessages.disagreements(rehearsal);
     if (!disagreements.isEmpty()) {
-      addLine(true, "  A BUG IN THIS PLUGIN: its model and the brokers disagree");
+      addLine(true, "  PLUGIN BUG: the brokers did not behave as lint predicted");
       addDetailLines(
           true,
           "    ",
@@ -77,8 +77,8 @@ public final class RehearsalConsoleReport {
       addWrapped(
           true,
           "    ",
-          "please report it, with rehearsal.json next to " + page + ": "
-              + RehearsalMessages.ISSUE_TRACKER_URL);
+          "please report this at " + RehearsalMessages.ISSUE_TRACKER_URL
+ + " and attach rehearsal.json, which is next to " + page);
     }
   }
 
@@ -100,7 +100,7 @@ public final class RehearsalConsoleReport {
         addLine(
             false,
             formatRow(
-                "  " + promise.displayName(), width, "guaranteed", "model", "brokers", "measured"));
+                "  " + promise.displayName(), width, "guaranteed", "predicted", "observed", "measured"));
         claims.stream().limit(MAX_ROWS).forEach(claim -> addPrediction(claim, width));
         addOmittedCount(false, "    ", claims.size() - MAX_ROWS);
       }
@@ -128,7 +128,7 @@ public final class RehearsalConsoleReport {
           "BROKEN: guarantee \"" + prediction.guarantee().orElseThrow() + "\" did not hold");
     }
     if (prediction.isDisagreement()) {
-      addLine(true, "      DISAGREES: see above");
+      addLine(true, "      DISAGREES: lint predicted a different result");
     }
   }
 
@@ -139,7 +139,7 @@ public final class RehearsalConsoleReport {
       String model,
       String brokers,
       String measurement) {
-    return ("%-" + (width + 4) + "s  %-10s  %-5s  %-7s  %s")
+    return ("%-" + (width + 4) + "s  %-10s  %-9s  %-8s  %s")
         .formatted(first, guaranteed, model, brokers, measurement);
   }
 
@@ -147,7 +147,7 @@ public final class RehearsalConsoleReport {
     if (rehearsal.steps().isEmpty()) {
       return;
     }
-    addLine(false, "  step      after     took");
+    addLine(false, "  step      start     took");
     for (StepResult step : rehearsal.steps()) {
       boolean isError = RehearsalMessages.isFailedOrUnfinished(step);
       boolean isTried = step.outcome() != Outcome.SKIPPED;
@@ -177,7 +177,7 @@ public final class RehearsalConsoleReport {
     addDetailLines(false, "  not tested: ", rehearsal.untestedParts());
     int replaced = rehearsal.localChanges().size();
     String differences = replaced == 0
-        ? "everything ran as the manifests say; the timeline is in "
+        ? "the manifests ran unchanged, and the timeline is in "
         : "the timeline and " + NumberFormat.countWithNoun(replaced, "difference")
             + " from the manifests are in ";
     addWrapped(false, "  ", differences + page);

@@ -28,7 +28,7 @@ public final class RehearsalMessages {
     return switch (rehearsal.verdict()) {
       case HOLDS -> successSummary(rehearsal);
       case BROKEN -> String.join("; ", failureMessages(rehearsal));
-      case DISAGREES -> "nothing failed, but model and brokers disagree";
+      case DISAGREES -> "nothing failed, but the brokers did not behave as lint predicted";
       case UNFINISHED -> "nothing has failed, but " + String.join("; ", failureMessages(rehearsal));
     };
   }
@@ -39,8 +39,7 @@ public final class RehearsalMessages {
       case HOLDS -> "the rehearsal passed";
       case BROKEN -> "the rehearsal failed";
       case DISAGREES ->
-        "model and brokers disagree, which is a bug in this plugin: please report it, with the JSON"
-            + " report";
+        "the brokers did not behave as lint predicted. This is a bug in the plugin, so please report it and attach rehearsal.json";
       case UNFINISHED -> "the rehearsal did not finish";
     };
   }
@@ -57,7 +56,7 @@ public final class RehearsalMessages {
     parts.add(
         skipped == 0
             ? "every step passed"
-            : "every step that ran passed, " + NumberFormat.formatCount(skipped) + " skipped");
+            : "every step that ran passed (" + NumberFormat.formatCount(skipped) + " skipped)");
     if (rehearsal.predictions().stream().anyMatch(claim -> claim.guarantee().isPresent())) {
       parts.add("every guarantee held");
     }
@@ -67,10 +66,10 @@ public final class RehearsalMessages {
           .count();
       parts.add(
           silent == 0
-              ? "model and brokers agree"
-              : "model and brokers agree where both are known, " + NumberFormat.formatCount(silent)
-                  + " of " + NumberFormat.countWithNoun(rehearsal.predictions().size(), "claim")
-                  + " could not be compared");
+              ? "the brokers behaved as lint predicted"
+              : "the brokers behaved as lint predicted, but " + NumberFormat.formatCount(silent)
+                  + " of " + NumberFormat.countWithNoun(rehearsal.predictions().size(), "prediction")
+                  + " could not be checked");
     }
     return String.join("; ", parts);
   }
@@ -88,7 +87,7 @@ public final class RehearsalMessages {
     rehearsal.predictions().stream()
         .filter(Prediction::violatesGuarantee)
         .map(claim ->
-            "the guarantee \"" + claim.guarantee().orElse("") + "\" did not hold: " + claim.event())
+            "the guarantee \"" + claim.guarantee().orElse("") + "\" did not hold (" + claim.event() + ")")
         .distinct()
         .forEach(reasons::add);
     describeUnfinishedStep(rehearsal).ifPresent(reasons::add);
@@ -108,8 +107,7 @@ public final class RehearsalMessages {
         .filter(step -> step.outcome() == Outcome.UNFINISHED)
         .findFirst()
         .map(step -> "step " + step.step().label() + " was " + step.summary()
-            + ": allow more time (kafka-k3s.rehearse.timeout) or run fewer steps"
-            + " (kafka-k3s.rehearse.drill)");
+            + ". Raise kafka-k3s.rehearse.timeout, or select fewer steps with kafka-k3s.rehearse.drill");
   }
 
   static String describeDisagreement(Prediction prediction) {
@@ -141,7 +139,7 @@ public final class RehearsalMessages {
       return "no records were written";
     }
     long waiting = Math.max(0, traffic.sent() - traffic.acknowledged() - traffic.failed());
-    return "records with acks=all: %s sent, %s acknowledged, %s given up%s; %s read, %s %s"
+    return "records with acks=all: %s sent, %s acknowledged, %s failed%s; %s read, %s %s"
         .formatted(
             NumberFormat.formatCount(traffic.sent()),
             NumberFormat.formatCount(traffic.acknowledged()),
@@ -151,14 +149,14 @@ public final class RehearsalMessages {
                 : ", " + NumberFormat.formatCount(waiting) + " still waiting at the end",
             NumberFormat.formatCount(traffic.read()),
             NumberFormat.formatCount(traffic.lost()),
-            traffic.lost() > 0 ? "LOST though acknowledged" : "lost");
+            traffic.lost() > 0 ? "acknowledged but LOST" : "lost");
   }
 
   /** Describes the longest wait for an acknowledgement; empty if no records were sent. */
   static Optional<String> describeLongestWait(Traffic traffic) {
     return traffic.sent() == 0
         ? Optional.empty()
-        : Optional.of("longest wait for an acknowledgement on one partition: %s, from %s"
+        : Optional.of("the longest write pause on a partition was %s, starting at %s"
             .formatted(
                 NumberFormat.formatDuration(traffic.longestGap()),
                 NumberFormat.formatSeconds(traffic.longestGapAt())));

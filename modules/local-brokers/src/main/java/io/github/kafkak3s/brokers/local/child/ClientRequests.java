@@ -111,7 +111,7 @@ final class ClientRequests {
   private static String connectionError(Node node) {
     InetSocketAddress address = new InetSocketAddress(node.host(), node.port());
     if (address.isUnresolved()) {
-      return "its name is not known";
+      return "its host name cannot be resolved";
     }
     try (Socket socket = new Socket()) {
       socket.connect(address, 1_000);

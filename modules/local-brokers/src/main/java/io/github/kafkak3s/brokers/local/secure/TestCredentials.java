@@ -126,8 +126,7 @@ public final class TestCredentials implements AutoCloseable {
           name.isEmpty() || name.startsWith("org.apache.kafka.") || name.startsWith("kafka.");
       if (!isOfKafka && !name.equals(CertificateReload.ENGINE_FACTORY_CLASS)) {
         throw new LocalException(fact.get().valueLocation() + ": " + option + " of pod "
-            + node.podName() + " is " + name + ", which is not part of Kafka, so the pod cannot run"
-            + " here. Use an environment without it.");
+            + node.podName() + " is " + name + ", which is not part of Kafka, so the pod cannot run locally. Use an environment without it.");
       }
     }
   }
@@ -313,7 +312,7 @@ public final class TestCredentials implements AutoCloseable {
             listener.jaasPropertyName(mechanism),
             jaas.toJaasConfig(mechanism, references::get),
             users.isEmpty()
-                ? "the login module alone"
+                ? "only the login module"
                 : "test passwords for " + String.join(", ", users),
             PASSWORDS_NOT_IN_BUNDLE);
       }
