@@ -4,8 +4,8 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
-    <groupId>io.github.kafkak3s.lab</groupId>
-    <artifactId>lab</artifactId>
+    <groupId>io.github.kafkak3s.testing</groupId>
+    <artifactId>class-paths</artifactId>
     <version>1</version>
   </parent>
   <artifactId>jmx-agent</artifactId>

@@ -58,13 +58,13 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     } else if (maxUnavailable > 0) {
       return List.of(new ResolvedDisruptionBudget(name, role, maxUnavailable));
     } else if (pods == 1) {
-      notes.add("no PodDisruptionBudget %s: with a single pod it would block every drain"
+      notes.add("no PodDisruptionBudget is generated for %s, because it would block every drain of a single pod"
           .formatted(name));
     } else if (voters > 0 && toleratedVoterFailures(voters) == 0) {
       findings.add(
           EVEN_VOTERS,
           spec.get(KafkaSpec.NODE_POOLS).location(),
-          "%s %s no failure: draining a node stops the quorum"
+          "%s %s no failure, so draining a node stops the quorum"
               .formatted(voters, voters == 1 ? "controller tolerates" : "controllers tolerate"),
           voters == 1
               ? "set podDisruptionBudget: 1 to accept that outage, or run 3 controllers"
@@ -84,8 +84,7 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     Finding finding = new Finding(
         rule,
         location,
-        ("%s=%s with %s=%s for %s: any restart blocks writes with acks=all, so no PodDisruptionBudget"
-                + " is possible")
+        ("%s=%s and %s=%s leave no spare replica for %s, so any restart blocks writes with acks=all")
             .formatted(
                 tightest.minIsrOption(),
                 tightest.minIsr(),

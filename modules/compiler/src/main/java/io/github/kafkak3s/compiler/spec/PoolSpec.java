@@ -51,7 +51,7 @@ public final class PoolSpec extends SpecSection<PoolSpec> {
   public static final Field<PoolSpec, List<Located<String>>> JVM_OPTIONS = SECTION_TYPE.optional(
       "jvmOptions",
       ValueTypes.listOf(ValueTypes.text(
-          "a JVM option", "starts with '-', no space, no '$'", "-[^\\s$\\p{Cntrl}]+")),
+          "a JVM option", "one option that starts with '-' and contains no spaces and no '$'", "-[^\\s$\\p{Cntrl}]+")),
       List.of(),
       "none",
       "Additional JVM options, such as -XX:+ExitOnOutOfMemoryError.");
@@ -72,7 +72,7 @@ public final class PoolSpec extends SpecSection<PoolSpec> {
           + " also share a node with the pods of pools that have `required`.");
   public static final Field<PoolSpec, Integer> TERMINATION_GRACE_PERIOD = SECTION_TYPE.optional(
       "terminationGracePeriodSeconds",
-      ValueTypes.integer(1, 3600),
+      TimeTypes.seconds(1, 3600),
       120,
       "120",
       "The number of seconds allowed for a controlled shutdown before the kubelet kills the"

@@ -24,7 +24,7 @@ class EnvironmentAdviceHelpTest {
   @ValueSource(strings = {"set log.dirs", "set log.retention.ms", "change nodePools", "add tls"})
   void limitsHelpToTheEnvironmentThatOwnsTheLine(String help) {
     Finding advised = findingLimitedToDev("/environments/dev/spec/version", help);
-    assertEquals("change environments.dev alone: " + help, advised.help());
+    assertEquals(help + " (make the change in environments.dev only)", advised.help());
     assertFalse(advised.isInSharedLine());
   }
 
@@ -32,7 +32,7 @@ class EnvironmentAdviceHelpTest {
   void namesSharedFieldAndUnaffectedEnvironments() {
     Finding advised = findingLimitedToDev("/spec/config/log.dirs", "");
     assertEquals(
-        "change environments.dev, since spec.config.log.dirs also applies to prod", advised.help());
+        "make the change in environments.dev only, because spec.config.log.dirs also applies to prod", advised.help());
     assertTrue(advised.withSeverity(Severity.INFO).isInSharedLine());
   }
 }

@@ -23,11 +23,11 @@ record ClientRejectionCheck(RehearsalContext context) {
           failures.add(describe(client) + " was accepted instead of getting "
               + client.exception() + ", so every client can read and write");
         } else if (!row.get(0).equals(client.exception())) {
-          failures.add(describe(client) + " should have got " + client.exception() + ", but got "
+          failures.add(describe(client) + " was expected to get " + client.exception() + ", but got "
               + row.get(1));
         }
       } catch (RehearsalClients.RequestFailedException e) {
-        failures.add(describe(client) + " should have got " + client.exception()
+        failures.add(describe(client) + " was expected to get " + client.exception()
             + ", but the check failed: " + e.getMessage());
       }
     }

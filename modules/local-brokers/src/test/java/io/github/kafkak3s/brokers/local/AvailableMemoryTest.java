@@ -80,7 +80,7 @@ class AvailableMemoryTest {
                 new AvailableMemory(root).requireAvailable(401, "a broker, a client", "Close it."))
         .getMessage();
     assertTrue(message.contains("401 MiB of memory (a broker, a client)"), message);
-    assertTrue(message.contains("400 MiB left"), message);
+    assertTrue(message.contains("400 MiB available"), message);
     assertTrue(message.endsWith("Close it."), message);
   }
 }

@@ -115,7 +115,7 @@ class HostsFileTest {
     List<String> untried = new HostsFile(bundle, bundle.clusters().get(0)).unsimulatedPorts();
     assertEquals(2, untried.size(), untried::toString);
     assertEquals(
-        "port 80 of Service events (deploy/services.yaml:45:5): Services are not simulated, connect to"
+        "port 80 of Service events (deploy/services.yaml:45:5): Services are not simulated, so connect to"
             + " port client of the pods",
         untried.get(1));
   }

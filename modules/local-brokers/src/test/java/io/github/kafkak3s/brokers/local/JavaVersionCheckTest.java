@@ -26,7 +26,7 @@ class JavaVersionCheckTest {
         LocalException.class,
         () -> JavaVersionCheck.requireSupportedVersion(release("3.9.0"), nodes, 25));
     assertEquals(
-        "Kafka 3.9.0 cannot authenticate clients on Java 25: set JAVA_HOME to Java 17 to 22, or"
+        "Kafka 3.9.0 cannot authenticate clients on Java 25. Set JAVA_HOME to Java 17 to 22, or"
             + " use Kafka 3.9.1 or later",
         refused.getMessage());
     assertDoesNotThrow(() -> JavaVersionCheck.requireSupportedVersion(release("3.9.0"), nodes, 22));

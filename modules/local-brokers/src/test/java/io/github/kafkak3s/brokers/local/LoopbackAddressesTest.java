@@ -57,7 +57,7 @@ class LoopbackAddressesTest {
   @Test
   void rejectsMoreThan100Pods() {
     assertEquals(
-        "The cluster has 101 pods; at most 100 are run on one machine.",
+        "The cluster has 101 pods, but at most 100 can run on one machine.",
         assertThrows(LocalException.class, () -> LoopbackAddresses.reserve(101)).getMessage());
   }
 }

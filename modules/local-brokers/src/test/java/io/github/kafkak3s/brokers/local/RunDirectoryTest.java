@@ -58,7 +58,7 @@ class RunDirectoryTest {
     Path file = Files.writeString(root.resolve("precious.txt"), "precious");
     assertEquals(
         "The directory " + file
-            + " cannot be used: something else has that name. Correct that, or name another directory.",
+            + " cannot be used: something else has that name. Fix the cause, or choose another directory.",
         claimErrorMessage(file));
     assertEquals("precious", Files.readString(file));
   }
@@ -169,7 +169,7 @@ class RunDirectoryTest {
       new Thread(other).start();
       String said = claim.call() + other.get();
       assertTrue(said.startsWith("Another run"), said);
-      assertTrue(said.endsWith("or end it."), said);
+      assertTrue(said.endsWith("or stop it."), said);
     }
   }
 

@@ -191,7 +191,7 @@ class ThirdPartyPodsTest {
         message.contains(
             "an argument of kafka-storage format of pod events-0 is not in the manifests"),
         message);
-    assertTrue(message.endsWith("0@events-0:9093:<unknown>. Write it there."), message);
+    assertTrue(message.endsWith("0@events-0:9093:<unknown>. Write its value into the manifests."), message);
     if (!option.startsWith("--feature")) {
       // A single node does not use --initial-controllers, so the value may be unknown.
       prepare(bundle, Addressing.OWN_PORTS, true).close();
@@ -439,18 +439,18 @@ class ThirdPartyPodsTest {
   void rejectsHeapLargerThanAvailableMemory() {
     String message = prepareErrorMessage("9999999g", Addressing.OWN_ADDRESSES);
     assertTrue(message.startsWith("The cluster needs about 6442451"), message);
-    assertTrue(message.contains("a smaller heap (kafka-k3s.rehearse.heap;"), message);
+    assertTrue(message.contains("a smaller heap (kafka-k3s.rehearse.heap)"), message);
     assertFalse(message.contains("fold"), message);
     message = prepareErrorMessage("9999999g", Addressing.OWN_PORTS);
     assertTrue(message.contains("run a single node (kafka-k3s.local.nodes=1)"), message);
-    assertTrue(message.contains("a smaller heap (kafka-k3s.local.heap;"), message);
+    assertTrue(message.contains("a smaller heap (kafka-k3s.local.heap)"), message);
   }
 
   @Test
   void rejectsHeapTooSmallForLogCleaner() {
     assertEquals(
-        "kafka-k3s.local.heap: \"128m\" is too small for events-0, whose log cleaner takes 128 MiB"
-            + " when it starts (log.cleaner.dedupe.buffer.size). Give it 256m, or omit the"
+        "kafka-k3s.local.heap: \"128m\" is too small for events-0, whose log cleaner allocates 128 MiB"
+            + " when it starts (log.cleaner.dedupe.buffer.size). Set it to at least 256m, or omit the"
             + " parameter.",
         prepareErrorMessage("128m", Addressing.OWN_PORTS));
     String message = prepareErrorMessage("1k", Addressing.OWN_ADDRESSES);
@@ -488,7 +488,7 @@ class ThirdPartyPodsTest {
           cluster
               .untestedParts()
               .contains("listener CLIENT: advertised as kafka.example.org:30092, which"
-                  + " leads to no pod on this machine"),
+                  + " does not resolve to a local broker"),
           cluster.untestedParts()::toString);
     }
   }

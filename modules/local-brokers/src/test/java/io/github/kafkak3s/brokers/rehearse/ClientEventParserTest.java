@@ -73,7 +73,7 @@ class ClientEventParserTest {
     assertEquals(List.of(), ledger.partitionsNotReadSince(7_000));
     assertEquals("TimeoutException: Expiring 1 record(s)", ledger.lastSendError());
     assertEquals(
-        List.of("the drill-reader has ended: TopicAuthorizationException: Not authorized"),
+        List.of("the drill-reader stopped: TopicAuthorizationException: Not authorized"),
         recorder.takeClientErrors());
     assertEquals(List.of(), recorder.takeClientErrors());
   }

@@ -44,7 +44,7 @@ class ClientRejectionCheckTest {
         List.of(),
         findUnexpectedResults("SaslAuthenticationException", "TopicAuthorizationException"));
     assertEquals(
-        ", and 2 clients without access rejected",
+        "; Kafka rejected 2 unauthorized clients",
         new ClientRejectionCheck(fake.context).summary());
   }
 
@@ -52,16 +52,16 @@ class ClientRejectionCheckTest {
   void reportsClientThatWasAccepted() throws Exception {
     assertEquals(
         List.of(
-            "a client connects to listener CLIENT with no ACL and is accepted instead of getting"
-                + " TopicAuthorizationException: every client can read and write"),
+            "a client that connected to listener CLIENT with no ACL was accepted instead of getting"
+                + " TopicAuthorizationException, so every client can read and write"),
         findUnexpectedResults("SaslAuthenticationException", ""));
   }
 
   @Test
   void reportsUnexpectedException() throws Exception {
     assertEquals(
-        List.of("a client connects to listener CLIENT with a wrong password and should get"
-            + " SaslAuthenticationException, but gets TimeoutException: no"),
+        List.of("a client that connected to listener CLIENT with a wrong password was expected to get"
+            + " SaslAuthenticationException, but got TimeoutException: no"),
         findUnexpectedResults("TimeoutException", "TopicAuthorizationException"));
   }
 
@@ -70,10 +70,10 @@ class ClientRejectionCheckTest {
     fake.stubResponse("refusal", arguments -> null);
     assertEquals(
         List.of(
-            "a client connects to listener CLIENT with a wrong password and should get"
-                + " SaslAuthenticationException; the answer is not known: no answer in time",
-            "a client connects to listener CLIENT with no ACL and should get"
-                + " TopicAuthorizationException; the answer is not known: no answer in time"),
+            "a client that connected to listener CLIENT with a wrong password was expected to get"
+                + " SaslAuthenticationException, but the check failed: the request timed out",
+            "a client that connected to listener CLIENT with no ACL was expected to get"
+                + " TopicAuthorizationException, but the check failed: the request timed out"),
         new ClientRejectionCheck(fake.context).findUnexpectedResults("drill"));
   }
 

@@ -110,7 +110,7 @@ class ClusterStartTest {
     StepRunner.Result result = runStartStep();
     assertTrue(fake.now() < 10_000);
     assertFailsWith(
-        "kafka-2 is not started, because its disk is not formatted: the metadata disk is empty",
+        "kafka-2 did not start, because its disk could not be formatted: the metadata disk is empty",
         result);
   }
 
@@ -126,16 +126,16 @@ class ClusterStartTest {
     });
     stubClusterState("0", List.of("0", "1", "2"), "0", "1");
     StepRunner.Result result = runStartStep();
-    assertFailsWith("kafka-2 exited by itself", result);
+    assertFailsWith("kafka-2 exited 3 times", result);
     assertFailsWith("with exit code 1; ERROR Exiting Kafka due to fatal exception", result);
-    assertFailsWith("brokers that are registered and ready: 0, 1; missing: 2", result);
+    assertFailsWith("these brokers are not registered and ready: 2 (ready brokers: 0, 1)", result);
   }
 
   @Test
   void failsWhenVotersDifferFromControllers() throws Exception {
     stubClusterState("1", List.of("1"), "0", "1", "2");
     assertFailsWith(
-        "the quorum that node 1 leads has the voters 1, and the controllers are 0, 1, 2",
+        "the quorum led by node 1 has the voters 1, but the controllers are 0, 1, 2",
         runStartStep());
   }
 
@@ -170,7 +170,7 @@ class ClusterStartTest {
         "quorum",
         each -> List.of(List.of("0"), List.of("0", "90"), List.of("1", "-1"), List.of("2", "80")));
     assertFailsWith(
-        "kafka-1 runs; its disk is formatted for a different cluster id", runStartStep());
+        "kafka-1 is running; its disk is formatted for a different cluster id", runStartStep());
   }
 
   @Test

@@ -126,7 +126,7 @@ class DiskLossSimulatorTest {
     assertTrue(fake.context.supervisor().areReady(fake.context.pods()));
     assertEquals("reformat", fake.context.localChanges().get(0).subject());
     assertEquals(
-        "9 of 9; kafka-2 formatted its disk once reformat in kafka.yaml allowed it",
+        "9 of 9; kafka-2 formatted its disk after being listed under reformat",
         disks.predictions(true, "9 of 9", true).get(0).measurement());
   }
 
@@ -149,8 +149,7 @@ class DiskLossSimulatorTest {
     killAndRestart(disks, "kafka-2");
     assertEquals(
         List.of(
-            "the guarantee durability: 2 node failures: with so many disks lost, the controllers"
-                + " could not form their quorum again"),
+            "the guarantee durability: 2 node failures: the controllers could not form a quorum again after losing that many disks"),
         disks.untestedGuarantees());
   }
 }

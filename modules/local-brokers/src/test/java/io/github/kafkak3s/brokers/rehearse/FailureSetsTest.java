@@ -141,9 +141,8 @@ class FailureSetsTest {
     assertTrue(
         details
             .get(0)
-            .startsWith("the model predicts that writes continue when kafka-0 is killed, but on the"
-                + " brokers: drill-0 acknowledged nothing in 4"),
+            .startsWith("lint predicted that writes would be available when kafka-0 is killed, but drill-0 accepted no writes for 4"),
         details::toString);
-    assertTrue(details.get(0).endsWith("this is a bug of this plugin"));
+    assertTrue(details.get(0).endsWith("This is a bug in this plugin"));
   }
 }

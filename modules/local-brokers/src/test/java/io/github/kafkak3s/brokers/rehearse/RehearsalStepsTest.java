@@ -116,7 +116,7 @@ class RehearsalStepsTest {
     assertEquals(
         "not finished within the time limit of 9.0 s", rehearsal.steps().get(2).summary());
     assertEquals(
-        "not tried: the time limit was reached", rehearsal.steps().get(3).summary());
+        "not tried, because the time limit was reached", rehearsal.steps().get(3).summary());
   }
 
   @Test
@@ -172,11 +172,11 @@ class RehearsalStepsTest {
   void failsStepWhenConsumerCrashes() throws Exception {
     createFakeCluster(500_000);
     fake.scheduleAfter(
-        4_000, () -> fake.recorder.recordClientError("the drill-reader has ended: NotAuthorized"));
+        4_000, () -> fake.recorder.recordClientError("the drill-reader stopped: NotAuthorized"));
     Rehearsal rehearsal = rehearse(500_000, Step.TOPICS, Step.ROLL);
     assertTrue(rehearsal.steps().stream()
         .filter(step -> step.outcome() == Outcome.FAILED)
         .flatMap(step -> step.details().stream())
-        .anyMatch("the drill-reader has ended: NotAuthorized"::equals));
+        .anyMatch("the drill-reader stopped: NotAuthorized"::equals));
   }
 }

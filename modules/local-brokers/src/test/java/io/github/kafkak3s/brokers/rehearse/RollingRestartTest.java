@@ -118,9 +118,9 @@ class RollingRestartTest {
     fake.simulateTraffic("drill-0");
     StepRunner.Result result = runRollingRestart();
     assertTrue(result.hasPassed(), result::toString);
-    assertTrue(result.details().get(0).contains("apply changes to one workload after the other"));
+    assertTrue(result.details().get(0).contains("Update one workload at a time"));
     Prediction writes = predictionsFor(Capability.WRITES).get(0);
-    assertEquals("an update of all workloads at once", writes.event());
+    assertEquals("a rolling update of all workloads at once", writes.event());
     assertEquals(Optional.of(false), writes.observed());
     assertEquals(Optional.of(false), writes.model());
     assertEquals(Optional.empty(), writes.guarantee());
@@ -145,7 +145,7 @@ class RollingRestartTest {
     assertTrue(
         writes
             .measurement()
-            .contains("while kafka-1 was down, drill-0 acknowledged nothing in 15."),
+            .contains("while kafka-1 was down, drill-0 accepted no writes for 15."),
         writes.measurement());
   }
 
@@ -168,9 +168,9 @@ class RollingRestartTest {
     fake.pod("kafka-2").errors = List.of("ERROR no space left");
     StepRunner.Result result = runRollingRestart();
     assertFalse(result.hasPassed());
-    assertTrue(result.details().get(0).contains("kafka-2 is not ready"), result::toString);
+    assertTrue(result.details().get(0).contains("kafka-2 was still not ready"), result::toString);
     assertTrue(result.details().get(0).contains("ERROR no space left"));
-    assertTrue(result.summary().startsWith("0 of 3 pods replaced"));
+    assertTrue(result.summary().startsWith("replaced 0 of 3 pods"));
   }
 
   @Test

@@ -65,8 +65,7 @@ class TopicSetupTest {
     assertEquals(new RehearsalContext.Topic(3, 3, 2), fake.context.topics().get("drill"));
     assertEquals(List.of(true), observedOutcomes(fake));
     assertEquals(
-        "1 topic with 3 partitions written to and read, a consumer group and a transaction"
-            + " committed",
+        "created 1 test topic with 3 partitions; writes, reads, a consumer group and a transaction worked",
         result.summary());
   }
 
@@ -80,7 +79,7 @@ class TopicSetupTest {
             .details()
             .get(0)
             .startsWith(
-                "the brokers' files give a topic 3 replicas, min.insync.replicas 2, but it has"
+                "the brokers' configuration specifies 3 replicas and min.insync.replicas 2, but a new topic has"
                     + " 3 replicas, min.insync.replicas 1 (DYNAMIC_DEFAULT_BROKER_CONFIG)"),
         result::toString);
     assertTrue(fake.context.predictions().stream().allMatch(Prediction::isDisagreement));
@@ -109,7 +108,7 @@ class TopicSetupTest {
         created);
     assertEquals(6, fake.ledger.partitionCount());
     assertEquals(
-        "a topic is created like __consumer_offsets",
+        "a topic is created with the settings of __consumer_offsets",
         fake.context.predictions().get(1).event());
   }
 
@@ -121,7 +120,7 @@ class TopicSetupTest {
     });
     StepRunner.Result result = new TopicSetup(fake.context).run();
     assertEquals(
-        List.of("consumer groups hang: no offset could be committed in 45.0 s:"
+        List.of("consumer groups do not work. No offset could be committed in 45.0 s:"
             + " TimeoutException: Timeout expired"),
         result.details());
   }
@@ -137,8 +136,7 @@ class TopicSetupTest {
     });
     StepRunner.Result result = new TopicSetup(fake.context).run();
     assertEquals(
-        List.of("with all pods running, in 45.1 s these partitions acknowledged nothing: drill-2;"
-            + " these could not be read: none"),
+        List.of("all pods are running, but some partitions did not work within 45.1 s. Partitions without writes: drill-2. Partitions without reads: none"),
         result.details());
   }
 

@@ -59,7 +59,7 @@ class RehearsalHtmlReportTest {
         "BROKEN step kill failed: kafka-1 did not come back within 30.0 s; step verify failed",
         "A bug in this plugin: writes, kafka-0 is killed",
         "17,284 acknowledged",
-        "21.2 s, from 69.1 s",
+        "21.2 s, starting at 69.1 s",
         "stops: BROKEN",
         "advertised.listeners cannot use the nonroutable meta-address",
         "log.cleaner.dedupe.buffer.size",

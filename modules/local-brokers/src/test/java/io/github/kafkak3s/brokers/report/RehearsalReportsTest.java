@@ -164,7 +164,7 @@ class RehearsalReportsTest {
         text.startsWith(
             "[ERROR] rehearsal of kafka/kafka on Kafka 4.3.1 (3 pods, 94.9 s): DISAGREES\n"),
         text);
-    assertTrue(text.contains("A BUG IN THIS PLUGIN"), text);
+    assertTrue(text.contains("PLUGIN BUG"), text);
     assertTrue(text.contains("https://github.com/kafkak3s/kafka-k3s-maven-plugin/issues"), text);
     String flat = text.replaceAll("\n\\[ERROR] +", " ");
     assertTrue(flat.contains("predicted \"stops\", but observed \"holds\""), flat);
@@ -178,8 +178,8 @@ class RehearsalReportsTest {
         .filter(line -> line.startsWith("[ERROR]"))
         .toList();
     String all = String.join("\n", errors).replaceAll("\n\\[ERROR] +", " ");
-    assertTrue(all.contains("3 LOST though acknowledged"), all);
-    assertTrue(all.contains("6 given up, 20 still waiting at the end; 17,281 read"), all);
+    assertTrue(all.contains("3 acknowledged but LOST"), all);
+    assertTrue(all.contains("6 failed, 20 still waiting at the end; 17,281 read"), all);
     assertTrue(errors.stream().noneMatch(line -> line.contains("passed")), errors.toString());
   }
 

@@ -153,8 +153,7 @@ class SharedAddressNetworkTest {
         LoopbackAddresses.tryBind("127.0.0.1", port + 1).orElseThrow()) {
       assertEquals(
           "Port " + container.getLocalPort() + " of 127.0.0.1, for listener CLIENT of kafka-1, is"
-              + " taken, perhaps by another Kafka or a container. Stop what listens there, or begin"
-              + " with another port.",
+              + " taken, perhaps by another Kafka or a container. Stop that process, or choose another first port.",
           assertThrows(
                   LocalException.class,
                   () -> prepareClusterOnFixedPorts(directory, "smallest", "127.0.0.1", port))
@@ -167,9 +166,7 @@ class SharedAddressNetworkTest {
       assertEquals(3, first.pods().size());
       assertEquals(
           "Port " + port
-              + " of 127.0.0.1, for listener CLIENT of kafka-0, is taken by other brokers"
-              + " that start or run has started. Stop them, or begin with another port; modules that"
-              + " are built at the same time need ports of their own.",
+              + " of 127.0.0.1, for listener CLIENT of kafka-0, is taken by other local brokers. Stop them, or choose another first port. Modules that are built in parallel need different ports.",
           assertThrows(
                   LocalException.class,
                   () -> prepareClusterOnFixedPorts(other, "smallest", "127.0.0.1", port))
@@ -242,7 +239,7 @@ class SharedAddressNetworkTest {
       assertEquals(List.of(pod), cluster.pods());
       assertEquals(
           "pods orders-brokers-1, orders-brokers-2, orders-controllers-0, orders-controllers-1,"
-              + " orders-controllers-2: orders-brokers-0 runs in place of all",
+              + " orders-controllers-2: orders-brokers-0 replaces all pods",
           cluster.untestedParts().get(0));
       assertEquals("orders-brokers-0", pod.name());
       Map<String, String> options = readServerProperties(pod.name());
@@ -271,7 +268,7 @@ class SharedAddressNetworkTest {
           copies);
       copies.forEach(option -> assertEquals("1", options.get(option), option));
       assertEquals(
-          List.of("one node runs in place of all"),
+          List.of("a single node replaces the whole cluster"),
           cluster.localChanges().stream()
               .filter(each -> each.subject().equals("controller.quorum.voters"))
               .map(LocalChange::reason)

@@ -243,7 +243,7 @@ class RehearsalAllReleasesTest {
     // The update stops writes, because each zone's brokers are a separate workload and all
     // workloads are updated in parallel.
     assertPromiseBrokenAsPredicted(
-        rehearsal, Capability.WRITES, "an update of all workloads at once");
+        rehearsal, Capability.WRITES, "a rolling update of all workloads at once");
   }
 
   @Reproduces(
@@ -253,7 +253,7 @@ class RehearsalAllReleasesTest {
     Rehearsal rehearsal =
         rehearse(editedBundle("one-combined", release), release, RehearsalSettings.DEFAULT_STEPS);
     assertRehearsalPasses(rehearsal);
-    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "a rolling update");
   }
 
   @Reproduces(value = "KK3501", from = "4.3")
@@ -263,7 +263,7 @@ class RehearsalAllReleasesTest {
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.KILL, Step.VERIFY));
     assertStepFails(rehearsal, Step.ROLL, "writes stopped while kafka-2 was replaced");
-    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "a rolling update");
     assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "is killed");
     assertEquals(0, rehearsal.traffic().lost());
   }
@@ -279,7 +279,7 @@ class RehearsalAllReleasesTest {
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
     assertStepFails(rehearsal, Step.ROLL, "writes stopped while");
-    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "a rolling update");
   }
 
   @Reproduces(value = "KK3503", from = "4.3")
@@ -295,8 +295,8 @@ class RehearsalAllReleasesTest {
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
     assertStepFails(rehearsal, Step.ROLL, "writes stopped while");
-    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update");
-    assertPromiseBrokenAsPredicted(rehearsal, Capability.READS, "an update");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "a rolling update");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.READS, "a rolling update");
   }
 
   @Reproduces(value = "KK3506", from = "4.1")
@@ -313,7 +313,7 @@ class RehearsalAllReleasesTest {
     assertStepFails(
         rehearsal,
         Step.TOPICS,
-        "the brokers' files give a topic 3 replicas, min.insync.replicas 2, but it has 3"
+        "the brokers' configuration specifies 3 replicas and min.insync.replicas 2, but a new topic has 3"
             + " replicas, min.insync.replicas 1");
     assertTrue(rehearsal.predictions().stream().noneMatch(Prediction::isDisagreement));
   }
@@ -357,7 +357,7 @@ class RehearsalAllReleasesTest {
         rehearsal,
         Step.FORM,
         "broker 2 cannot be reached at its advertised address"
-            + " kafka-2.nowhere.kafka.svc.cluster.local:9092: its name is not known");
+            + " kafka-2.nowhere.kafka.svc.cluster.local:9092: its host name cannot be resolved");
   }
 
   @Reproduces(value = "KK3006", from = "4.3")
@@ -370,8 +370,8 @@ class RehearsalAllReleasesTest {
             "offsets.topic.replication.factor=3"),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.VERIFY));
-    assertStepFails(rehearsal, Step.TOPICS, "offsets.topic.replication.factor=3 of 1 broker");
-    assertStepFails(rehearsal, Step.TOPICS, "groups hang");
+    assertStepFails(rehearsal, Step.TOPICS, "offsets.topic.replication.factor is 3, but the cluster has only 1 broker");
+    assertStepFails(rehearsal, Step.TOPICS, "groups do not work");
   }
 
   @Reproduces(value = "KK2116", from = "4.3")
@@ -397,7 +397,7 @@ class RehearsalAllReleasesTest {
     assertTrue(
         disks.details().stream()
             .anyMatch(line -> line.contains("kafka-0 does not start")
-                && line.contains("kafka-0 has an empty disk")),
+                && line.contains("kafka-0 is a controller with an empty disk")),
         () -> describe(rehearsal));
     assertEquals(0, rehearsal.traffic().lost());
   }
@@ -423,7 +423,7 @@ class RehearsalAllReleasesTest {
         HAND_WRITTEN_RELEASE,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
     assertStepFails(rehearsal, Step.ROLL, "writes stopped while events-2 was replaced");
-    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "an update");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.WRITES, "a rolling update");
     assertEquals(0, rehearsal.traffic().lost());
   }
 
@@ -441,7 +441,7 @@ class RehearsalAllReleasesTest {
         HAND_WRITTEN_RELEASE,
         EnumSet.of(Step.FORM, Step.TOPICS));
     assertStepFails(
-        rehearsal, Step.FORM, "events-0 is not started, because its disk is not formatted");
+        rehearsal, Step.FORM, "events-0 did not start, because its disk could not be formatted");
     assertStepFails(rehearsal, Step.FORM, "node id 0 must be included in the set of voters");
     assertTrue(resultOfStep(rehearsal, Step.FORM).details().stream()
         .noneMatch(line -> line.contains("\n")));
@@ -458,7 +458,7 @@ class RehearsalAllReleasesTest {
         HAND_WRITTEN_RELEASE,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
     assertStepFails(rehearsal, Step.ROLL, "writes stopped while");
-    assertPromiseBrokenAsPredicted(rehearsal, Capability.READS, "an update");
+    assertPromiseBrokenAsPredicted(rehearsal, Capability.READS, "a rolling update");
   }
 
   private static ManifestModel editedHandWrittenBundle(String name, String from, String to)

@@ -687,7 +687,7 @@ class TestCredentialsTest {
             "BROKER:SSL", "BROKER:SASL_SSL", "mechanisms=SCRAM-SHA-512", "mechanisms=GSSAPI"));
     assertEquals(
         "deploy/configmap.yaml:37:5: authorizer.class.name of pod events-0 is"
-            + " org.example.Authorizer, which is not part of Kafka, so the pod cannot run here."
+            + " org.example.Authorizer, which is not part of Kafka, so the pod cannot run locally."
             + " Use an"
             + " environment without it.",
         errorMessageFor(

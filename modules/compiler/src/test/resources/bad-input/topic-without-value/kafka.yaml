@@ -1,9 +1,0 @@
-apiVersion: kafka-k3s/v1
-kind: KafkaCluster
-metadata: {name: shop}
-spec:
-  version: 4.3.1
-  nodePools:
-    shop: {replicas: 3, storage: {size: 10Gi}}
-  topics:
-    orders:
