@@ -83,7 +83,8 @@ final class EnvironmentConflicts {
   private String describeConflict(List<String> directories, List<String> sharedResources) {
     String names = EnvironmentAdvice.joinNames(directories, directories.size());
     return sharedResources.stream().anyMatch(statefulSets::contains)
-        ? names + " have the same namespace and name, so they would replace each other in one Kubernetes cluster. Unless they run in separate Kubernetes clusters, set another metadata.namespace in one of them"
+        ? names
+            + " have the same namespace and name, so they would replace each other in one Kubernetes cluster. Unless they run in separate Kubernetes clusters, set another metadata.namespace in one of them"
         : "%s both have %s, which would conflict in one Kubernetes cluster. Unless they run in separate Kubernetes clusters, change one of them"
             .formatted(
                 names,

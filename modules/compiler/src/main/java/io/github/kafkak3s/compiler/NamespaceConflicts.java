@@ -27,8 +27,9 @@ final class NamespaceConflicts {
     if (first != null
         && !first.cluster().equals(owner.cluster())
         && !first.text().equals(text)) {
-      notes.add(("%s and %s both contain the Namespace %s, with different labels. In one Kubernetes cluster, each sync would overwrite the other's labels, so set \"namespace: {create: false}\" in one of them")
-          .formatted(first.directory(), owner.directory(), namespace));
+      notes.add(
+          ("%s and %s both contain the Namespace %s, with different labels. In one Kubernetes cluster, each sync would overwrite the other's labels, so set \"namespace: {create: false}\" in one of them")
+              .formatted(first.directory(), owner.directory(), namespace));
     }
   }
 

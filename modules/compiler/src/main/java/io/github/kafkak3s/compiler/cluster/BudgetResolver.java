@@ -58,8 +58,9 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     } else if (maxUnavailable > 0) {
       return List.of(new ResolvedDisruptionBudget(name, role, maxUnavailable));
     } else if (pods == 1) {
-      notes.add("no PodDisruptionBudget is generated for %s, because it would block every drain of a single pod"
-          .formatted(name));
+      notes.add(
+          "no PodDisruptionBudget is generated for %s, because it would block every drain of a single pod"
+              .formatted(name));
     } else if (voters > 0 && toleratedVoterFailures(voters) == 0) {
       findings.add(
           EVEN_VOTERS,

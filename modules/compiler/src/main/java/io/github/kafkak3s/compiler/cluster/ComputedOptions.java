@@ -20,15 +20,21 @@ public final class ComputedOptions {
     FIELDS_BY_PROPERTY.put("listeners", "spec.listeners");
     FIELDS_BY_PROPERTY.put("advertised.listeners", "spec.listeners");
     FIELDS_BY_PROPERTY.put("listener.security.protocol.map", "spec.listeners");
-    FIELDS_BY_PROPERTY.put("inter.broker.listener.name", "a listener with \"for: brokers\" in spec.listeners");
-    FIELDS_BY_PROPERTY.put("security.inter.broker.protocol", "a listener with \"for: brokers\" in spec.listeners");
+    FIELDS_BY_PROPERTY.put(
+        "inter.broker.listener.name", "a listener with \"for: brokers\" in spec.listeners");
+    FIELDS_BY_PROPERTY.put(
+        "security.inter.broker.protocol", "a listener with \"for: brokers\" in spec.listeners");
     FIELDS_BY_PROPERTY.put("early.start.listeners", "spec.listeners");
-    FIELDS_BY_PROPERTY.put("controller.listener.names", "a listener with \"for: controllers\" in spec.listeners");
-    FIELDS_BY_PROPERTY.put("controller.quorum.voters", "the pools with the controller role in spec.nodePools");
     FIELDS_BY_PROPERTY.put(
-        "controller.quorum.bootstrap.servers", "the pools with the controller role in spec.nodePools");
+        "controller.listener.names", "a listener with \"for: controllers\" in spec.listeners");
     FIELDS_BY_PROPERTY.put(
-        "controller.quorum.auto.join.enable", "the pools with the controller role in spec.nodePools");
+        "controller.quorum.voters", "the pools with the controller role in spec.nodePools");
+    FIELDS_BY_PROPERTY.put(
+        "controller.quorum.bootstrap.servers",
+        "the pools with the controller role in spec.nodePools");
+    FIELDS_BY_PROPERTY.put(
+        "controller.quorum.auto.join.enable",
+        "the pools with the controller role in spec.nodePools");
     FIELDS_BY_PROPERTY.put("log.dir", "nodePools.<pool>.storage");
     FIELDS_BY_PROPERTY.put("log.dirs", "nodePools.<pool>.storage");
     FIELDS_BY_PROPERTY.put("metadata.log.dir", "nodePools.<pool>.storage");
@@ -41,8 +47,7 @@ public final class ComputedOptions {
     FIELDS_BY_PROPERTY.put("allow.everyone.if.no.acl.found", "spec.users");
     FIELDS_BY_PROPERTY_PREFIX.put("authorizer.", "spec.authentication");
     FIELDS_BY_PROPERTY_PREFIX.put(
-        "listener.name.",
-        "the fields authentication and tls of spec.listeners.<name>");
+        "listener.name.", "the fields authentication and tls of spec.listeners.<name>");
     FIELDS_BY_PROPERTY_PREFIX.put("ssl.", "spec.tls");
     FIELDS_BY_PROPERTY_PREFIX.put("sasl.", "spec.authentication");
   }

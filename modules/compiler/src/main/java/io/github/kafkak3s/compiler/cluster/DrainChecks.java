@@ -70,7 +70,9 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
         pod.location(),
         "drain contains \"%s\", which is not a %s of this cluster"
             .formatted(pod.value(), isController ? "broker" : "pod"),
-        isController ? "remove it from drain, because a dedicated controller has no replicas to move" : help);
+        isController
+            ? "remove it from drain, because a dedicated controller has no replicas to move"
+            : help);
   }
 
   private int highestReplicationFactor() {

@@ -91,7 +91,8 @@ final class ListenerResolver {
       findings.add(
           WRONG_TYPE,
           certificate.get().location(),
-          "listener %s has its own certificate, which only an external listener can have".formatted(name),
+          "listener %s has its own certificate, which only an external listener can have"
+              .formatted(name),
           "add expose, or remove tls from the listener. Clients in pods trust the certificate of spec.tls");
     }
     Optional<Exposure> exposure = listener

@@ -78,7 +78,9 @@ record NameChecks(boolean isScaledUp, Findings findings) {
       checkPool(file, pool.getKey(), pool.getValue());
     }
     rejectReservedKeys(
-        file.metadata().value(Metadata.LABELS), GENERATED_LABELS, "a label that the plugin sets itself");
+        file.metadata().value(Metadata.LABELS),
+        GENERATED_LABELS,
+        "a label that the plugin sets itself");
     rejectReservedKeys(
         file.metadata().value(Metadata.ANNOTATIONS),
         PLUGIN_KEYS + "|" + GITOPS_PROTECTION_ANNOTATIONS,
@@ -129,7 +131,9 @@ record NameChecks(boolean isScaledUp, Findings findings) {
         GENERATED_LABELS + "|" + LABELS_SET_BY_KUBERNETES,
         "a label that the plugin or Kubernetes sets itself");
     rejectReservedKeys(
-        pool.value().value(PoolSpec.POD_ANNOTATIONS), PLUGIN_KEYS, "an annotation that the plugin sets itself");
+        pool.value().value(PoolSpec.POD_ANNOTATIONS),
+        PLUGIN_KEYS,
+        "an annotation that the plugin sets itself");
   }
 
   private void checkLength(

@@ -106,7 +106,8 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
       findings.add(
           WRONG_TYPE,
           cpu.location(),
-          "the CPU value %s has no unit, so it means %s cores".formatted(cpu.value().toCanonicalForm(), cores),
+          "the CPU value %s has no unit, so it means %s cores"
+              .formatted(cpu.value().toCanonicalForm(), cores),
           "add the unit m for millicores, such as 500m for half a core");
     }
   }
@@ -118,7 +119,12 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
       findings.add(
           WRONG_TYPE,
           size.location(),
-          "the size %s is %s".formatted(text, isMilli ? "tiny, because the unit m means thousandths of a byte" : "less than 1 MiB"),
+          "the size %s is %s"
+              .formatted(
+                  text,
+                  isMilli
+                      ? "tiny, because the unit m means thousandths of a byte"
+                      : "less than 1 MiB"),
           "write the size with a binary unit, such as %s"
               .formatted(isMilli ? text.substring(0, text.length() - 1) + "Mi" : "512Mi or 10Gi"));
     }

@@ -66,7 +66,8 @@ final class RetentionCapacityCheck {
       findings.add(
           UNBOUNDED_RETENTION,
           location,
-          "topic \"%s\" has retention.bytes=%s, so its partitions have no size limit".formatted(name, bytes),
+          "topic \"%s\" has retention.bytes=%s, so its partitions have no size limit"
+              .formatted(name, bytes),
           "set retention.bytes to the maximum size of a partition, because a broker exits when its disk is full");
     }
   }

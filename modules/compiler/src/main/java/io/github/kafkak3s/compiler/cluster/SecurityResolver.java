@@ -148,18 +148,18 @@ final class SecurityResolver {
       findings.add(
           MISSING_FIELD,
           issuer.location(),
-          "the URL of the signing keys cannot be derived from the issuer %s".formatted(issuer.value()),
+          "the URL of the signing keys cannot be derived from the issuer %s"
+              .formatted(issuer.value()),
           "set jwksEndpointUrl to the value of jwks_uri in %s/.well-known/openid-configuration"
               .formatted(issuer.value().replaceFirst("/$", "")));
     }
     if (oauth.filter(OAuth::isRequiredScopeMissing).isPresent()) {
-      findings.add(
-          new Finding(
-              MISSING_FIELD,
-              Severity.WARNING,
-              issuer.location(),
-              "oauth.scope is not set, so Okta rejects the clients' token requests with invalid_scope",
-              "set scope to a scope of the authorization server that every client is granted"));
+      findings.add(new Finding(
+          MISSING_FIELD,
+          Severity.WARNING,
+          issuer.location(),
+          "oauth.scope is not set, so Okta rejects the clients' token requests with invalid_scope",
+          "set scope to a scope of the authorization server that every client is granted"));
     }
     return oauth;
   }
@@ -339,7 +339,8 @@ final class SecurityResolver {
             pattern.location(),
             "user \"%s\" may read and write the topics %s but may not create them, which Kafka Streams needs"
                 .formatted(name, pattern.value()),
-            "set \"streams: %s\", which grants access to the application's topics, group and transactions".formatted(id));
+            "set \"streams: %s\", which grants access to the application's topics, group and transactions"
+                .formatted(id));
       }
     }
   }

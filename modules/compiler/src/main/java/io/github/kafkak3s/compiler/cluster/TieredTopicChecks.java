@@ -74,7 +74,8 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
       findings.add(
           UNKNOWN_OPTION,
           declaredOptions.getOrDefault("cleanup.policy", enable).keyLocation(),
-          "topic \"%s\" has %s=true and cleanup.policy=%s".formatted(name, REMOTE_STORAGE_ENABLE, policy)
+          "topic \"%s\" has %s=true and cleanup.policy=%s"
+                  .formatted(name, REMOTE_STORAGE_ENABLE, policy)
               + REJECTION_SUFFIX,
           "write cleanup.policy: delete, or remove %s. Compacted topics cannot use tiered storage"
               .formatted(REMOTE_STORAGE_ENABLE));
@@ -120,7 +121,8 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
               + REJECTION_SUFFIX,
           differs
               ? "write %s: -2, which means the same as %s".formatted(option, all)
-              : "lower %s to at most %s, which covers both local and uploaded records".formatted(option, all));
+              : "lower %s to at most %s, which covers both local and uploaded records"
+                  .formatted(option, all));
     }
   }
 }

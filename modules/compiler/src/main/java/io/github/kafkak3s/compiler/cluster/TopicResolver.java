@@ -104,7 +104,8 @@ final class TopicResolver {
         findings.add(
             WRONG_TYPE,
             spec.find(TopicSpec.STATE).get().location(),
-            "topic \"%s\" is marked for deletion with \"state: absent\", but also has other fields".formatted(name),
+            "topic \"%s\" is marked for deletion with \"state: absent\", but also has other fields"
+                .formatted(name),
             "remove the other fields, or remove state to keep the topic");
       }
       return new Topic(name, true, Optional.empty(), Optional.empty(), Map.of());
@@ -144,7 +145,8 @@ final class TopicResolver {
       findings.add(
           UNKNOWN_OPTION,
           option.location(),
-          "%s contains a variable (${…}), but variables are not expanded in a topic's config".formatted(name),
+          "%s contains a variable (${…}), but variables are not expanded in a topic's config"
+              .formatted(name),
           "write the value itself");
       return Optional.empty();
     }
@@ -235,7 +237,8 @@ final class TopicResolver {
           spec.value(TopicSpec.CONFIG).get(RETENTION_MS).location(),
           "topic \"%s\" has retention.ms=%s, but records may be deleted earlier, because the cluster limits each partition to %s MiB"
               .formatted(name, millis, bound / MEBI),
-          "set %s in the topic's config to the maximum size of a partition".formatted(RETENTION_BYTES));
+          "set %s in the topic's config to the maximum size of a partition"
+              .formatted(RETENTION_BYTES));
     }
   }
 

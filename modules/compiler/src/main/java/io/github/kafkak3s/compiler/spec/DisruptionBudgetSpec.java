@@ -48,7 +48,9 @@ public record DisruptionBudgetSpec(Kind kind, OptionalInt number) {
       return ValueTypes.reportInvalid(
           scalar,
           description(),
-          text.equals("0") ? "write none if you want no PodDisruptionBudget. A budget of 0 would block every node drain" : "",
+          text.equals("0")
+              ? "write none if you want no PodDisruptionBudget. A budget of 0 would block every node drain"
+              : "",
           WRONG_TYPE,
           findings);
     }

@@ -69,8 +69,9 @@ final class DurationText {
       if (!term.lookingAt()) {
         return Optional.empty();
       }
-      Optional<Unit> unit =
-          allowedUnits.stream().filter(each -> each.names.contains(term.group(2))).findFirst();
+      Optional<Unit> unit = allowedUnits.stream()
+          .filter(each -> each.names.contains(term.group(2)))
+          .findFirst();
       if (unit.isEmpty()) {
         return Optional.empty();
       }

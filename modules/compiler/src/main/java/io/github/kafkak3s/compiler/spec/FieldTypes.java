@@ -139,7 +139,9 @@ final class FieldTypes {
         return ValueTypes.reportInvalid(
             scalar,
             description(),
-            scalar.text().endsWith("i") ? "use the unit m or g, because the JVM does not accept Mi or Gi" : "",
+            scalar.text().endsWith("i")
+                ? "use the unit m or g, because the JVM does not accept Mi or Gi"
+                : "",
             WRONG_TYPE,
             findings);
       }
@@ -172,7 +174,8 @@ final class FieldTypes {
           findings.add(
               WRONG_TYPE,
               entry.keyLocation(),
-              "\"%s\" is not the name of a Kafka config property".formatted(Texts.shortenForDisplay(name)),
+              "\"%s\" is not the name of a Kafka config property"
+                  .formatted(Texts.shortenForDisplay(name)),
               "");
           continue;
         }
@@ -196,10 +199,10 @@ final class FieldTypes {
         return Optional.of(String.join(
             ",", list.items().stream().map(item -> ((YamlScalar) item).text()).toList()));
       }
-      String help =
-          node instanceof YamlMap ? "write the whole property name on one line, as in \"log.retention.hours: 72\"" : "";
-      return ValueTypes.reportWrongType(
-          node, "a single value or a list", help, findings);
+      String help = node instanceof YamlMap
+          ? "write the whole property name on one line, as in \"log.retention.hours: 72\""
+          : "";
+      return ValueTypes.reportWrongType(node, "a single value or a list", help, findings);
     }
 
     @Override

@@ -24,7 +24,8 @@ public final class ImageSpec extends SpecSection<ImageSpec> {
           + " numbers.");
   public static final Field<ImageSpec, String> DIGEST = SECTION_TYPE.optional(
       "digest",
-      ValueTypes.text("a digest", "\"sha256:\" followed by 64 hexadecimal digits", "sha256:[0-9a-f]{64}"),
+      ValueTypes.text(
+          "a digest", "\"sha256:\" followed by 64 hexadecimal digits", "sha256:[0-9a-f]{64}"),
       "none",
       "The image digest. If set, it determines the image and the tag is only informational.");
   public static final Field<ImageSpec, String> PULL_POLICY = SECTION_TYPE.optional(

@@ -8,8 +8,8 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.NearestName;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.MergePatch;
@@ -107,7 +107,10 @@ public final class KafkaFileReader {
       rejectDuplicateClusterIds(files, findings);
       if (named.entries().isEmpty()) {
         findings.add(
-            WRONG_TYPE, named.location(), "environments is empty", "add an environment, or remove the field");
+            WRONG_TYPE,
+            named.location(),
+            "environments is empty",
+            "add an environment, or remove the field");
       }
     } else {
       ValueTypes.reportWrongType(
@@ -137,8 +140,7 @@ public final class KafkaFileReader {
           document.at("apiVersion").location(),
           "this document is a Kubernetes manifest (%s), but kafka.yaml must contain a %s"
               .formatted(
-                  Texts.shortenForDisplay((version + " " + document.textAt("kind")).strip()),
-                  KIND),
+                  Texts.shortenForDisplay((version + " " + document.textAt("kind")).strip()), KIND),
           isFirst
               ? MANIFEST_INPUT_HELP.formatted(file)
               : "move it to a separate file, and list that file under spec.extraManifests");
@@ -159,8 +161,7 @@ public final class KafkaFileReader {
       findings.add(
           UNSUPPORTED_VERSION,
           node.location(),
-          "the %s \"%s\" is not supported"
-              .formatted(name, Texts.shortenForDisplay(scalar.text())),
+          "the %s \"%s\" is not supported".formatted(name, Texts.shortenForDisplay(scalar.text())),
           "write %s: %s".formatted(name, expected));
       return false;
     }
@@ -185,7 +186,7 @@ public final class KafkaFileReader {
           location.pointer().startsWith("/" + ENVIRONMENTS + "/")
               ? "set a different clusterId, or remove it so that one is derived"
               : "if one of these clusters is already running, move clusterId to"
- + " environments.<name>.spec of that cluster. Otherwise, remove it");
+                  + " environments.<name>.spec of that cluster. Otherwise, remove it");
     });
   }
 
@@ -240,8 +241,9 @@ public final class KafkaFileReader {
     for (String pointer : List.of("spec/topics", "spec/users", "spec/restore/topics")) {
       String[] path = pointer.split("/", -1);
       for (YamlMap.Entry entry : patch.entriesAt(path)) {
-        boolean isEmpty =
-            entry.value() instanceof YamlScalar value && value.isNull() && value.text().isEmpty();
+        boolean isEmpty = entry.value() instanceof YamlScalar value
+            && value.isNull()
+            && value.text().isEmpty();
         if (isEmpty && (base.at(path) == null || base.at(path).at(entry.name()) == null)) {
           String name = Texts.shortenForDisplay(entry.name());
           findings.add(new Finding(

@@ -59,7 +59,8 @@ record MapType<T>(ValueType<String> key, ValueType<T> value)
 
   /** Returns whether a name alone is a complete entry. */
   private boolean acceptsNamesOnly() {
-    return value instanceof SectionType<?> section && section.requiredFieldNames().isEmpty();
+    return value instanceof SectionType<?> section
+        && section.requiredFieldNames().isEmpty();
   }
 
   @Override

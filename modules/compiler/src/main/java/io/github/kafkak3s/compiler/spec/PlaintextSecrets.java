@@ -73,6 +73,6 @@ public final class PlaintextSecrets {
                 .formatted(Texts.shortenForDisplay(name))
             + " the generated ConfigMap can see it",
         "replace the exposed secret with a new one, store that in a mounted file, and refer to it as"
- + " ${file:/path/file.properties:key}");
+            + " ${file:/path/file.properties:key}");
   }
 }

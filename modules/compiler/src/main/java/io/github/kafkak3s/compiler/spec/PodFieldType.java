@@ -73,7 +73,8 @@ record PodFieldType(String name, Optional<ValueType<?>> strictType) implements V
         findings.add(
             UNKNOWN_FIELD,
             entry.keyLocation(),
-            "%s has no field \"%s\"".formatted(SectionType.dottedPathOf(map), Texts.shortenForDisplay(entry.name())),
+            "%s has no field \"%s\""
+                .formatted(SectionType.dottedPathOf(map), Texts.shortenForDisplay(entry.name())),
             NearestName.didYouMeanHint(entry.name(), type.fields().keySet()));
       } else if (entry.name().endsWith("Seconds")
           && DurationText.parse(entry.value().textAt()).isPresent()) {

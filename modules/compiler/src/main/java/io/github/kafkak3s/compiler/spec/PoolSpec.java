@@ -51,7 +51,9 @@ public final class PoolSpec extends SpecSection<PoolSpec> {
   public static final Field<PoolSpec, List<Located<String>>> JVM_OPTIONS = SECTION_TYPE.optional(
       "jvmOptions",
       ValueTypes.listOf(ValueTypes.text(
-          "a JVM option", "one option that starts with '-' and contains no spaces and no '$'", "-[^\\s$\\p{Cntrl}]+")),
+          "a JVM option",
+          "one option that starts with '-' and contains no spaces and no '$'",
+          "-[^\\s$\\p{Cntrl}]+")),
       List.of(),
       "none",
       "Additional JVM options, such as -XX:+ExitOnOutOfMemoryError.");

@@ -72,8 +72,7 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
   @Override
   public Optional<M> read(YamlNode node, Findings findings) {
     if (!(node instanceof YamlMap map)) {
-      return ValueTypes.reportWrongType(
-          node, "a map", helpForNonMapValue(node), findings);
+      return ValueTypes.reportWrongType(node, "a map", helpForNonMapValue(node), findings);
     }
     int before = findings.errorCount();
     // Use an IdentityHashMap, because the first call to a record's hashCode method takes the JVM
@@ -164,7 +163,8 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
       }
       properties.put(field.name(), value);
     }
-    Map<String, Object> schema = Json.object("title", title, "type", "object", "additionalProperties", false);
+    Map<String, Object> schema =
+        Json.object("title", title, "type", "object", "additionalProperties", false);
     List<String> required = requiredFieldNames();
     if (!partial && !required.isEmpty()) {
       schema.put("required", required);

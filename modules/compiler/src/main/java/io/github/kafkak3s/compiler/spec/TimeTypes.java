@@ -84,8 +84,8 @@ final class TimeTypes {
 
   private record TimestampType() implements ValueType.Scalar<Instant> {
     private static final String EXAMPLE = "2026-12-24T09:00:00Z";
-    private static final Pattern SYNTAX = Pattern.compile(
-        "(?<date>[0-9]{4}-[0-9]{2}-[0-9]{2})(?:(?:T| +)"
+    private static final Pattern SYNTAX =
+        Pattern.compile("(?<date>[0-9]{4}-[0-9]{2}-[0-9]{2})(?:(?:T| +)"
             + "(?<time>[0-9]{1,2}:[0-9]{2}(?::[0-9]{2}(?:[.,][0-9]{1,9})?)?) *"
             + "(?:(?<utc>Z|UTC|GMT)|(?:UTC|GMT)?(?<offset>[-+][0-9]{1,2}(?::?[0-9]{2})?)"
             // Go prints the zone's name after the offset.
@@ -94,7 +94,8 @@ final class TimeTypes {
     @Override
     public Optional<Instant> parse(YamlScalar scalar, Findings findings) {
       Matcher parts = SYNTAX.matcher(scalar.text().strip().toUpperCase(Locale.ROOT));
-      if (!parts.matches() || List.of("AM", "PM").contains(String.valueOf(parts.group("zoneName")))) {
+      if (!parts.matches()
+          || List.of("AM", "PM").contains(String.valueOf(parts.group("zoneName")))) {
         return ValueTypes.reportInvalid(
             scalar,
             description(),

@@ -38,14 +38,23 @@ public final class TolerationSpec extends SpecSection<TolerationSpec> {
   void checkFieldConflicts(Findings findings) {
     boolean exists = optionalValue(OPERATOR).filter("Exists"::equals).isPresent();
     if (find(KEY).isEmpty() && !exists) {
-      reportInvalidToleration("that has no key, unless its operator is Exists", "add a key, or set operator: Exists", findings);
+      reportInvalidToleration(
+          "that has no key, unless its operator is Exists",
+          "add a key, or set operator: Exists",
+          findings);
     }
     if (exists && find(VALUE).isPresent()) {
-      reportInvalidToleration("that has both the operator Exists and a value", "remove the value, or set operator: Equal", findings);
+      reportInvalidToleration(
+          "that has both the operator Exists and a value",
+          "remove the value, or set operator: Equal",
+          findings);
     }
     if (find(SECONDS).isPresent()
         && optionalValue(EFFECT).filter("NoExecute"::equals).isEmpty()) {
-      reportInvalidToleration("that has tolerationSeconds, unless its effect is NoExecute", "set effect: NoExecute, or remove tolerationSeconds", findings);
+      reportInvalidToleration(
+          "that has tolerationSeconds, unless its effect is NoExecute",
+          "set effect: NoExecute, or remove tolerationSeconds",
+          findings);
     }
   }
 

@@ -58,8 +58,7 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
         "__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata");
 
     private static final String TYPE_NAME = "a topic name";
-    private static final String DEFINITION =
-        "up to 249 ASCII letters, digits, '.', '_' and '-'";
+    private static final String DEFINITION = "up to 249 ASCII letters, digits, '.', '_' and '-'";
 
     @Override
     public Optional<String> parse(YamlScalar scalar, Findings findings) {
@@ -70,7 +69,7 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
             scalar.location(),
             "%s is an internal topic, which Kafka creates itself".formatted(name),
             "remove it. To change its replication factor or partition count, set Kafka's properties"
- + " under spec.config");
+                + " under spec.config");
         return Optional.empty();
       }
       if (!name.matches(SYNTAX) || name.equals(".") || name.equals("..")) {
@@ -82,8 +81,8 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
 
     /**
      * Returns help for an invalid topic name. The help explains that wildcards are not allowed, or
-     * suggests a name with hyphens in place of invalid separators. Otherwise, it lists the
-     * allowed characters.
+     * suggests a name with hyphens in place of invalid separators. Otherwise, it lists the allowed
+     * characters.
      */
     private static String suggestValidName(String name) {
       if (name.matches("[a-zA-Z0-9._-]{0,249}\\*")) {
@@ -93,7 +92,9 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
       String proposal =
           name.strip().replaceAll("(?<=[a-zA-Z0-9])[\\s/\\\\:,;|]+(?=[a-zA-Z0-9])", "-");
       boolean isUsable = proposal.matches(SYNTAX) && proposal.matches(".*[a-zA-Z0-9].*");
-      return isUsable ? "write " + proposal : "use " + DEFINITION + ", with at least one letter or digit";
+      return isUsable
+          ? "write " + proposal
+          : "use " + DEFINITION + ", with at least one letter or digit";
     }
 
     @Override

@@ -61,7 +61,8 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
       YamlMap.Entry first = map.entries().iterator().next();
       reportUnknownField(
           first,
-          "move \"%s\" out of nodePools by indenting it less, because it is a field of spec".formatted(tooDeep.get()),
+          "move \"%s\" out of nodePools by indenting it less, because it is a field of spec"
+              .formatted(tooDeep.get()),
           findings);
       return Set.copyOf(allowedNames);
     }
@@ -81,7 +82,9 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
             .orElse("did you mean \"" + near + "\"?"));
       }
       reportUnknownField(
-          entry, help.orElse("use one of these fields: " + String.join(", ", allowedNames)), findings);
+          entry,
+          help.orElse("use one of these fields: " + String.join(", ", allowedNames)),
+          findings);
     }
     return meant;
   }

@@ -24,10 +24,7 @@ public final class UserSpec extends SpecSection<UserSpec> {
           "a name, `*` for all names, or a prefix followed by `*`, such as `orders.*`",
           "[A-Za-z0-9._-]{1,249}\\*?|\\*"));
   private static final ValueType<String> GROUP_ID = ValueTypes.name(
-      "a group id",
-      "up to 200 letters, digits, '.', '_' and '-'",
-      "[A-Za-z0-9._-]+",
-      200);
+      "a group id", "up to 200 letters, digits, '.', '_' and '-'", "[A-Za-z0-9._-]+", 200);
 
   static final SectionType<UserSpec> SECTION_TYPE = new SectionType<>("a user", UserSpec::new);
 
@@ -64,10 +61,7 @@ public final class UserSpec extends SpecSection<UserSpec> {
   public static final Field<UserSpec, String> MIRROR_FROM = SECTION_TYPE.optional(
       "mirrorFrom",
       ValueTypes.name(
-          "a cluster alias",
-          "up to 200 letters, digits, '_' and '-'",
-          "[A-Za-z0-9_-]+",
-          200),
+          "a cluster alias", "up to 200 letters, digits, '_' and '-'", "[A-Za-z0-9_-]+", 200),
       "none",
       "The alias of the cluster that MirrorMaker 2 copies from. Grants access to MirrorMaker's"
           + " group and internal topics, and read access to the topics in `writes`. List the"

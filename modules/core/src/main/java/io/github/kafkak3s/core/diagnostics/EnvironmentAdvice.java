@@ -54,7 +54,8 @@ public record EnvironmentAdvice(String file, List<String> environments) {
       // environments share.
       return finding.help().isEmpty()
           ? finding
-          : finding.withHelp(append(finding.help(), "make the change in %s only".formatted(target)));
+          : finding.withHelp(
+              append(finding.help(), "make the change in %s only".formatted(target)));
     }
     List<String> others =
         environments.stream().filter(name -> !affected.contains(name)).toList();

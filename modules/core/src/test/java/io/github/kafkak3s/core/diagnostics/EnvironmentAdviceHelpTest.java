@@ -32,7 +32,8 @@ class EnvironmentAdviceHelpTest {
   void namesSharedFieldAndUnaffectedEnvironments() {
     Finding advised = findingLimitedToDev("/spec/config/log.dirs", "");
     assertEquals(
-        "make the change in environments.dev only, because spec.config.log.dirs also applies to prod", advised.help());
+        "make the change in environments.dev only, because spec.config.log.dirs also applies to prod",
+        advised.help());
     assertTrue(advised.withSeverity(Severity.INFO).isInSharedLine());
   }
 }

@@ -33,8 +33,9 @@ final class AvailableMemory {
    */
   void requireAvailable(long requiredMib, String breakdown, String help) throws LocalException {
     if (availableMib() < requiredMib) {
-      throw new LocalException("The cluster needs about " + requiredMib + " MiB of memory ("
-          + breakdown + "), but this machine has only " + availableMib() + " MiB available. " + help);
+      throw new LocalException(
+          "The cluster needs about " + requiredMib + " MiB of memory (" + breakdown
+              + "), but this machine has only " + availableMib() + " MiB available. " + help);
     }
   }
 

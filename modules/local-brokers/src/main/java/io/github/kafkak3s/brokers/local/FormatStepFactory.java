@@ -37,8 +37,9 @@ record FormatStepFactory(
       return FormatStep.NONE;
     }
     if (format.formatter() == FormatCommand.Formatter.UNKNOWN) {
-      throw new LocalException(format.location() + ": this plugin cannot tell how the disk of pod "
-          + node.podName() + " is formatted, so it cannot format a local disk. Call kafka-storage format directly in a command or script in the manifests.");
+      throw new LocalException(
+          format.location() + ": this plugin cannot tell how the disk of pod " + node.podName()
+              + " is formatted, so it cannot format a local disk. Call kafka-storage format directly in a command or script in the manifests.");
     }
     boolean isByImage = format.formatter() == FormatCommand.Formatter.IMAGE;
     List<String> words = isByImage
@@ -126,7 +127,8 @@ record FormatStepFactory(
       if (!ShellText.isKnown(word)) {
         throw new LocalException(node.formatCommand().location()
             + ": an argument of kafka-storage format of pod " + node.podName()
-            + " is not in the manifests: " + ShellText.ofRaw(word) + ". Write its value into the manifests.");
+            + " is not in the manifests: " + ShellText.ofRaw(word)
+            + ". Write its value into the manifests.");
       }
     }
     return words;
@@ -150,7 +152,9 @@ record FormatStepFactory(
         .flatMap(String::lines)
         .anyMatch(("reformat=" + node.podName())::equals);
     return isShut && !isAllowed && node.isController()
-        ? Optional.of(node.podName() + " is a controller with an empty disk. The cluster has already formed, so the script at " + format.location() + " refuses to format that disk.")
+        ? Optional.of(node.podName()
+            + " is a controller with an empty disk. The cluster has already formed, so the script at "
+            + format.location() + " refuses to format that disk.")
         : Optional.empty();
   }
 }

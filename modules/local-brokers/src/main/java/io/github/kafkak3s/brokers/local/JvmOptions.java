@@ -112,8 +112,10 @@ record JvmOptions(
     if (asked.isPresent() && node.isBroker() && asked.get() <= logCleanerMib()) {
       throw new LocalException(settings.heapParameter() + ": \""
           + settings.heap().get()
-          + "\" is too small for " + node.podName() + ", whose log cleaner allocates " + logCleanerMib()
-          + " MiB when it starts (log.cleaner.dedupe.buffer.size). Set it to at least " + defaultHeapMib()
+          + "\" is too small for " + node.podName() + ", whose log cleaner allocates "
+          + logCleanerMib()
+          + " MiB when it starts (log.cleaner.dedupe.buffer.size). Set it to at least "
+          + defaultHeapMib()
           + "m, or omit the parameter.");
     }
   }

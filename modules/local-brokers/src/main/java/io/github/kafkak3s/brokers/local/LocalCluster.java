@@ -169,7 +169,8 @@ public final class LocalCluster implements AutoCloseable {
   public Path writeClientProperties(String listener) throws LocalException {
     String servers = bootstrapServers().get(listener);
     if (servers == null) {
-      throw new LocalException("No pod has a listener " + listener + " that local clients can connect to.");
+      throw new LocalException(
+          "No pod has a listener " + listener + " that local clients can connect to.");
     }
     Path file = clientPropertiesPath(listener);
     try {
@@ -228,8 +229,9 @@ public final class LocalCluster implements AutoCloseable {
     String listener = servers.keySet().stream()
         .filter(each -> credentials.supportsAuthentication(each, authenticationMethod))
         .findFirst()
-        .orElseThrow(() -> new LocalException(
-            "No broker has a listener where users authenticate with " + authenticationMethod + "."));
+        .orElseThrow(
+            () -> new LocalException("No broker has a listener where users authenticate with "
+                + authenticationMethod + "."));
     users = Optional.of(credentials.writeUserConfigs(names, listener, servers.get(listener)));
     return authenticationMethod.startsWith("scram-")
         ? List.of(credentials.writePasswordFiles(names).toString(), servers.get(listener))

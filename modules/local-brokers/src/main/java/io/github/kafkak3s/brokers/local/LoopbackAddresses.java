@@ -40,8 +40,8 @@ final class LoopbackAddresses implements AutoCloseable {
    */
   static LoopbackAddresses reserve(int pods) throws LocalException {
     if (pods > MAX_PODS) {
-      throw new LocalException(
-          "The cluster has " + pods + " pods, but at most " + MAX_PODS + " can run on one machine.");
+      throw new LocalException("The cluster has " + pods + " pods, but at most " + MAX_PODS
+          + " can run on one machine.");
     }
     int start = (int) (ProcessHandle.current().pid() % ADDRESS_BLOCK_COUNT);
     if (!canBind(addressPrefixOf(start) + FIRST_POD_OCTET, 0)) {
@@ -54,8 +54,9 @@ final class LoopbackAddresses implements AutoCloseable {
         return new LoopbackAddresses(prefix, true, socket.get());
       }
     }
-    throw new LocalException("No loopback addresses can be reserved, because other processes listen on port "
-        + RESERVATION_PORT + ". Stop those processes.");
+    throw new LocalException(
+        "No loopback addresses can be reserved, because other processes listen on port "
+            + RESERVATION_PORT + ". Stop those processes.");
   }
 
   private static LoopbackAddresses reserveFixedAddresses(int pods) throws LocalException {

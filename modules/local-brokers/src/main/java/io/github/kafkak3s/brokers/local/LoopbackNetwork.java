@@ -153,7 +153,8 @@ final class LoopbackNetwork implements Network {
   private static void requireFreePort(ListenerAddress listener) throws LocalException {
     if (!LoopbackAddresses.canBind(listener.host(), listener.port())) {
       throw new LocalException("Port " + listener.port() + " (listener " + listener.name()
-          + ") is in use on " + listener.host() + ". Another process, perhaps Kafka or a container, listens on that port on all addresses. Stop that process, or change the port in the"
+          + ") is in use on " + listener.host()
+          + ". Another process, perhaps Kafka or a container, listens on that port on all addresses. Stop that process, or change the port in the"
           + " manifests.");
     }
   }

@@ -62,13 +62,14 @@ final class PodBuilder {
   private void requireRunnablePod() throws LocalException {
     if (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.UNKNOWN) {
       throw new LocalException(node.startMethod().location() + ": the start command of pod "
-          + node.podName() + " is not supported, so the pod cannot run locally. Start Kafka with kafka-server-start and a properties file from the manifests, or with the entrypoint of"
+          + node.podName()
+          + " is not supported, so the pod cannot run locally. Start Kafka with kafka-server-start and a properties file from the manifests, or with the entrypoint of"
           + " apache/kafka, confluentinc/cp-kafka or bitnami/kafka.");
     }
     if (node.roles().isEmpty()) {
-      throw new LocalException(
-          node.declaredConfig().locationForMissingProperty() + ": the roles of pod "
-              + node.podName() + " are not known, so the pod cannot run locally. Set process.roles.");
+      throw new LocalException(node.declaredConfig().locationForMissingProperty()
+          + ": the roles of pod " + node.podName()
+          + " are not known, so the pod cannot run locally. Set process.roles.");
     }
     if (node.nodeId().isEmpty()) {
       throw new LocalException(node.nodeIdProperty()

@@ -218,8 +218,10 @@ final class ServerPropertiesBuilder {
         .or(() -> written.isEmpty() ? Optional.empty() : variables.expandReferences(written))
         .map(variables::replaceUnknownHostsWithPodAddress)
         .flatMap(raw -> ShellText.ofRaw(raw).valueIfKnown())
-        .orElseThrow(() -> new LocalException(
-            option.valueLocation() + ": the value of " + option.name() + " of pod " + node.podName()
-                + " is not in the manifests, so Kafka cannot be started locally. Write the value into the manifests."));
+        .orElseThrow(
+            () -> new LocalException(
+                option.valueLocation() + ": the value of " + option.name() + " of pod "
+                    + node.podName()
+                    + " is not in the manifests, so Kafka cannot be started locally. Write the value into the manifests."));
   }
 }

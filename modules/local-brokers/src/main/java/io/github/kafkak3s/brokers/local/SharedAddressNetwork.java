@@ -66,7 +66,8 @@ final class SharedAddressNetwork implements Network {
 
   /** Resolves a host name and checks that the address belongs to this machine. */
   private static String resolveLocalAddress(String host) throws LocalException {
-    String help = " Use 127.0.0.1, or an address that containers can also reach, such as 172.17.0.1 for Docker on Linux.";
+    String help =
+        " Use 127.0.0.1, or an address that containers can also reach, such as 172.17.0.1 for Docker on Linux.";
     try {
       InetAddress address = InetAddress.getByName(host);
       if (address.isAnyLocalAddress()) {
@@ -146,8 +147,9 @@ final class SharedAddressNetwork implements Network {
 
   private void reserveFixedPort(int port, String listenerDescription) throws LocalException {
     if (port > LAST_PORT) {
-      throw new LocalException(
-          "No port is left for " + listenerDescription + ", because brokers use consecutive ports and " + LAST_PORT + " is the highest port. Start with a lower port.");
+      throw new LocalException("No port is left for " + listenerDescription
+          + ", because brokers use consecutive ports and " + LAST_PORT
+          + " is the highest port. Start with a lower port.");
     }
     Optional<DatagramSocket> own = tryReserveUdpPort(port);
     own.ifPresent(fixedClaims::add);

@@ -88,8 +88,8 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
   @Override
   public void requireRunning() throws LocalException {
     if (!process.isAlive()) {
-      throw new LocalException("The rehearsal's test client exited with code "
-          + process.exitValue() + ". Its log is in " + log + ".");
+      throw new LocalException("The rehearsal's test client exited with code " + process.exitValue()
+          + ". Its log is in " + log + ".");
     }
   }
 

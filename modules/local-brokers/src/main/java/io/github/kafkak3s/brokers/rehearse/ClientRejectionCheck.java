@@ -20,11 +20,11 @@ record ClientRejectionCheck(RehearsalContext context) {
             .sendAndAwaitResponse(TIMEOUT, "refusal", client.properties().toString(), topic)
             .get(0);
         if (row.get(0).isEmpty()) {
-          failures.add(describe(client) + " was accepted instead of getting "
-              + client.exception() + ", so every client can read and write");
+          failures.add(describe(client) + " was accepted instead of getting " + client.exception()
+              + ", so every client can read and write");
         } else if (!row.get(0).equals(client.exception())) {
-          failures.add(describe(client) + " was expected to get " + client.exception() + ", but got "
-              + row.get(1));
+          failures.add(describe(client) + " was expected to get " + client.exception()
+              + ", but got " + row.get(1));
         }
       } catch (RehearsalClients.RequestFailedException e) {
         failures.add(describe(client) + " was expected to get " + client.exception()
@@ -35,7 +35,8 @@ record ClientRejectionCheck(RehearsalContext context) {
   }
 
   private static String describe(RefusedClient client) {
-    return "a client that connected to listener " + client.listener() + " with " + client.description();
+    return "a client that connected to listener " + client.listener() + " with "
+        + client.description();
   }
 
   /** Returns the text to append to the step summary if all clients were rejected. */

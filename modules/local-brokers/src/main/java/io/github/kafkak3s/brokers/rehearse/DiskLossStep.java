@@ -41,7 +41,8 @@ final class DiskLossStep implements StepRunner {
   @Override
   public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     if (!RecordVerificationStep.readAllPartitions(context, details)) {
-      return new Result(false, "the acknowledged records could not be read before the disks were wiped", details);
+      return new Result(
+          false, "the acknowledged records could not be read before the disks were wiped", details);
     }
     known = context.ledger().trafficStatistics(context.now()).lost();
     List<String> copies = smallestReplicaSet();

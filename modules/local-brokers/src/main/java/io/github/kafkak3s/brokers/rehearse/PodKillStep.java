@@ -148,8 +148,8 @@ final class PodKillStep implements StepRunner {
         outage.describeMeasurement(promise));
     context.predictions().add(claim);
     if (claim.violatesGuarantee()) {
-      details.add(
-          "the guarantee for %s does not hold when %s (%s)".formatted(promise.displayName(), event, claim.measurement()));
+      details.add("the guarantee for %s does not hold when %s (%s)"
+          .formatted(promise.displayName(), event, claim.measurement()));
     }
     if (claim.isDisagreement()) {
       details.add("lint predicted that %s would be %s when %s, but %s. This is a bug in"

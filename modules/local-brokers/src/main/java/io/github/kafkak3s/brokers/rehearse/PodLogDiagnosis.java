@@ -14,7 +14,8 @@ final class PodLogDiagnosis {
           "its disk is formatted for a different cluster id than the nodes it connects to"
               + " (INCONSISTENT_CLUSTER_ID)"),
       new LogMessageExplanation(
-          "matches the local node.id", "another node has the same node id (matches the local node.id)"),
+          "matches the local node.id",
+          "another node has the same node id (matches the local node.id)"),
       new LogMessageExplanation(
           "DUPLICATE_BROKER_REGISTRATION",
           "a broker with the same node id is already registered (DUPLICATE_BROKER_REGISTRATION)"),

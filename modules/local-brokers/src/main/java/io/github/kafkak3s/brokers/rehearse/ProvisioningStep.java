@@ -32,8 +32,7 @@ record ProvisioningStep(RehearsalContext context, ProvisionerLauncher provisione
       return new Result(false, "the declared topics could not be created", List.of(e.getMessage()));
     }
     Result result = next.run();
-    String made =
-        "the provisioner made " + NumberFormat.countWithNoun(changes, "change") + "; ";
+    String made = "the provisioner made " + NumberFormat.countWithNoun(changes, "change") + "; ";
     return new Result(result.hasPassed(), made + result.summary(), result.details());
   }
 }

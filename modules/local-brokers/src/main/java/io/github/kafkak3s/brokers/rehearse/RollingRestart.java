@@ -189,7 +189,8 @@ final class RollingRestart implements StepRunner {
         if (replacement.pod.state() == State.DOWN || length > replacement.gracePeriodMillis()) {
           if (replacement.pod.state() != State.DOWN) {
             context.reportAction(
-                Step.ROLL, replacement.pod.name() + " is killed, because its grace period has expired");
+                Step.ROLL,
+                replacement.pod.name() + " is killed, because its grace period has expired");
             context.supervisor().kill(List.of(replacement.pod));
           }
           replacement.outage =
@@ -246,7 +247,9 @@ final class RollingRestart implements StepRunner {
               : Optional.empty(),
           predictIsAvailable(promise),
           seen.isEmpty() ? Optional.empty() : Optional.of(worst.isEmpty()),
-          seen.isEmpty() ? "not measured, because no broker was running" : describeMeasurement(promise, worst, gap));
+          seen.isEmpty()
+              ? "not measured, because no broker was running"
+              : describeMeasurement(promise, worst, gap));
       context.predictions().add(claim);
       if (claim.violatesGuarantee()) {
         details.add(promise.displayName() + " stopped while "

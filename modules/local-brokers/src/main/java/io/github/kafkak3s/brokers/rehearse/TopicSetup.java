@@ -320,12 +320,13 @@ final class TopicSetup implements StepRunner {
     if (!goesOn) {
       List<String> unwritten = context.ledger().partitionsNotWrittenSince(begin);
       List<String> unread = context.ledger().partitionsNotReadSince(begin);
-      details.add("all pods are running, but some partitions did not work within %s. Partitions without writes: %s."
-              .formatted(formatSeconds(context.now() - begin), joinOrNone(unwritten))
-          + " Partitions without reads: " + joinOrNone(unread)
-          + (context.ledger().lastSendError().isEmpty()
-              ? ""
-              : ". The producer reported: " + context.ledger().lastSendError()));
+      details.add(
+          "all pods are running, but some partitions did not work within %s. Partitions without writes: %s."
+                  .formatted(formatSeconds(context.now() - begin), joinOrNone(unwritten))
+              + " Partitions without reads: " + joinOrNone(unread)
+              + (context.ledger().lastSendError().isEmpty()
+                  ? ""
+                  : ". The producer reported: " + context.ledger().lastSendError()));
     }
   }
 

@@ -78,7 +78,7 @@ public final class RehearsalConsoleReport {
           true,
           "    ",
           "please report this at " + RehearsalMessages.ISSUE_TRACKER_URL
- + " and attach rehearsal.json, which is next to " + page);
+              + " and attach rehearsal.json, which is next to " + page);
     }
   }
 
@@ -100,7 +100,12 @@ public final class RehearsalConsoleReport {
         addLine(
             false,
             formatRow(
-                "  " + promise.displayName(), width, "guaranteed", "predicted", "observed", "measured"));
+                "  " + promise.displayName(),
+                width,
+                "guaranteed",
+                "predicted",
+                "observed",
+                "measured"));
         claims.stream().limit(MAX_ROWS).forEach(claim -> addPrediction(claim, width));
         addOmittedCount(false, "    ", claims.size() - MAX_ROWS);
       }

@@ -68,7 +68,8 @@ public final class RehearsalMessages {
           silent == 0
               ? "the brokers behaved as lint predicted"
               : "the brokers behaved as lint predicted, but " + NumberFormat.formatCount(silent)
-                  + " of " + NumberFormat.countWithNoun(rehearsal.predictions().size(), "prediction")
+                  + " of "
+                  + NumberFormat.countWithNoun(rehearsal.predictions().size(), "prediction")
                   + " could not be checked");
     }
     return String.join("; ", parts);
@@ -86,8 +87,8 @@ public final class RehearsalMessages {
         .forEach(step -> reasons.add("step " + step.step().label() + " failed: " + step.summary()));
     rehearsal.predictions().stream()
         .filter(Prediction::violatesGuarantee)
-        .map(claim ->
-            "the guarantee \"" + claim.guarantee().orElse("") + "\" did not hold (" + claim.event() + ")")
+        .map(claim -> "the guarantee \"" + claim.guarantee().orElse("") + "\" did not hold ("
+            + claim.event() + ")")
         .distinct()
         .forEach(reasons::add);
     describeUnfinishedStep(rehearsal).ifPresent(reasons::add);
@@ -106,8 +107,9 @@ public final class RehearsalMessages {
     return rehearsal.steps().stream()
         .filter(step -> step.outcome() == Outcome.UNFINISHED)
         .findFirst()
-        .map(step -> "step " + step.step().label() + " was " + step.summary()
-            + ". Raise kafka-k3s.rehearse.timeout, or select fewer steps with kafka-k3s.rehearse.drill");
+        .map(
+            step -> "step " + step.step().label() + " was " + step.summary()
+                + ". Raise kafka-k3s.rehearse.timeout, or select fewer steps with kafka-k3s.rehearse.drill");
   }
 
   static String describeDisagreement(Prediction prediction) {

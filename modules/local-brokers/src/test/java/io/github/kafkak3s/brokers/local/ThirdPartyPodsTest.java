@@ -191,7 +191,9 @@ class ThirdPartyPodsTest {
         message.contains(
             "an argument of kafka-storage format of pod events-0 is not in the manifests"),
         message);
-    assertTrue(message.endsWith("0@events-0:9093:<unknown>. Write its value into the manifests."), message);
+    assertTrue(
+        message.endsWith("0@events-0:9093:<unknown>. Write its value into the manifests."),
+        message);
     if (!option.startsWith("--feature")) {
       // A single node does not use --initial-controllers, so the value may be unknown.
       prepare(bundle, Addressing.OWN_PORTS, true).close();

@@ -60,8 +60,9 @@ class ClientRejectionCheckTest {
   @Test
   void reportsUnexpectedException() throws Exception {
     assertEquals(
-        List.of("a client that connected to listener CLIENT with a wrong password was expected to get"
-            + " SaslAuthenticationException, but got TimeoutException: no"),
+        List.of(
+            "a client that connected to listener CLIENT with a wrong password was expected to get"
+                + " SaslAuthenticationException, but got TimeoutException: no"),
         findUnexpectedResults("TimeoutException", "TopicAuthorizationException"));
   }
 

@@ -141,7 +141,8 @@ class FailureSetsTest {
     assertTrue(
         details
             .get(0)
-            .startsWith("lint predicted that writes would be available when kafka-0 is killed, but drill-0 accepted no writes for 4"),
+            .startsWith(
+                "lint predicted that writes would be available when kafka-0 is killed, but drill-0 accepted no writes for 4"),
         details::toString);
     assertTrue(details.get(0).endsWith("This is a bug in this plugin"));
   }

@@ -116,7 +116,8 @@ class RehearsalStepsTest {
     assertEquals(
         "not finished within the time limit of 9.0 s", rehearsal.steps().get(2).summary());
     assertEquals(
-        "not tried, because the time limit was reached", rehearsal.steps().get(3).summary());
+        "not tried, because the time limit was reached",
+        rehearsal.steps().get(3).summary());
   }
 
   @Test

@@ -143,9 +143,7 @@ class RollingRestartTest {
     assertTrue(writes.violatesGuarantee());
     assertTrue(writes.isDisagreement());
     assertTrue(
-        writes
-            .measurement()
-            .contains("while kafka-1 was down, drill-0 accepted no writes for 15."),
+        writes.measurement().contains("while kafka-1 was down, drill-0 accepted no writes for 15."),
         writes.measurement());
   }
 

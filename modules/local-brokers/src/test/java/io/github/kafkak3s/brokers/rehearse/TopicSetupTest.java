@@ -136,7 +136,8 @@ class TopicSetupTest {
     });
     StepRunner.Result result = new TopicSetup(fake.context).run();
     assertEquals(
-        List.of("all pods are running, but some partitions did not work within 45.1 s. Partitions without writes: drill-2. Partitions without reads: none"),
+        List.of(
+            "all pods are running, but some partitions did not work within 45.1 s. Partitions without writes: drill-2. Partitions without reads: none"),
         result.details());
   }
 

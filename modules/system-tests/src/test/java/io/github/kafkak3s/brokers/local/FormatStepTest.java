@@ -69,7 +69,9 @@ class FormatStepTest {
       pod.wipeDisks();
       String said = runFormatStep(plan, children, false).orElseThrow();
       assertTrue(
-          said.startsWith("kafka-1 is a controller with an empty disk. The cluster has already formed"), said);
+          said.startsWith(
+              "kafka-1 is a controller with an empty disk. The cluster has already formed"),
+          said);
       assertTrue(said.contains("deploy/kafka-configmap.yaml:"), said);
       assertFalse(Files.exists(disk.resolve("meta.properties")));
       assertTrue(Files.readString(plan.log()).contains(said), "the pod's log contains the refusal");

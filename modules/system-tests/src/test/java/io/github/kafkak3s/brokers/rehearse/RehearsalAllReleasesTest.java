@@ -370,7 +370,10 @@ class RehearsalAllReleasesTest {
             "offsets.topic.replication.factor=3"),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.VERIFY));
-    assertStepFails(rehearsal, Step.TOPICS, "offsets.topic.replication.factor is 3, but the cluster has only 1 broker");
+    assertStepFails(
+        rehearsal,
+        Step.TOPICS,
+        "offsets.topic.replication.factor is 3, but the cluster has only 1 broker");
     assertStepFails(rehearsal, Step.TOPICS, "groups do not work");
   }
 

@@ -80,7 +80,11 @@ record ConfigProviderRewriter(KafkaNode node, SecurityOverrides replaced, Secret
       return;
     }
     if (isUnused(option, omittedListeners)) {
-      replaced.put(option.name(), "", "empty", "local brokers do not use it, and its Secret is not available");
+      replaced.put(
+          option.name(),
+          "",
+          "empty",
+          "local brokers do not use it, and its Secret is not available");
     } else if (missing.isPresent()) {
       throw new LocalException(option.valueLocation() + ": " + option.name() + " of pod "
           + node.podName()

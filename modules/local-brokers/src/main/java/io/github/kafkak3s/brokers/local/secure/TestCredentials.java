@@ -125,8 +125,9 @@ public final class TestCredentials implements AutoCloseable {
       boolean isOfKafka =
           name.isEmpty() || name.startsWith("org.apache.kafka.") || name.startsWith("kafka.");
       if (!isOfKafka && !name.equals(CertificateReload.ENGINE_FACTORY_CLASS)) {
-        throw new LocalException(fact.get().valueLocation() + ": " + option + " of pod "
-            + node.podName() + " is " + name + ", which is not part of Kafka, so the pod cannot run locally. Use an environment without it.");
+        throw new LocalException(
+            fact.get().valueLocation() + ": " + option + " of pod " + node.podName() + " is " + name
+                + ", which is not part of Kafka, so the pod cannot run locally. Use an environment without it.");
       }
     }
   }
