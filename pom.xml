@@ -158,8 +158,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- An unusual locale exposes code that depends on the default locale. -->
-            <argLine>@{coverage.agent} -XX:+UseSerialGC -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
+            <!-- An unusual locale exposes code that depends on the default locale. Test JVMs are too short-lived
+                 to gain from the optimizing JIT compiler. -->
+            <argLine>@{coverage.agent} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
             <forkCount>${surefire.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
             <groups>${tests.included}</groups>
@@ -221,6 +222,11 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>

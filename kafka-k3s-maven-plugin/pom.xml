@@ -318,6 +318,32 @@
       <build>
         <plugins>
           <plugin>
+            <!-- Adds the modules' sources after compilation, for the sources and Javadoc jars only. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>module-sources</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>add-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>../modules/core/src/main/java</source>
+                    <source>../modules/runtime/src/main/java</source>
+                    <source>../modules/manifests/src/main/java</source>
+                    <source>../modules/compiler/src/main/java</source>
+                    <source>../modules/lint/src/main/java</source>
+                    <source>../modules/local-brokers/src/main/java</source>
+                    <source>../modules/operations/src/main/java</source>
+                    <source>../modules/tasks/src/main/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <artifactId>maven-source-plugin</artifactId>
             <version>3.4.0</version>
             <executions>

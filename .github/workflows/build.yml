@@ -46,6 +46,8 @@ jobs:
           - DisasterRecoveryE2E
     env:
       K3D_VERSION: v5.8.3
+      # Without an image, k3d starts the K3s release that was current when k3d was built.
+      K3S_IMAGE: rancher/k3s:v1.36.1-k3s1
     steps:
       - uses: actions/checkout@v4
         with:
@@ -59,7 +61,7 @@ jobs:
         run: |
           curl -fsSL -o "$RUNNER_TEMP/k3d" "https://github.com/k3d-io/k3d/releases/download/$K3D_VERSION/k3d-linux-amd64"
           chmod +x "$RUNNER_TEMP/k3d"
-          "$RUNNER_TEMP/k3d" cluster create e2e --agents 2 --wait --kubeconfig-update-default=false
+          "$RUNNER_TEMP/k3d" cluster create e2e --image "$K3S_IMAGE" --agents 2 --wait --kubeconfig-update-default=false
           echo "KUBECONFIG=$("$RUNNER_TEMP/k3d" kubeconfig write e2e)" >>"$GITHUB_ENV"
       # The cluster pulls the published apache/kafka image.
       - name: Run the tests, and fail if any is skipped

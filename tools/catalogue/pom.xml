@@ -23,8 +23,8 @@
 
   <properties>
     <kafka>4.4.0</kafka>
-    <plugin.main>${project.basedir}/../../kafka-k3s-maven-plugin/src/main</plugin.main>
-    <data>${plugin.main}/resources/io/github/kafkak3s/core/kafka</data>
+    <core.main>${project.basedir}/../../modules/core/src/main</core.main>
+    <data>${core.main}/resources/io/github/kafkak3s/core/kafka</data>
   </properties>
 
   <dependencies>
@@ -46,7 +46,7 @@
     <directory>${project.basedir}/target/${kafka}</directory>
     <testResources>
       <testResource>
-        <directory>${plugin.main}/resources</directory>
+        <directory>${core.main}/resources</directory>
       </testResource>
     </testResources>
     <plugins>
@@ -62,7 +62,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${plugin.main}/java</source>
+                <source>${core.main}/java</source>
               </sources>
             </configuration>
           </execution>

@@ -24,7 +24,7 @@
   <properties>
     <!-- Of Kubernetes 1.36. -->
     <models>27.0.0</models>
-    <data>${project.basedir}/../../kafka-k3s-maven-plugin/src/main/resources/io/github/kafkak3s/core/kubernetes/fields.txt</data>
+    <data>${project.basedir}/../../modules/core/src/main/resources/io/github/kafkak3s/core/kubernetes/fields.txt</data>
   </properties>
 
   <dependencies>

@@ -120,8 +120,8 @@ class ReproducedRulesTest {
         request, or an effective config value. The tested releases are %s.
 
         ```sh
-        mvn test -pl kafka-k3s-maven-plugin -Dtest='*AllReleasesTest'                         # every release
-        mvn test -pl kafka-k3s-maven-plugin -Dtest='*AllReleasesTest' -Dkafka-k3s.releases=4.3.1   # one release
+        .ci/all-releases                             # every release
+        .ci/all-releases -Dkafka-k3s.releases=4.3.1  # one release
         ```
 
         ## Rules with a test

@@ -1,0 +1,44 @@
+name: All Kafka releases
+
+on:
+  schedule:
+    - cron: '17 3 * * 1'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  releases:
+    name: List the releases
+    runs-on: ubuntu-24.04
+    outputs:
+      releases: ${{ steps.list.outputs.releases }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - id: list
+        run: echo "releases=$(ls tools/testing | sed -n 's/^kafka-//p' | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  test:
+    name: Kafka ${{ matrix.release }}
+    needs: releases
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        release: ${{ fromJSON(needs.releases.outputs.releases) }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - env:
+          RELEASE: ${{ matrix.release }}
+        run: .ci/all-releases "-Dkafka-k3s.releases=$RELEASE"
