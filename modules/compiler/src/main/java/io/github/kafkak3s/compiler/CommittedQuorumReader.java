@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.CommittedQuorumState;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -25,8 +26,6 @@ final class CommittedQuorumReader {
 
   private static final Pattern DEFAULT_FACTOR_LINE =
       Pattern.compile("(?m)^ {4}default\\.replication\\.factor=(\\d{1,9})$");
-
-  private static final Pattern REPLICATE_LINE = Pattern.compile("(?m)^ {4}replicate \\* ");
 
   private static final String FORMAT_POLICY_KEY = "\n  format.policy: ";
   private static final String NODE_JAR_KEY = "\n  node.jar: ";
@@ -73,8 +72,7 @@ final class CommittedQuorumReader {
         .mapToInt(factor -> Integer.parseInt(factor.group(1)))
         .max()
         .orElse(Integer.MAX_VALUE);
-    boolean isReplicated =
-        data.stream().anyMatch(map -> REPLICATE_LINE.matcher(map).find());
+    boolean isReplicated = StateFile.scan(data).replicatesAllTopics();
     Set<String> images = new HashSet<>();
     for (String set : statefulSets) {
       IMAGE.matcher(set).results().forEach(image -> images.add(image.group(1)));

@@ -1,9 +1,11 @@
 package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.CommittedPlacement;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
+import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -17,17 +19,9 @@ final class PlacementReader {
   private static final Pattern BROKER_POD_AND_NODE_ID = Pattern.compile(
       " {2}(\\S+)\\.properties: \\|\n {4}process\\.roles=broker\\S*\n {4}node\\.id=(\\d{1,9})\n");
 
-  private static final Pattern BROKER_CHANGE_LINE =
-      Pattern.compile("(?m)^ {4}(added|drain|removed) (\\d{1,9})$");
-
-  private static final Pattern TOPIC_LINE = Pattern.compile(
-      "(?m)^ {4}(?:topic|shrink) (\\S++)(?! absent)(?: partitions=\\d+)?(?: (?:replicas|from)=(\\d{1,9}))?");
-
   private static final Pattern INTERNAL_REPLICATION_FACTOR_LINE = Pattern.compile(
       " {4}((?:offsets\\.topic|transaction\\.state\\.log|share\\.coordinator\\.state\\.topic)"
           + "\\.replication\\.factor)=(\\d{1,9})\\n");
-
-  private static final String INTERNAL_TOPIC_LINE = "\n    replicate __consumer_offsets ";
 
   private PlacementReader() {}
 
@@ -39,9 +33,6 @@ final class PlacementReader {
    */
   static CommittedPlacement read(Collection<String> configMaps, int defaultFactor) {
     Map<String, Integer> brokers = new HashMap<>();
-    Set<Integer> addedOrDraining = new HashSet<>();
-    Set<Integer> removed = new HashSet<>();
-    Map<String, Integer> factors = new HashMap<>();
     Map<String, Integer> internalFactors = new HashMap<>();
     for (String map : configMaps) {
       int jar = map.indexOf("\nbinaryData:\n");
@@ -49,26 +40,35 @@ final class PlacementReader {
       for (Matcher broker = BROKER_POD_AND_NODE_ID.matcher(data); broker.find(); ) {
         brokers.put(broker.group(1), Integer.valueOf(broker.group(2)));
       }
-      for (Matcher line = BROKER_CHANGE_LINE.matcher(data); line.find(); ) {
-        Set<Integer> ids = line.group(1).equals("removed") ? removed : addedOrDraining;
-        ids.add(Integer.valueOf(line.group(2)));
-      }
       for (Matcher line = INTERNAL_REPLICATION_FACTOR_LINE.matcher(data); line.find(); ) {
         internalFactors.merge(line.group(1), Integer.valueOf(line.group(2)), Math::max);
       }
-      for (Matcher line = TOPIC_LINE.matcher(data); line.find(); ) {
-        int factor = line.group(2) == null ? defaultFactor : Integer.parseInt(line.group(2));
-        if (factor < Integer.MAX_VALUE) {
-          factors.merge(line.group(1), factor, Math::max);
-        }
-      }
     }
+    StateFile state = StateFile.scan(configMaps);
+    Set<Integer> addedOrDraining = state.nodeIds(Kind.ADDED);
+    addedOrDraining.addAll(state.nodeIds(Kind.DRAIN));
     return new CommittedPlacement(
         brokers,
         addedOrDraining,
-        removed,
-        factors,
+        state.nodeIds(Kind.REMOVED),
+        highestReplicationFactors(state, defaultFactor),
         internalFactors,
-        configMaps.stream().anyMatch(map -> map.contains(INTERNAL_TOPIC_LINE)));
+        state.has(Kind.REPLICATE, "__consumer_offsets"));
+  }
+
+  /** Returns the highest replication factor that each declared topic may still have. */
+  private static Map<String, Integer> highestReplicationFactors(
+      StateFile state, int defaultFactor) {
+    Map<String, Integer> factors = new HashMap<>();
+    for (StateLine line : state.lines()) {
+      if (line.kind() == Kind.SHRINK || (line.kind() == Kind.TOPIC && !line.isAbsent())) {
+        int factor = line.number(line.kind() == Kind.SHRINK ? "from" : StateLine.REPLICAS)
+            .orElse(defaultFactor);
+        if (factor < Integer.MAX_VALUE) {
+          factors.merge(line.name(), factor, Math::max);
+        }
+      }
+    }
+    return factors;
   }
 }

@@ -17,6 +17,7 @@ import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.start.ContainerScript;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -260,8 +261,9 @@ public record ManifestModel(
    * after a scale-up.
    */
   public boolean provisionerAddsMissingReplicas(KafkaCluster cluster) {
-    return set.ofKind("ConfigMap").stream()
-        .filter(map -> map.namespace().equals(cluster.namespace()))
-        .anyMatch(map -> map.node().textAt("data", "cluster.state").contains("\nreplicate * "));
+    return StateFile.of(set.ofKind("ConfigMap").stream()
+            .filter(map -> map.namespace().equals(cluster.namespace()))
+            .toList())
+        .replicatesAllTopics();
   }
 }

@@ -1,18 +1,20 @@
 package io.github.kafkak3s.manifests;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
-import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
 import io.github.kafkak3s.manifests.shell.Command;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ContainerScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -45,8 +47,6 @@ public record TopicCreateCommand(
 
   private static final Pattern REPLICA_ASSIGNMENT_OPTION =
       Pattern.compile("--replica-assignment[= ]+([0-9:]++)(?!<)");
-  private static final Pattern DECLARED_PARTITIONS = Pattern.compile(" partitions=(\\d{1,9})\\b");
-  private static final Pattern DECLARED_FACTOR = Pattern.compile(" replicas=(\\d{1,5})\\b");
 
   /** Returns the command line, with {@code <unknown>} for each unknown part. */
   public String text() {
@@ -116,21 +116,23 @@ public record TopicCreateCommand(
   public static List<TopicCreateCommand> findProvisionedTopics(ManifestModel bundle) {
     List<TopicCreateCommand> calls = new ArrayList<>();
     for (K8sObject map : bundle.set().ofKind("ConfigMap")) {
-      if (map.node().at("data", "cluster.state") instanceof YamlScalar state) {
-        String[] lines = state.text().split("\n", -1);
-        for (int i = 0; i < lines.length; i++) {
-          if (lines[i].startsWith("topic ") && !lines[i].endsWith(" absent")) {
-            calls.add(new TopicCreateCommand(
-                map,
-                ShellText.of("--" + lines[i]),
-                state.locationOfLine(i + 1),
-                extractNumber(DECLARED_PARTITIONS, lines[i]),
-                extractNumber(DECLARED_FACTOR, lines[i])));
-          }
+      for (StateLine topic : StateFile.of(List.of(map)).lines(StateLine.Kind.TOPIC)) {
+        if (!topic.isAbsent()) {
+          calls.add(new TopicCreateCommand(
+              map,
+              ShellText.of("--" + topic.text()),
+              topic.location(),
+              declaredNumber(topic, StateLine.PARTITIONS),
+              declaredNumber(topic, StateLine.REPLICAS)));
         }
       }
     }
     return List.copyOf(calls);
+  }
+
+  private static Optional<Long> declaredNumber(StateLine topic, String setting) {
+    OptionalInt number = topic.number(setting);
+    return number.isPresent() ? Optional.of((long) number.getAsInt()) : Optional.empty();
   }
 
   private static Optional<Long> extractNumber(Pattern option, String text) {

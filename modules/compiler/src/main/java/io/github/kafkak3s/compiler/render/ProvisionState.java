@@ -12,14 +12,16 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.RebalanceSpec;
 import io.github.kafkak3s.core.kafka.MetadataVersions;
 import io.github.kafkak3s.core.kafka.PropertiesText;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Renders the provisioner's input files: the desired state and the client properties. */
 public final class ProvisionState {
-  public static final String STATE_KEY = "cluster.state";
+  public static final String STATE_KEY = StateFile.KEY;
   public static final String CLIENT_PROPERTIES_KEY = "client.properties";
 
   private static final String MIN_ISR = "min.insync.replicas";
@@ -86,16 +88,33 @@ public final class ProvisionState {
       ScaleUpState.appendInternalTopicReplication(cluster, text);
     }
     moves.addedNodeIds().forEach(id -> text.append("added " + id + "\n"));
-    moves.drainingNodeIds().forEach(id -> text.append("drain " + id + "\n"));
-    moves.removedNodeIds().forEach(id -> text.append("removed " + id + "\n"));
+    leavingBrokerLines(moves).forEach(line -> text.append(line).append('\n'));
     moves
         .formerReplicationFactors()
         .forEach((topic, former) -> text.append("shrink " + topic + " from=" + former + "\n"));
-    cluster
+    throttleLine(cluster).ifPresent(line -> text.append(line).append('\n'));
+  }
+
+  /** Returns the lines that a restore needs in order to place replicas as the mover would. */
+  static List<String> renderPlacementLines(Cluster cluster) {
+    List<String> lines = leavingBrokerLines(ReplicaMoves.of(cluster));
+    throttleLine(cluster).ifPresent(lines::add);
+    return lines;
+  }
+
+  private static List<String> leavingBrokerLines(ReplicaMoves moves) {
+    List<String> lines = new ArrayList<>();
+    moves.drainingNodeIds().forEach(id -> lines.add("drain " + id));
+    moves.removedNodeIds().forEach(id -> lines.add("removed " + id));
+    return lines;
+  }
+
+  private static Optional<String> throttleLine(Cluster cluster) {
+    return cluster
         .spec()
         .optionalValue(KafkaSpec.REBALANCE)
         .flatMap(rebalance -> rebalance.optionalValue(RebalanceSpec.THROTTLE))
-        .ifPresent(rate -> text.append("throttle " + rate.amount().longValue() + "\n"));
+        .map(rate -> "throttle " + rate.amount().longValue());
   }
 
   /** Returns the users' authentication method: {@code mutual-tls} or a SASL mechanism name. */

@@ -1,18 +1,21 @@
 package io.github.kafkak3s.brokers.local;
 
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
+import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 
 /**
  * Runs the bundle's provisioner against the local brokers to create the declared topics, users and
@@ -20,23 +23,18 @@ import java.util.regex.Pattern;
  */
 public final class Provisioner {
   private static final String MAIN_CLASS = "io.github.kafkak3s.provision.Provision";
-  private static final String STATE_FILE = "cluster.state";
   private static final String HEAP = "64m";
 
+  /** The settings that are capped at the number of local brokers. */
+  private static final List<String> REPLICATION_SETTINGS =
+      List.of(StateLine.REPLICAS, "min.insync.replicas");
+
   /**
-   * Matches the replication settings in the provisioner's state file, which are capped at the
-   * number of local brokers.
+   * The lines that do not apply to a local cluster, which starts with its final set of nodes and
+   * runs no backup Jobs.
    */
-  private static final Pattern REPLICATION_SETTING =
-      Pattern.compile("(?<= )(replicas|min\\.insync\\.replicas)=([0-9]{1,4})(?=\\s)");
-
-  private static final Pattern NODE_CHANGE_LINE =
-      Pattern.compile("(?m)^(controller|added|drain|removed) .*\n");
-
-  /** Matches the line that declares a user in the provisioner's state file. */
-  private static final Pattern USER_LINE = Pattern.compile("(?m)^user (\\S+)(?! absent)(?=\\s|$)");
-
-  private static final Pattern AUTHENTICATION_METHOD_LINE = Pattern.compile("(?m)^login (\\S+)");
+  private static final Set<Kind> OMITTED_LINES =
+      EnumSet.of(Kind.CONTROLLER, Kind.ADDED, Kind.DRAIN, Kind.REMOVED, Kind.HISTORY, Kind.RESTORE);
 
   private final Process process;
   private final CompletableFuture<List<String>> lines;
@@ -52,18 +50,15 @@ public final class Provisioner {
    */
   public static Optional<Provisioner> start(ManifestModel bundle, LocalCluster cluster)
       throws LocalException {
-    StringBuilder state = new StringBuilder();
-    for (K8sObject map : bundle.set().ofKind("ConfigMap")) {
-      state.append(map.node().textAt("data", STATE_FILE));
-    }
-    return state.isEmpty() ? Optional.empty() : Optional.of(start(state.toString(), cluster));
+    StateFile state = StateFile.of(bundle.set().ofKind("ConfigMap"));
+    return state.isEmpty() ? Optional.empty() : Optional.of(start(state, cluster));
   }
 
-  private static Provisioner start(String state, LocalCluster cluster) throws LocalException {
+  private static Provisioner start(StateFile state, LocalCluster cluster) throws LocalException {
     LocalPod first = cluster.pods().get(0);
     int brokers =
         (int) cluster.pods().stream().filter(pod -> pod.plan().isBroker()).count();
-    Path file = first.log().resolveSibling(STATE_FILE);
+    Path file = first.log().resolveSibling(StateFile.KEY);
     try {
       Files.writeString(file, adaptStateToLocalCluster(state, brokers));
     } catch (IOException e) {
@@ -71,29 +66,33 @@ public final class Provisioner {
     }
     Path client = cluster.writeClientProperties(cluster.preferredClientListener());
     List<String> arguments = new ArrayList<>(List.of(file.toString(), client.toString()));
-    List<String> users = findCapturedValues(USER_LINE, state);
+    List<String> users = state.lines(Kind.USER).stream()
+        .filter(user -> !user.isAbsent())
+        .map(StateLine::name)
+        .toList();
     if (!users.isEmpty()) {
-      arguments.addAll(cluster.createUserCredentials(
-          users, findCapturedValues(AUTHENTICATION_METHOD_LINE, state).get(0)));
+      arguments.addAll(
+          cluster.createUserCredentials(users, state.lines(Kind.LOGIN).get(0).name()));
     }
     return new Provisioner(cluster.startChild(
         MAIN_CLASS, HEAP, arguments, first.log().resolveSibling("provision.log")));
   }
 
-  private static List<String> findCapturedValues(Pattern line, String state) {
-    return line.matcher(state).results().map(found -> found.group(1)).toList();
-  }
-
-  /**
-   * Adapts the provisioner's state file to a local cluster. Replication settings are capped at the
-   * number of brokers. Lines that add, drain or remove Kafka nodes are dropped, because a local
-   * cluster starts with its final set of nodes.
-   */
-  static String adaptStateToLocalCluster(String state, int brokers) {
-    return REPLICATION_SETTING
-        .matcher(NODE_CHANGE_LINE.matcher(state).replaceAll(""))
-        .replaceAll(
-            found -> found.group(1) + "=" + Math.min(brokers, Integer.parseInt(found.group(2))));
+  /** Returns the text of the provisioner's state file for a local cluster. */
+  static String adaptStateToLocalCluster(StateFile state, int brokers) {
+    StringBuilder text = new StringBuilder();
+    for (StateLine line : state.lines()) {
+      if (!OMITTED_LINES.contains(line.kind())) {
+        StateLine capped = line;
+        for (String setting : REPLICATION_SETTINGS) {
+          if (line.number(setting).orElse(0) > brokers) {
+            capped = capped.withSetting(setting, Integer.toString(brokers));
+          }
+        }
+        text.append(capped.text()).append('\n');
+      }
+    }
+    return text.toString();
   }
 
   /** Returns whether a workload runs the provisioner. */

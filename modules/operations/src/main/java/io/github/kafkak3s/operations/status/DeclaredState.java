@@ -1,13 +1,14 @@
 package io.github.kafkak3s.operations.status;
 
-import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
+import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,9 +31,6 @@ record DeclaredState(
     Set<Integer> addedBrokers,
     Set<Integer> drainingBrokers,
     Set<Integer> removedBrokers) {
-  private static final String PARTITIONS = "partitions";
-  private static final String REPLICAS = "replicas";
-
   /**
    * A declared topic.
    *
@@ -43,40 +41,33 @@ record DeclaredState(
       String name, boolean isAbsent, int partitions, int factor, Map<String, String> config) {}
 
   static DeclaredState of(CommittedManifests committed) {
-    Map<String, List<List<String>>> lines = committed.bundle().set().ofKind("ConfigMap").stream()
+    StateFile state = StateFile.of(committed.bundle().set().ofKind("ConfigMap").stream()
         .filter(map -> map.labels().containsKey(KafkaCluster.CLUSTER_NAME_LABEL))
-        .flatMap(map -> map.node().entriesAt("data").stream())
-        .filter(file -> file.name().endsWith(".state"))
-        .flatMap(file -> file.value().textAt().lines())
-        .map(line -> List.of(line.strip().split("\\s+")))
-        .filter(tokens -> tokens.size() > 1)
-        .collect(Collectors.groupingBy(tokens -> tokens.get(0)));
+        .toList());
     Map<String, Topic> topics = new TreeMap<>();
+    state.lines(Kind.TOPIC).forEach(line -> topics.put(line.name(), toTopic(line)));
     Map<String, Integer> factors = new HashMap<>();
-    lines
-        .getOrDefault("topic", List.of())
-        .forEach(line -> topics.put(line.get(1), parseTopic(line)));
-    Stream.concat(
-            lines.getOrDefault("replicate", List.of()).stream().map(DeclaredState::parseTopic),
-            topics.values().stream())
-        .filter(topic -> topic.factor() > 0)
-        .forEach(topic -> factors.put(topic.name(), topic.factor()));
+    Stream.concat(state.lines(Kind.REPLICATE).stream(), state.lines(Kind.TOPIC).stream())
+        .forEach(line ->
+            line.number(StateLine.REPLICAS).ifPresent(factor -> factors.put(line.name(), factor)));
     return new DeclaredState(
         topics,
         factors,
-        parseNames(lines, "shrink").collect(Collectors.toSet()),
-        parseBrokerIds(lines, "added"),
-        parseBrokerIds(lines, "drain"),
-        parseBrokerIds(lines, "removed"));
+        state.lines(Kind.SHRINK).stream().map(StateLine::name).collect(Collectors.toSet()),
+        state.nodeIds(Kind.ADDED),
+        state.nodeIds(Kind.DRAIN),
+        state.nodeIds(Kind.REMOVED));
   }
 
-  private static Topic parseTopic(List<String> tokens) {
-    List<String> rest = tokens.subList(2, tokens.size());
-    Map<String, String> config = parseSettings(rest);
-    int partitions = Digits.parseOrMinusOne(config.getOrDefault(PARTITIONS, ""), 9);
-    int factor = Digits.parseOrMinusOne(config.getOrDefault(REPLICAS, ""), 4);
-    config.keySet().removeAll(Set.of(PARTITIONS, REPLICAS));
-    return new Topic(tokens.get(1), rest.contains("absent"), partitions, factor, config);
+  private static Topic toTopic(StateLine line) {
+    Map<String, String> config = line.settings();
+    config.keySet().removeAll(Set.of(StateLine.PARTITIONS, StateLine.REPLICAS));
+    return new Topic(
+        line.name(),
+        line.isAbsent(),
+        line.number(StateLine.PARTITIONS).orElse(-1),
+        line.number(StateLine.REPLICAS).orElse(-1),
+        config);
   }
 
   /** Returns a new sorted map of the tokens that have the form {@code name=value}. */
@@ -91,20 +82,10 @@ record DeclaredState(
     return settings;
   }
 
-  private static Stream<String> parseNames(Map<String, List<List<String>>> lines, String kind) {
-    return lines.getOrDefault(kind, List.of()).stream().map(tokens -> tokens.get(1));
-  }
-
-  private static Set<Integer> parseBrokerIds(Map<String, List<List<String>>> lines, String kind) {
-    return parseNames(lines, kind)
-        .map(id -> Digits.parseOrMinusOne(id, 9))
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
   /** Returns the replication factor that the provisioner gives a partition. */
   int replicationFactor(Partition partition) {
-    int declared =
-        replicationFactors.getOrDefault(partition.topic(), replicationFactors.getOrDefault("*", 0));
+    int declared = replicationFactors.getOrDefault(
+        partition.topic(), replicationFactors.getOrDefault(StateFile.ALL_OTHER_TOPICS, 0));
     return declared > 0 && shrinkingTopics.contains(partition.topic())
         ? declared
         : Math.max(declared, partition.targetReplicas().size());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,8 +96,8 @@ class ProvisionerTest {
         "default min.insync.replicas=1\n"
             + "topic orders partitions=6 replicas=1 min.insync.replicas=1 retention.ms=5\n",
         Provisioner.adaptStateToLocalCluster(
-            "default min.insync.replicas=2\n"
-                + "topic orders partitions=6 replicas=3 min.insync.replicas=2 retention.ms=5\n",
+            StateFile.parse("default min.insync.replicas=2\nhistory guarded\nrestore 1a\ndrain 2\n"
+                + "topic orders partitions=6 replicas=3 min.insync.replicas=2 retention.ms=5\n"),
             1));
   }
 

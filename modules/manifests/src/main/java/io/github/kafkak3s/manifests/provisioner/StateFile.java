@@ -1,0 +1,118 @@
+package io.github.kafkak3s.manifests.provisioner;
+
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.yaml.YamlScalar;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+
+/**
+ * The provisioner's state file: the topics, users and replica placement that kafka.yaml declares. A
+ * large file is split over several ConfigMaps. The compiler's {@code ProvisionState} writes the
+ * file, and {@code provision.DesiredState} reads it in the cluster.
+ */
+public final class StateFile {
+  /** The ConfigMap key that holds the file, or one part of it. */
+  public static final String KEY = "cluster.state";
+
+  /** The name in a {@link Kind#REPLICATE} line that matches all topics without their own line. */
+  public static final String ALL_OTHER_TOPICS = "*";
+
+  private final List<StateLine> lines = new ArrayList<>();
+  private final Map<Kind, Map<String, StateLine>> byName = new EnumMap<>(Kind.class);
+
+  private StateFile() {}
+
+  /** Reads the file from those of the given ConfigMaps that have a part of it. */
+  public static StateFile of(Collection<K8sObject> configMaps) {
+    StateFile file = new StateFile();
+    for (K8sObject map : configMaps) {
+      if (map.node().at("data", KEY) instanceof YamlScalar part) {
+        file.addLines(part.text(), part::locationOfLine);
+      }
+    }
+    return file;
+  }
+
+  /** Parses the text of the file. */
+  public static StateFile parse(String text) {
+    StateFile file = new StateFile();
+    file.addLines(text, StateFile::locationInFile);
+    return file;
+  }
+
+  /**
+   * Reads the file from the YAML text of generated ConfigMaps. The YAML is not parsed, so this also
+   * works on files with merge conflicts, and then returns the lines of both sides.
+   */
+  public static StateFile scan(Collection<String> configMapTexts) {
+    StateFile file = new StateFile();
+    for (String text : configMapTexts) {
+      int start = text.indexOf("\n  " + KEY + ": ");
+      if (start >= 0) {
+        file.addLines(text.substring(start), StateFile::locationInFile);
+      }
+    }
+    return file;
+  }
+
+  private static SourceLocation locationInFile(int line) {
+    return new SourceLocation(KEY, line, 1, "");
+  }
+
+  private void addLines(String text, IntFunction<SourceLocation> locationOfLine) {
+    String[] texts = text.split("\n", -1);
+    for (int i = 0; i < texts.length; i++) {
+      StateLine.parse(texts[i], locationOfLine.apply(i + 1)).ifPresent(line -> {
+        lines.add(line);
+        byName.computeIfAbsent(line.kind(), kind -> new HashMap<>()).put(line.name(), line);
+      });
+    }
+  }
+
+  /** Returns whether the file has no lines, as in a bundle without a provisioner. */
+  public boolean isEmpty() {
+    return lines.isEmpty();
+  }
+
+  /** Returns all lines, in file order. */
+  public List<StateLine> lines() {
+    return List.copyOf(lines);
+  }
+
+  /** Returns the lines of a kind, in file order. */
+  public List<StateLine> lines(Kind kind) {
+    return lines.stream().filter(line -> line.kind() == kind).toList();
+  }
+
+  /** Returns the last line with the given kind and {@linkplain StateLine#name name}. */
+  public Optional<StateLine> find(Kind kind, String name) {
+    return Optional.ofNullable(byName.getOrDefault(kind, Map.of()).get(name));
+  }
+
+  /** Returns whether the file has a line with the given kind and name. */
+  public boolean has(Kind kind, String name) {
+    return find(kind, name).isPresent();
+  }
+
+  /** Returns a new set of the node ids in the lines of a kind, such as {@link Kind#DRAIN}. */
+  public SortedSet<Integer> nodeIds(Kind kind) {
+    SortedSet<Integer> ids = new TreeSet<>();
+    lines(kind).forEach(line -> line.nodeId().ifPresent(ids::add));
+    return ids;
+  }
+
+  /** Returns whether the provisioner adds missing replicas to all topics, as after a scale-up. */
+  public boolean replicatesAllTopics() {
+    return has(Kind.REPLICATE, ALL_OTHER_TOPICS);
+  }
+}
