@@ -25,6 +25,7 @@ spec:
     min.insync.replicas: 2
   logging: {root: INFO, format: json, loggers: {kafka.request.logger: WARN}}
   restart: "2026-11-22 rotate certificates: \"all\""
+  restarter: true
   nodePools:
     full:
       roles: [controller, broker]

@@ -89,6 +89,11 @@ public record SourceMap(KafkaFile file) {
         return passed.location();
       }
     }
+    if (belongsToRestarter(value)) {
+      return value.pointer().endsWith("/image")
+          ? imageLocation()
+          : nearestKeyLocation("spec", "restarter");
+    }
     return switch (value.kind()) {
       case "StatefulSet" -> poolFieldLocation(poolNameOf(value.name(), ""), value);
       case "ConfigMap" ->
@@ -134,6 +139,16 @@ public record SourceMap(KafkaFile file) {
   private boolean belongsToBackup(GeneratedValue value) {
     return isSetInSpec(KafkaSpec.BACKUP)
         && (value.kind().equals("CronJob") || value.name().equals(file.name() + "-backup"));
+  }
+
+  private boolean belongsToRestarter(GeneratedValue value) {
+    String name = file.name() + "-restarter";
+    return switch (value.kind()) {
+      case "StatefulSet" ->
+        value.pointer().startsWith("/spec/updateStrategy") && isSetInSpec(KafkaSpec.RESTARTER);
+      case "ConfigMap" -> value.name().equals(name + "-program");
+      default -> value.name().equals(name);
+    };
   }
 
   private boolean isSetInSpec(Field<KafkaSpec, ?> field) {

@@ -26,6 +26,10 @@ spec:
       #   requests: {cpu: 500m, memory: 1Gi}
       #   limits: {memory: 1Gi}
 
+  # A change restarts one pod at a time, and waits while another pod is not ready. For this, a small pod may evict and delete the
+  # Kafka pods through the Kubernetes API. A cluster with a single pod gets no restarter.
+  restarter: true
+
   # The API server rejects what would stop the cluster or delete its records: fewer pods after git revert, kubectl scale, the
   # deletion of the Namespace or of claims. Applying it takes the right to create cluster-scoped objects, and Kubernetes 1.30.
   # Without them, remove this line.

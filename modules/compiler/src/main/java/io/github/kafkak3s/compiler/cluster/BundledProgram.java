@@ -25,7 +25,11 @@ public enum BundledProgram {
   BACKUP(
       "backup",
       "runs in the backup and restore Jobs, on a broker's volumes. It links segment files for",
-      "restic, and rebuilds deleted topics from them.");
+      "restic, and rebuilds deleted topics from them."),
+  RESTARTER(
+      "restarter",
+      "replaces outdated Kafka pods one at a time, through Kubernetes' Eviction API.",
+      "It does not connect to Kafka.");
 
   /**
    * A jar, as it is written to a ConfigMap.

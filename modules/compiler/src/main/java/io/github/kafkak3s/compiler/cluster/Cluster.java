@@ -95,6 +95,14 @@ public record Cluster(
   }
 
   /**
+   * Returns whether the restarter replaces outdated pods, instead of the StatefulSet controller. It
+   * relies on a PodDisruptionBudget to grant evictions.
+   */
+  public boolean hasRestarter() {
+    return spec().value(KafkaSpec.RESTARTER) && !budgets.isEmpty();
+  }
+
+  /**
    * Returns whether the bundle contains a Namespace object. With the current defaults, the system
    * namespaces {@code default} and {@code kube-*} are never included.
    */

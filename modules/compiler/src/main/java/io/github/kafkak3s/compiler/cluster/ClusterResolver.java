@@ -129,6 +129,12 @@ public final class ClusterResolver {
     checkPassThroughFields(cluster);
     new DrainChecks(cluster, findings, notes).check();
     notes.addAll(budgetNotes);
+    if (spec.value(KafkaSpec.RESTARTER)
+        && !cluster.hasRestarter()
+        && cluster.nodes().size() > 1) {
+      notes.add("restarter has no effect, because the cluster has no PodDisruptionBudget."
+          + " Kubernetes updates each pool on its own");
+    }
     return Optional.of(cluster);
   }
 

@@ -7,6 +7,7 @@ import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlTrees;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -20,6 +21,9 @@ public final class GenericObject implements HasMetadata {
   private final String kind;
   private ObjectMeta metadata;
   private Map<String, Object> spec;
+
+  /** The top-level fields besides the spec. {@link ObjectTree} finds them by this name. */
+  private final Map<String, Object> additionalProperties = new LinkedHashMap<>();
 
   public GenericObject(
       String apiVersion, String kind, ObjectMeta metadata, Map<String, Object> spec) {
@@ -39,6 +43,14 @@ public final class GenericObject implements HasMetadata {
         .getAnnotations()
         .putIfAbsent("argocd.argoproj.io/sync-options", "SkipDryRunOnMissingResource=true");
     return new GenericObject(apiVersion, kind, metadata, spec);
+  }
+
+  /** Creates an object of a kind that has top-level fields instead of a spec, such as a Role. */
+  static GenericObject createWithoutSpec(
+      String apiVersion, String kind, ObjectMeta metadata, Map<String, Object> fields) {
+    GenericObject object = new GenericObject(apiVersion, kind, metadata, Map.of());
+    object.additionalProperties.putAll(fields);
+    return object;
   }
 
   /** Parses a spec from one of the plugin's YAML resources. */

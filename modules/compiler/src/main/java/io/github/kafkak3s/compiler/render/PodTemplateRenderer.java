@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
@@ -8,6 +9,8 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.SeccompProfile;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
+import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
@@ -23,6 +26,8 @@ import java.util.Optional;
 public final class PodTemplateRenderer {
   static final String CHECKSUM_ANNOTATION = "kafka-k3s/config-sha256";
   private static final String RESTART_ANNOTATION = "kafka-k3s/restart";
+
+  private static final int PROGRESS_DEADLINE_SECONDS = 7 * 24 * 60 * 60;
 
   private PodTemplateRenderer() {}
 
@@ -70,7 +75,7 @@ public final class PodTemplateRenderer {
   }
 
   /**
-   * Returns a single-replica Deployment for the provisioner or the exporter.
+   * Returns a single-replica Deployment for a helper, such as the exporter.
    *
    * @param helper the label that selects its pod
    */
@@ -83,6 +88,31 @@ public final class PodTemplateRenderer {
     Deployment deployment = new Deployment();
     deployment.setMetadata(Labels.createMetadata(cluster, name));
     deployment.setSpec(spec);
+    return deployment;
+  }
+
+  /**
+   * Returns the Deployment of a helper that acts on one commit, and that may wait for days before
+   * it becomes ready.
+   *
+   * @param helper the label that selects its pod
+   * @param checksum the checksum of the mounted ConfigMaps
+   */
+  static Deployment renderPerCommitDeployment(
+      Cluster cluster, String name, String helper, String checksum, PodSpec pod) {
+    pod.setTerminationGracePeriodSeconds(1L);
+    Deployment deployment =
+        renderHelperDeployment(cluster, name, helper, Map.of(CHECKSUM_ANNOTATION, checksum), pod);
+    // maxSurge is 0, so that an old pod never acts after a new pod. Unlike with the Recreate
+    // strategy, a pod on a dead Kubernetes node does not block the rollout.
+    RollingUpdateDeployment update = new RollingUpdateDeployment();
+    update.setMaxSurge(new IntOrString(0));
+    update.setMaxUnavailable(new IntOrString(1));
+    DeploymentSpec spec = deployment.getSpec();
+    spec.setStrategy(new DeploymentStrategy(update, "RollingUpdate"));
+    spec.setRevisionHistoryLimit(1);
+    // Brokers and Secrets can become available late, and that should not fail the rollout.
+    spec.setProgressDeadlineSeconds(PROGRESS_DEADLINE_SECONDS);
     return deployment;
   }
 

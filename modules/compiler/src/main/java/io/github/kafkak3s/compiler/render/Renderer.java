@@ -16,6 +16,7 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlWriter;
 import io.github.kafkak3s.manifests.bundle.CanonicalOrder;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -83,17 +84,23 @@ public final class Renderer {
       ExternalAccessRenderer.renderTraefikRoute(cluster, listener).ifPresent(this::addObject);
     }
     if (JarConfigMapRenderer.needsNodeJar(cluster)) {
-      // The dot keeps this file name distinct from the file names of pools.
-      patchAndAddObject(
-          cluster.name() + "-" + BundledProgram.NODE.fileName(),
-          JarConfigMapRenderer.render(cluster, BundledProgram.NODE));
+      addJar(BundledProgram.NODE);
     }
+    Map<String, String> rollouts = new HashMap<>();
     for (Pool pool : cluster.pools()) {
       String checksum = addConfigMap(pool);
-      addPatchedTree(
-          pool.objectName(),
-          patches.applyTo(toAdjustedTree(
-              StatefulSetRenderer.render(cluster, pool, checksum), Optional.of(pool))));
+      Map<String, Object> set = new LinkedHashMap<>(patches.applyTo(
+          toAdjustedTree(StatefulSetRenderer.render(cluster, pool, checksum), Optional.of(pool))));
+      if (cluster.hasRestarter()) {
+        String rollout = shortHashOf(set);
+        Annotations.addIfAbsent(set, RestarterRenderer.ROLLOUT_ANNOTATION, rollout);
+        rollouts.put(pool.objectName(), rollout);
+      }
+      addPatchedTree(pool.objectName(), set);
+    }
+    if (cluster.hasRestarter()) {
+      addJar(BundledProgram.RESTARTER);
+      new RestarterRenderer(cluster, rollouts).render().forEach(this::addObject);
     }
     cluster
         .security()
@@ -111,6 +118,12 @@ public final class Renderer {
       patchAndAddObject(cluster.name(), AdmissionPolicyRenderer.renderPolicy(cluster));
       patchAndAddObject(cluster.name(), AdmissionPolicyRenderer.renderBinding(cluster));
     }
+  }
+
+  private void addJar(BundledProgram program) {
+    // The dot keeps this file name distinct from the file names of pools.
+    patchAndAddObject(
+        cluster.name() + "-" + program.fileName(), JarConfigMapRenderer.render(cluster, program));
   }
 
   private void addProvisioner() {
@@ -162,13 +175,16 @@ public final class Renderer {
         new LinkedHashMap<>(patches.applyTo(toAdjustedTree(object, Optional.empty())));
     Map<String, Object> metadata = Annotations.copyOf((Map<?, ?>) tree.get("metadata"));
     String name = (String) metadata.get("name");
-    String hash =
-        new Checksum().add(YamlWriter.write(CanonicalOrder.sortKeys(tree))).toHexAndReset();
-    String named = name + "-" + hash.substring(0, HASH_LENGTH);
+    String named = name + "-" + shortHashOf(tree);
     metadata.put("name", named);
     tree.put("metadata", metadata);
     addPatchedTree(name, tree);
     return named;
+  }
+
+  private static String shortHashOf(Map<String, Object> tree) {
+    String yaml = YamlWriter.write(CanonicalOrder.sortKeys(tree));
+    return new Checksum().add(yaml).toHexAndReset().substring(0, HASH_LENGTH);
   }
 
   /** Adds a pool's ConfigMap and returns its checksum after patching. */

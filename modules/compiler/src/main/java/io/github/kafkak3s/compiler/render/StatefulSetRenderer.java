@@ -24,9 +24,7 @@ final class StatefulSetRenderer {
     // Start the pods in parallel. With OrderedReady, the first pod would wait forever for a quorum
     // whose other pods do not exist yet.
     spec.setPodManagementPolicy("Parallel");
-    RollingUpdateStatefulSetStrategy all = new RollingUpdateStatefulSetStrategy();
-    all.setPartition(0);
-    spec.setUpdateStrategy(new StatefulSetUpdateStrategy(all, "RollingUpdate"));
+    spec.setUpdateStrategy(updateStrategy(cluster));
     spec.setMinReadySeconds(minReadySeconds(cluster, pool));
     spec.setRevisionHistoryLimit(10);
     spec.setPersistentVolumeClaimRetentionPolicy(
@@ -38,6 +36,15 @@ final class StatefulSetRenderer {
     set.setMetadata(Labels.createMetadata(cluster, pool.objectName()));
     set.setSpec(spec);
     return set;
+  }
+
+  private static StatefulSetUpdateStrategy updateStrategy(Cluster cluster) {
+    if (cluster.hasRestarter()) {
+      return new StatefulSetUpdateStrategy(null, "OnDelete");
+    }
+    RollingUpdateStatefulSetStrategy all = new RollingUpdateStatefulSetStrategy();
+    all.setPartition(0);
+    return new StatefulSetUpdateStrategy(all, "RollingUpdate");
   }
 
   /**

@@ -72,6 +72,15 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "none",
       "An arbitrary string. Changing it triggers a rolling restart of all pods, like `kubectl"
           + " rollout restart` but through a Git commit.");
+  public static final Field<KafkaSpec, Boolean> RESTARTER = SECTION_TYPE.optional(
+      "restarter",
+      ValueTypes.bool(),
+      false,
+      "false",
+      "Whether to deploy the restarter, which replaces one pod at a time across all pools, and only"
+          + " while all other pods are ready. Its pod may evict and delete the Kafka pods through"
+          + " the Kubernetes API. Changing this field restarts no pod. It has no effect without a"
+          + " PodDisruptionBudget. See [rolling-updates.md](rolling-updates.md).");
   public static final Field<KafkaSpec, Boolean> STOPPED = SECTION_TYPE.optional(
       "stopped",
       ValueTypes.bool(),

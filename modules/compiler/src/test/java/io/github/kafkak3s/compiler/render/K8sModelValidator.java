@@ -35,6 +35,8 @@ final class K8sModelValidator implements AutoCloseable {
       Map.entry("StatefulSet", "apps/v1"),
       Map.entry("PodDisruptionBudget", "policy/v1"),
       Map.entry("NetworkPolicy", "networking.k8s.io/v1"),
+      Map.entry("Role", "rbac.authorization.k8s.io/v1"),
+      Map.entry("RoleBinding", "rbac.authorization.k8s.io/v1"),
       Map.entry("Job", "batch/v1"),
       Map.entry("CronJob", "batch/v1"),
       Map.entry("ValidatingAdmissionPolicy", "admissionregistration.k8s.io/v1"),

@@ -1,0 +1,134 @@
+package io.github.kafkak3s.compiler.render;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ExecAction;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.ClusterNode;
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.spec.PodSpecFields;
+import io.github.kafkak3s.core.kafka.Role;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Renders the restarter, which replaces the outdated pods of the StatefulSets by eviction.
+ *
+ * <p>Its pod template contains a hash of each StatefulSet, and its pod becomes ready when the
+ * update has finished. The Deployment's rollout therefore covers the whole update, which Argo CD,
+ * Flux and kubectl cannot follow on an {@code OnDelete} StatefulSet.
+ *
+ * @param rollouts the hash of each patched StatefulSet, by name
+ */
+record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
+  /** The StatefulSet annotation with its hash. The restarter acts only if all hashes match. */
+  static final String ROLLOUT_ANNOTATION = "kafka-k3s/rollout";
+
+  private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
+  private static final String STATUS_FILE = MountPaths.TMP + "/status";
+
+  /** The readiness probe. It prints the status so that it appears in the pod's events. */
+  private static final String PROBE_SCRIPT = "read -r state <" + STATUS_FILE
+      + "; echo \"$state\"; [ \"$state\" = 'All pods are up to date.' ]";
+
+  /** Returns all objects of the restarter except the ConfigMap with its jar. */
+  List<HasMetadata> render() {
+    String checksum = JarConfigMapRenderer.selectJar(cluster, BundledProgram.RESTARTER).sha256();
+    return List.of(
+        ServiceAccountRenderer.render(cluster, name()),
+        renderRole(),
+        renderRoleBinding(),
+        PodTemplateRenderer.renderPerCommitDeployment(
+            cluster, name(), Labels.RESTARTER_LABEL, checksum, renderPodSpec()));
+  }
+
+  private String name() {
+    return cluster.name() + "-restarter";
+  }
+
+  private HasMetadata renderRole() {
+    List<String> sets = cluster.pools().stream().map(Pool::objectName).toList();
+    List<String> pods = cluster.nodes().stream().map(ClusterNode::podName).toList();
+    return renderRbacObject(
+        "Role",
+        Map.of(
+            "rules",
+            List.of(
+                renderRule("apps", "statefulsets", sets, "get"),
+                renderRule("", "pods", pods, "get", "delete"),
+                renderRule("", "pods/eviction", pods, "create"))));
+  }
+
+  private static Map<String, Object> renderRule(
+      String group, String resource, List<String> names, String... verbs) {
+    return Map.of(
+        "apiGroups", List.of(group),
+        "resources", List.of(resource),
+        "resourceNames", names,
+        "verbs", List.of(verbs));
+  }
+
+  private HasMetadata renderRoleBinding() {
+    Map<String, String> role = Map.of("apiGroup", RBAC_GROUP, "kind", "Role", "name", name());
+    Map<String, String> account =
+        Map.of("kind", "ServiceAccount", "name", name(), "namespace", cluster.namespace());
+    return renderRbacObject("RoleBinding", Map.of("roleRef", role, "subjects", List.of(account)));
+  }
+
+  private HasMetadata renderRbacObject(String kind, Map<String, Object> fields) {
+    return GenericObject.createWithoutSpec(
+        RBAC_GROUP + "/v1", kind, Labels.createMetadata(cluster, name()), fields);
+  }
+
+  private PodSpec renderPodSpec() {
+    PodSpec pod = PodTemplateRenderer.createRestrictedPodSpec(cluster);
+    pod.setServiceAccountName(name());
+    pod.setAutomountServiceAccountToken(true);
+    SchedulingRenderer.applyPodFields(
+        PodSpecFields.provisionerSchedulingFields(cluster.spec()), pod);
+    pod.setContainers(List.of(renderContainer()));
+    pod.setVolumes(List.of(
+        Volumes.configMapVolume(
+            "program", JarConfigMapRenderer.configMapName(cluster, BundledProgram.RESTARTER)),
+        Volumes.emptyDirVolume("tmp", "16Mi")));
+    return pod;
+  }
+
+  private Container renderContainer() {
+    Container container = Containers.createWithKafkaImage("restarter", cluster);
+    container.setCommand(List.of(
+        Containers.ENV_BINARY,
+        "LOG_DIR=" + MountPaths.TMP,
+        "KAFKA_HEAP_OPTS=-Xms8m -Xmx32m",
+        "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+        // Replace Kafka's default JMX options, so that the pod with the API token opens no port.
+        "KAFKA_JMX_OPTS=-XX:+DisableAttachMechanism",
+        "CLASSPATH=" + MountPaths.PROVISIONER_JAR_DIRECTORY + "/"
+            + BundledProgram.RESTARTER.fileName(),
+        cluster.image().kind().toolPath("kafka-run-class"),
+        "io.github.kafkak3s.restarter.Restarter",
+        STATUS_FILE));
+    // Restart controllers first, so that an upgraded broker never runs against older controllers.
+    container.setArgs(cluster.pools().stream()
+        .sorted(Comparator.comparing((Pool pool) -> !pool.has(Role.CONTROLLER))
+            .thenComparing(pool -> pool.has(Role.BROKER))
+            .thenComparing(Pool::name))
+        .map(pool -> pool.objectName() + "=" + rollouts.get(pool.objectName()))
+        .toList());
+    container.setVolumeMounts(List.of(
+        Volumes.readOnlyMount("program", MountPaths.PROVISIONER_JAR_DIRECTORY),
+        Volumes.createMount("tmp", MountPaths.TMP)));
+    container.setResources(Containers.createResourceRequirements(
+        Map.of("cpu", "20m", "memory", "96Mi"),
+        Pool.helperLimits(cluster.pools(), "500m", "160Mi")));
+    container.setTerminationMessagePolicy("FallbackToLogsOnError");
+    Probe probe = new Probe();
+    probe.setExec(new ExecAction(List.of("/bin/sh", "-c", PROBE_SCRIPT)));
+    container.setReadinessProbe(Probes.applyTimings(probe, 5, 10, 2));
+    return container;
+  }
+}

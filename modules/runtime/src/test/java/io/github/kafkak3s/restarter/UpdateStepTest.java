@@ -1,0 +1,140 @@
+package io.github.kafkak3s.restarter;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the restarter's decisions. The pods are listed in restart order: kafka-2, -1 and -0. */
+class UpdateStepTest {
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      old ready, old ready, old ready                | evict kafka-2
+      new ready, old ready, old ready                | evict kafka-1
+      new ready 9, old ready, old ready              | wait
+      new ready 10, old ready, old ready             | evict kafka-1
+      old terminating, old ready, old ready          | wait
+      missing, old ready, old ready                  | wait
+      old ready, old ready, new unschedulable        | wait
+      old ready, old ready, new lagging 9000         | wait
+      new crashing 9000, old ready, old ready        | wait
+      old ready, old ready, old lagging              | evict kafka-0
+      old ready, old unreachable, old ready          | evict kafka-1
+      old ready, old lagging 9000, old lagging 9000  | wait
+      old ready, old starting, new crashing          | wait
+      old ready, old ready, old unschedulable        | delete kafka-0
+      old crashing, new ready, new ready             | delete kafka-2
+      old crashing, old formatting, old crashing     | delete kafka-2 kafka-1 kafka-0
+      """)
+  void replacesPodOnlyIfNoOtherPodIsUnavailableOrItIsDown(String pods, String expected) {
+    assertEquals(expected, describe(UpdateStep.next(pool("kafka", pods))));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      old starting 300, old starting 300, old starting 300 | delete kafka-2 kafka-1 kafka-0
+      new crashing 300, old starting 300, old starting 300 | delete kafka-1 kafka-0
+      old starting 300, old starting 300, old starting 299 | wait
+      old lagging 300, old lagging 300, old lagging 300    | delete kafka-2
+      new lagging 30, old lagging 900, old lagging 900     | wait
+      new lagging 300, old lagging 900, old lagging 900    | delete kafka-1
+      new starting 900, old lagging 900, old lagging 900   | wait
+      new unschedulable 900, old lagging 900, old lagging 900 | wait
+      new lagging 900, new lagging 900, new lagging 900    | wait
+      """)
+  void deletesUnreadyPodsIfNoBrokerBecomesReady(String pods, String expected) {
+    assertEquals(expected, describe(UpdateStep.next(pool("kafka", pods))));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      old ready, old ready, old ready     | old ready                          | evict controllers-2
+      new ready, new ready, new ready     | old ready, old ready               | evict kafka-1
+      new ready, new ready, new lagging   | old ready, old ready               | wait
+      old ready, old ready, old ready     | new ready, new starting            | wait
+      old ready, old ready, old ready     | new unschedulable 900              | wait
+      old ready, old ready, old ready     | old starting 900, old starting 900 | delete kafka-1 kafka-0
+      """)
+  void considersAllPools(String controllers, String brokers, String expected) {
+    List<KafkaPod> pods = pool("controllers", controllers);
+    pods.addAll(pool("kafka", brokers));
+
+    assertEquals(expected, describe(UpdateStep.next(pods)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      missing           | does not exist
+      new terminating   | is terminating
+      new ready 3       | has been ready for less than 10 s
+      new unschedulable | cannot be scheduled: 0/3 nodes are available
+      new formatting    | has not finished its init container format
+      new crashing      | is not running Kafka (CrashLoopBackOff)
+      new starting      | is starting Kafka
+      new lagging       | runs but is not in sync; kubectl describe pod kafka-0 shows the reason
+      new unreachable   | is not ready although Kafka was; check the Kubernetes node worker-1
+      """)
+  void namesThePodItWaitsForAndTheReason(String pod, String reason) {
+    assertEquals(
+        "Waiting for kafka-0, which " + reason + ". Outdated pods: kafka-2, kafka-1.",
+        UpdateStep.next(pool("kafka", "old ready, old ready, " + pod)).message());
+  }
+
+  @Test
+  void neverDeletesReadyPodNorEvictsBesideUnavailablePod() {
+    List<String> states = new ArrayList<>(List.of("missing"));
+    for (String state :
+        "ready terminating unschedulable formatting crashing starting lagging unreachable"
+            .split(" ", -1)) {
+      for (String format : List.of("old %s 1", "old %s 900", "new %s 1", "new %s 900")) {
+        states.add(format.formatted(state));
+      }
+    }
+    for (String first : states) {
+      for (String second : states) {
+        for (String third : List.of("old ready", "new ready", "old lagging 900")) {
+          String description = String.join(", ", first, second, third);
+          List<KafkaPod> pods = pool("kafka", description);
+          UpdateStep step = UpdateStep.next(pods);
+
+          assertFalse(step.podsToDelete().stream().anyMatch(KafkaPod::isReady), description);
+          assertTrue(step.podsToDelete().stream().allMatch(KafkaPod::isOutdated), description);
+          step.podToEvict().ifPresent(pods::remove);
+          assertTrue(
+              step.podToEvict().isEmpty() || pods.stream().allMatch(KafkaPod::isAvailable),
+              description);
+        }
+      }
+    }
+  }
+
+  private static List<KafkaPod> pool(String name, String descriptions) {
+    List<String> states = List.of(descriptions.split(", ", -1));
+    List<KafkaPod> pods = new ArrayList<>();
+    for (String state : states) {
+      String pod = name + "-" + (states.size() - 1 - pods.size());
+      pods.add(new KafkaPod(
+          pod,
+          ClusterObjects.pod(pod, state),
+          ClusterObjects.statefulSet(name, states.size()),
+          ClusterObjects.NOW));
+    }
+    return pods;
+  }
+
+  private static String describe(UpdateStep step) {
+    if (!step.podsToDelete().isEmpty()) {
+      return step.podsToDelete().stream()
+          .map(KafkaPod::name)
+          .collect(Collectors.joining(" ", "delete ", ""));
+    }
+    return step.podToEvict().map(pod -> "evict " + pod.name()).orElse("wait");
+  }
+}
