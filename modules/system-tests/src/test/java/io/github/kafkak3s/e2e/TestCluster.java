@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -54,6 +55,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   private final PodHistory history = new PodHistory();
   private final Thread removalAtExit = new Thread(this::deleteNamespaces);
   private TestProject project;
+  private Optional<ArgoApplication> argoCd = Optional.empty();
   private RecordCounts stoppedClientsCount = RecordCounts.NONE;
   private int startedClients;
   private boolean hasFailed;
@@ -123,6 +125,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     if (Boolean.getBoolean("kafka-k3s.e2e.keep")) {
       return false;
     }
+    argoCd.ifPresent(ArgoApplication::delete);
     namespaces.forEach(TestNamespace::delete);
     return true;
   }
@@ -217,7 +220,35 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
 
   /** Applies the current manifests without regenerating them. */
   void applyManifests() {
-    project.sh("kubectl apply -k deploy/kafka").outputOrFail();
+    argoCd.ifPresentOrElse(
+        ArgoApplication::pushAndAwaitSync,
+        () -> project.sh("kubectl apply -k deploy/kafka").outputOrFail());
+  }
+
+  /**
+   * Makes all later deployments commits that Argo CD applies. If the run has no Argo CD, they still
+   * use kubectl.
+   */
+  void deployWithArgoCd() {
+    argoCd = ArgoApplication.createIfConfigured(project, namespaceName);
+    System.out.println(namespaceName + " is deployed with " + (argoCd.isPresent() ? "Argo CD" : "kubectl"));
+  }
+
+  /** Returns the cluster's Application, or empty if the cluster is deployed with kubectl. */
+  Optional<ArgoApplication> argoCd() {
+    return argoCd;
+  }
+
+  /** Waits until Argo CD has pruned objects such as {@code sts/kafka}, or deletes them itself. */
+  void prune(String... objects) {
+    String names = String.join(" ", objects);
+    if (argoCd.isEmpty()) {
+      Wait.until(
+          "the admission policy allows deleting " + names,
+          () -> !kubectl("delete --ignore-not-found " + names).isEmpty());
+    }
+    Wait.until(
+        names + " are gone", () -> kubectl("get --ignore-not-found -o name " + names).isEmpty());
   }
 
   /** Runs the {@code secrets} goal and applies the resulting Secrets. */
@@ -282,8 +313,8 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     kubectl("delete pod --grace-period=1 " + String.join(" ", pods));
   }
 
-  private void kubectl(String arguments) {
-    namespace().kubectl(arguments.split(" ", -1));
+  private String kubectl(String arguments) {
+    return namespace().kubectl(arguments.split(" ", -1));
   }
 
   /** Returns the node id of the active controller, according to the controller in the given pod. */
@@ -324,6 +355,17 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
         .map(each ->
             each.path("kind").asString() + " " + each.at("/metadata/name").asString())
         .toList();
+  }
+
+  String moverLog() {
+    return kubectl("logs deployment/kafka-provision -c mover");
+  }
+
+  /** Waits for the rollout and then for a line in the mover's log, and prints that log. */
+  void awaitMoverLog(String line) {
+    awaitRollout();
+    Wait.until("the mover logs \"" + line + "\"", () -> moverLog().contains(line));
+    System.out.print(moverLog());
   }
 
   /** Waits until the {@code status} goal reports no error, and returns its log. */
