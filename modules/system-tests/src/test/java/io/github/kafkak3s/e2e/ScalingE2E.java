@@ -38,7 +38,7 @@ class ScalingE2E {
       long share = bytesOnFirstBrokers() / 4;
       testCluster.project().replaceInKafkaYaml(THREE_BROKERS, FOUR_BROKERS);
       testCluster.deploy();
-      awaitMoverLog(STATE_MATCHES_MESSAGE);
+      testCluster.awaitMoverLog(STATE_MATCHES_MESSAGE);
       assertCopiedBytesNearMinimum("3 to 4 brokers", share);
       assertEquals((double) share, (double) files.liveBytes(FOURTH_BROKER, ""), share / 10.0);
     });
@@ -46,13 +46,13 @@ class ScalingE2E {
       long onFourth = files.liveBytes(FOURTH_BROKER, "");
       testCluster.project().addSpecFields(drainField(FOURTH_BROKER));
       testCluster.deploy();
-      awaitMoverLog("broker 102 is empty");
+      testCluster.awaitMoverLog("broker 102 is empty");
       assertCopiedBytesNearMinimum("4 to 3 brokers", onFourth);
       assertStatusShows("empty, safe to remove");
       testCluster.project().replaceInKafkaYaml(drainField(FOURTH_BROKER), "");
       testCluster.project().replaceInKafkaYaml(FOUR_BROKERS, THREE_BROKERS);
       testCluster.deploy();
-      awaitMoverLog("unregister broker 102");
+      testCluster.awaitMoverLog("unregister broker 102");
     });
   }
 
@@ -70,7 +70,7 @@ class ScalingE2E {
           assertTrue(onlyHere > 0);
           testCluster.project().addSpecFields(drainField(pod));
           testCluster.deploy();
-          awaitMoverLog(STATE_MATCHES_MESSAGE);
+          testCluster.awaitMoverLog(STATE_MATCHES_MESSAGE);
           assertCopiedBytesNearMinimum("node retired", onlyHere);
           String node = kubernetesNodeOf(pod);
           testCluster.namespace().kubectl("cordon", node);
@@ -83,7 +83,7 @@ class ScalingE2E {
           assertNotEquals(node, kubernetesNodeOf(pod));
           testCluster.project().replaceInKafkaYaml(drainField(pod), "");
           testCluster.deploy();
-          awaitMoverLog(STATE_MATCHES_MESSAGE);
+          testCluster.awaitMoverLog(STATE_MATCHES_MESSAGE);
           assertTrue(files.liveBytes(pod, "cache") > 0);
           assertEquals(CACHE_RECORDS, countCacheTopicRecords());
           files.forgetPodFiles(pod);
@@ -105,7 +105,7 @@ class ScalingE2E {
           testCluster.project().addSpecFields("rebalance: {throttle: 300Ki}");
           testCluster.deploy();
           testCluster.awaitRollout();
-          Wait.until("the mover copies", () -> moverLog().contains("move ballast"));
+          Wait.until("the mover copies", () -> testCluster.moverLog().contains("move ballast"));
           assertTrue(
               files.liveBytes(FOURTH_BROKER, "") < share * 0.9, "the move is already complete");
           assertStatusShows(" or more at 300.0 KiB/s per broker");
@@ -117,7 +117,7 @@ class ScalingE2E {
           testCluster
               .namespace()
               .kubectl("delete", "pod", "-l", "kafka-k3s/provision", "--grace-period=1");
-          awaitMoverLog(STATE_MATCHES_MESSAGE);
+          testCluster.awaitMoverLog(STATE_MATCHES_MESSAGE);
           assertCopiedBytesNearMinimum("provisioner killed", share);
         });
   }
@@ -140,8 +140,8 @@ class ScalingE2E {
           "the small partition has moved", () -> files.liveBytes(FOURTH_BROKER, "cache") == 0);
       testCluster.project().sh("rm -r deploy && cp -R before/* .").outputOrFail();
       testCluster.applyManifests();
-      awaitMoverLog(STATE_MATCHES_MESSAGE);
-      assertTrue(moverLog().contains("cancel the copy of ballast"), moverLog());
+      testCluster.awaitMoverLog(STATE_MATCHES_MESSAGE);
+      assertTrue(testCluster.moverLog().contains("cancel the copy of ballast"), testCluster.moverLog());
       assertEquals((double) before, (double) files.liveBytes(FOURTH_BROKER, ""), before / 10.0);
       Map<String, Long> copied = files.takeCopiedBytes();
       long refill = copied.remove(FOURTH_BROKER);
@@ -163,7 +163,7 @@ class ScalingE2E {
           .project()
           .replaceInKafkaYaml("ballast: {partitions: 4}", "ballast: {partitions: 4, " + lower);
       testCluster.deploy();
-      awaitMoverLog(STATE_MATCHES_MESSAGE);
+      testCluster.awaitMoverLog(STATE_MATCHES_MESSAGE);
       assertCopiedBytesNearMinimum("lower replication factor", 0);
       long after = bytesOnFirstBrokers() + files.liveBytes(FOURTH_BROKER, "");
       assertEquals(2.0 / 3, (double) after / before, 0.02);
@@ -233,20 +233,10 @@ class ScalingE2E {
     return testCluster.namespace().kubectl("get", "pod", pod, "-o", "jsonpath={.spec.nodeName}");
   }
 
-  private static String moverLog() {
-    return testCluster.namespace().kubectl("logs", "deployment/kafka-provision", "-c", "mover");
-  }
-
   private static void assertStatusShows(String text) {
     String status = testCluster.project().mvn("status");
     System.out.print(status);
     assertTrue(status.contains(text), status);
-  }
-
-  private static void awaitMoverLog(String line) {
-    testCluster.awaitRollout();
-    Wait.until("the mover logs \"" + line + "\"", () -> moverLog().contains(line));
-    System.out.print(moverLog());
   }
 
   private static long bytesOnFirstBrokers() {
