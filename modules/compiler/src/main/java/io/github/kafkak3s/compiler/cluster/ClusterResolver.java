@@ -159,7 +159,7 @@ public final class ClusterResolver {
     noteUserBlockedByNetworkPolicy(cluster);
     if (spec.value(KafkaSpec.NAMESPACE).value(KafkaSpec.NamespaceSpec.CREATE)
         && !cluster.includesNamespaceObject()) {
-      notes.add("no Namespace %s: it is part of Kubernetes, and others run their pods in it"
+      notes.add("the Namespace %s is not generated, because it belongs to Kubernetes"
           .formatted(cluster.namespace()));
     }
     if (spec.value(KafkaSpec.STOPPED)) {
@@ -175,7 +175,7 @@ public final class ClusterResolver {
       findings.add(
           UNSUPPORTED_VERSION,
           spec.get(KafkaSpec.VERSION).location(),
-          "unsupported Kafka release %s; supported are %s"
+          "Kafka %s is not supported. The supported releases are %s"
               .formatted(version, KafkaReleases.describeSupportedRanges()),
           "write version: " + KafkaReleases.suggestionFor(version).version());
     } else if (!release.get().hasExactCatalogue()) {
@@ -220,8 +220,7 @@ public final class ClusterResolver {
           clusterId.location(),
           "the cluster id \"%s\" %s"
               .formatted(Texts.shortenForDisplay(clusterId.value()), problem.get()),
-          "remove it to have one derived, or copy the one that mvn kafka-k3s:init -Dkafka-k3s.file=new.yaml"
-              + " writes");
+          "remove clusterId to use a derived id, or generate one with kafka-storage.sh random-uuid");
     }
   }
 
@@ -235,17 +234,17 @@ public final class ClusterResolver {
       findings.add(
           InputRules.NEW_CLUSTER_ON_OLD_DISKS,
           logDir,
-          "logDir reuses existing disks, but clusterId is missing: Kafka would exit, since the disks belong"
-              + " to another cluster",
-          "write clusterId: <cluster.id in meta.properties on the disks>; new disks need no logDir");
+          "logDir reuses existing disks, but clusterId is missing, so Kafka would reject the disks as"
+              + " another cluster's",
+          "set clusterId to the cluster.id in meta.properties on the disks. For new disks, remove logDir");
     }
     if (spec.value(KafkaSpec.BOOTSTRAP)) {
       findings.add(
           InputRules.NEW_CLUSTER_ON_OLD_DISKS,
           logDir,
-          "logDir reuses existing disks, but bootstrap is true: controllers with empty disks would form a"
+          "logDir reuses existing disks, but bootstrap is true, so controllers with empty disks would form a"
               + " new cluster without the existing topics",
-          "write bootstrap: false, since the cluster has formed; new disks need no logDir");
+          "set \"bootstrap: false\", because the cluster has already formed. For new disks, remove logDir");
     }
   }
 
@@ -297,7 +296,7 @@ public final class ClusterResolver {
         .findFirst()
         .ifPresent(user -> notes.add(
             ("pods in namespace %s cannot connect, such as the application of user %s: add it to"
-                    + " networkPolicy.clients, or write the namespace of the application to the user")
+                    + " networkPolicy.clients, or set users.<name>.namespace")
                 .formatted(cluster.namespace(), user.getKey())));
   }
 }
