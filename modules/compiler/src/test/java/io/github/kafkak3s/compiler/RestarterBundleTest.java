@@ -54,10 +54,11 @@ class RestarterBundleTest {
 
   @Test
   void onlyRestarterGetsTokenAndPermissions() {
-    Map<String, String> files = compile(POOLS + ON + "topics: {orders: {partitions: 1}}\nmetrics: {}\n");
+    Map<String, String> files =
+        compile(POOLS + ON + "topics: {orders: {partitions: 1}}\nmetrics: {}\n");
 
-    for (String text : List.of(
-        "automountServiceAccountToken: true", "serviceAccountName: kafka-restarter")) {
+    for (String text :
+        List.of("automountServiceAccountToken: true", "serviceAccountName: kafka-restarter")) {
       assertEquals(
           List.of("kafka/" + DEPLOYMENT),
           files.keySet().stream().filter(name -> files.get(name).contains(text)).toList());
@@ -146,7 +147,8 @@ class RestarterBundleTest {
   }
 
   private static YamlNode parse(Map<String, String> files, String file) {
-    return YamlReader.readAll(file, files.get("kafka/" + file), YamlLimits.MANIFESTS, new Findings())
+    return YamlReader.readAll(
+            file, files.get("kafka/" + file), YamlLimits.MANIFESTS, new Findings())
         .get(0);
   }
 

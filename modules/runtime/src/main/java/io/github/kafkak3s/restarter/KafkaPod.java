@@ -98,7 +98,8 @@ final class KafkaPod {
     }
     // When a kubelet stops reporting, Kubernetes changes only the pod's condition.
     return kafkaContainer().path("ready").asBoolean()
-        ? "is not ready although Kafka was; check the Kubernetes node " + pod.at("/spec/nodeName").asText()
+        ? "is not ready although Kafka was; check the Kubernetes node "
+            + pod.at("/spec/nodeName").asText()
         : "runs but is not in sync; kubectl describe pod " + name + " shows the reason";
   }
 

@@ -122,7 +122,8 @@ final class KubernetesApi {
       connection.setRequestMethod(method);
       connection.setRequestProperty("Accept", "application/json");
       connection.setRequestProperty(
-          "Authorization", "Bearer " + Files.readString(serviceAccount.resolve("token")).strip());
+          "Authorization",
+          "Bearer " + Files.readString(serviceAccount.resolve("token")).strip());
       if (!body.isMissingNode()) {
         connection.setRequestProperty("Content-Type", "application/json");
         connection.setDoOutput(true);

@@ -125,7 +125,8 @@ public final class Restarter {
     if (!set.at("/metadata/annotations").path(ROLLOUT_ANNOTATION).asText().equals(rollout)) {
       return Optional.of("is from another commit than the restarter");
     }
-    if (set.at("/status/observedGeneration").asLong() < set.at("/metadata/generation").asLong()) {
+    if (set.at("/status/observedGeneration").asLong()
+        < set.at("/metadata/generation").asLong()) {
       return Optional.of("Kubernetes has not processed yet");
     }
     return set.at("/status/replicas").asInt() > set.at("/spec/replicas").asInt()

@@ -50,7 +50,8 @@ final class UpdateStep {
     }
     List<KafkaPod> stalled = stalledPodsToDelete(pods, filter(outdated, pod -> !pod.isReady()));
     if (!stalled.isEmpty()) {
-      return delete(stalled, "no broker has been ready for " + STALL_TIMEOUT.toMinutes() + " minutes");
+      return delete(
+          stalled, "no broker has been ready for " + STALL_TIMEOUT.toMinutes() + " minutes");
     }
     String blockers = unavailable.stream()
         .map(pod -> "Waiting for " + pod.name() + ", which " + pod.reasonUnavailable() + ".")

@@ -63,7 +63,8 @@ class RestarterTest {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
     char[] password = "password".toCharArray();
-    store.setKeyEntry("api", identity.key(), password, identity.chain().toArray(Certificate[]::new));
+    store.setKeyEntry(
+        "api", identity.key(), password, identity.chain().toArray(Certificate[]::new));
     KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
     keys.init(store, password);
     SSLContext tls = SSLContext.getInstance("TLS");

@@ -60,7 +60,9 @@ final class ArgoApplication {
     });
   }
 
-  /** Commits and pushes the project, notifies Argo CD as a webhook would, and returns the commit. */
+  /**
+   * Commits and pushes the project, notifies Argo CD as a webhook would, and returns the commit.
+   */
   String push() {
     sh("git add -A kafka.yaml deploy && git commit -q --allow-empty -m Deploy");
     sh("git push -q '" + repository + "' HEAD:refs/heads/" + name);

@@ -116,7 +116,10 @@ class RestarterE2E {
         "restarter: a commit that crashes Kafka, and its revert",
         ExpectedRestarts.onceEach(FIRST),
         () -> {
-          testCluster.project().sh("mkdir before && cp -R kafka.yaml deploy before").outputOrFail();
+          testCluster
+              .project()
+              .sh("mkdir before && cp -R kafka.yaml deploy before")
+              .outputOrFail();
           testCluster.project().replaceInKafkaYaml(WORKING_JVM_OPTIONS, CRASHING_JVM_OPTIONS);
           testCluster.deploy();
           awaitCrash(FIRST);

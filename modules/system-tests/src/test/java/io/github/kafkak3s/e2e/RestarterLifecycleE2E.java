@@ -121,10 +121,12 @@ class RestarterLifecycleE2E {
         "restarter: the cluster is stopped and started", ExpectedRestarts.rolling(), () -> {
           testCluster.project().addSpecFields("stopped: true");
           testCluster.deploy();
-          Wait.until("all pods of the cluster are gone", () -> testCluster
-              .namespace()
-              .kubectl("get", "pods", "-l", "kafka-k3s/cluster=kafka", "-o", "name")
-              .isEmpty());
+          Wait.until(
+              "all pods of the cluster are gone",
+              () -> testCluster
+                  .namespace()
+                  .kubectl("get", "pods", "-l", "kafka-k3s/cluster=kafka", "-o", "name")
+                  .isEmpty());
           deployEdit("stopped: true", "");
           restarter.awaitEndOfUpdate();
           assertEquals(List.of(), restarter.evictedPods());

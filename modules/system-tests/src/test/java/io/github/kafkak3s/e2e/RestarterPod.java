@@ -20,8 +20,8 @@ record RestarterPod(TestCluster testCluster) {
   }
 
   /**
-   * Waits for an update as a user would, in Argo CD or else with kubectl, and asserts that no pod is
-   * outdated by then. Prints the restarter's log and memory use.
+   * Waits for an update as a user would, in Argo CD or else with kubectl, and asserts that no pod
+   * is outdated by then. Prints the restarter's log and memory use.
    */
   void awaitEndOfUpdate() {
     if (testCluster.argoCd().isPresent()) {

@@ -141,7 +141,8 @@ class ScalingE2E {
       testCluster.project().sh("rm -r deploy && cp -R before/* .").outputOrFail();
       testCluster.applyManifests();
       testCluster.awaitMoverLog(STATE_MATCHES_MESSAGE);
-      assertTrue(testCluster.moverLog().contains("cancel the copy of ballast"), testCluster.moverLog());
+      assertTrue(
+          testCluster.moverLog().contains("cancel the copy of ballast"), testCluster.moverLog());
       assertEquals((double) before, (double) files.liveBytes(FOURTH_BROKER, ""), before / 10.0);
       Map<String, Long> copied = files.takeCopiedBytes();
       long refill = copied.remove(FOURTH_BROKER);

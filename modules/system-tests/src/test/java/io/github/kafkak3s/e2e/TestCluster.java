@@ -231,7 +231,8 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
    */
   void deployWithArgoCd() {
     argoCd = ArgoApplication.createIfConfigured(project, namespaceName);
-    System.out.println(namespaceName + " is deployed with " + (argoCd.isPresent() ? "Argo CD" : "kubectl"));
+    System.out.println(
+        namespaceName + " is deployed with " + (argoCd.isPresent() ? "Argo CD" : "kubectl"));
   }
 
   /** Returns the cluster's Application, or empty if the cluster is deployed with kubectl. */
@@ -248,7 +249,8 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
           () -> !kubectl("delete --ignore-not-found " + names).isEmpty());
     }
     Wait.until(
-        names + " are gone", () -> kubectl("get --ignore-not-found -o name " + names).isEmpty());
+        names + " are gone",
+        () -> kubectl("get --ignore-not-found -o name " + names).isEmpty());
   }
 
   /** Runs the {@code secrets} goal and applies the resulting Secrets. */

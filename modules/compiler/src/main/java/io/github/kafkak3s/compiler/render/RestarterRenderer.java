@@ -37,7 +37,8 @@ record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
 
   /** Returns all objects of the restarter except the ConfigMap with its jar. */
   List<HasMetadata> render() {
-    String checksum = JarConfigMapRenderer.selectJar(cluster, BundledProgram.RESTARTER).sha256();
+    String checksum =
+        JarConfigMapRenderer.selectJar(cluster, BundledProgram.RESTARTER).sha256();
     return List.of(
         ServiceAccountRenderer.render(cluster, name()),
         renderRole(),
