@@ -298,7 +298,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Measures the test JVMs and the runtime programs that they start. Runs add up in target/site/jacoco. -->
+      <!-- Measures the test JVMs and the runtime programs that they start. All modules and runs add to one data file. -->
       <id>coverage</id>
       <build>
         <plugins>
@@ -308,6 +308,8 @@
             <version>0.8.14</version>
             <configuration>
               <propertyName>coverage.agent</propertyName>
+              <destFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</destFile>
+              <dataFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</dataFile>
               <includes>
                 <include>io/github/kafkak3s/**</include>
               </includes>
@@ -319,7 +321,6 @@
               <execution>
                 <goals>
                   <goal>prepare-agent</goal>
-                  <goal>report</goal>
                 </goals>
               </execution>
             </executions>

@@ -7,7 +7,7 @@ assert first.contains('[ERROR] deploy/kafka/kafka-old-service.yaml is no longer 
 assert first =~ /deploy is out of date with kafka\.yaml: \d+ missing, 1 edited, 1 stale, 1 gone/
 assert first.contains('[ERROR] Remove or move deploy/gone')
 assert first.contains('[ERROR] Run: mvn kafka-k3s:generate')
-assert first.contains('If they were edited, make the change in kafka.yaml instead:')
+assert first.contains('To keep your edits, make them in these fields of kafka.yaml:')
 assert first =~ /(?m)^\[ERROR\] \+kind: Service|^\[ERROR\] \+spec:/
 assert runs[1] =~ /Generated deploy from kafka\.yaml: \d+ written, 0 unchanged, 1 removed/
 assert !new File(basedir, 'deploy/kafka/kafka-old-service.yaml').exists()

@@ -9,7 +9,7 @@ assert orders.group(1) != billing.group(1)
 // ACLs are enforced, so a missing permission shows up in the module's own tests.
 assert runs[0].count('shop wrote to placed, and to billed: TopicAuthorizationException') == 1
 assert !new File(basedir, 'orders/target/kafka-k3s/local/users').exists()
-assert runs[0].contains('in place of 6 nodes, replication capped at 1')
+assert runs[0].contains('instead of 6, with replication factors limited to 1')
 assert runs[0].count('Stopped the brokers') == 2
 // The PID file is deleted, because other processes may reuse the PIDs.
 ['orders', 'billing'].each {
@@ -26,8 +26,8 @@ assert runs[0].count('Stopped the brokers') == 2
     // Expected: the port is closed.
   }
 }
-assert runs[1].contains('The brokers of orders are stopped: the module has failed')
-assert runs[2].contains('The brokers of billing are stopped: the build ends without kafka-k3s:stop')
-assert runs[3].contains('No brokers run in this module')
+assert runs[1].contains('Stopped the brokers of orders, because the module has failed')
+assert runs[2].contains('Stopped the brokers of billing, because the build ended without kafka-k3s:stop')
+assert runs[3].contains('No brokers are running in this module')
 assert runs[3].contains('Skipping start: tests are skipped')
 true

@@ -65,8 +65,8 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   final void rejectManifestsProperty(MavenModule module) throws TaskFailureException {
     if (module.session().getUserProperties().containsKey(MANIFESTS_PROPERTY)) {
       String text =
-          MANIFESTS_PROPERTY + ": not supported by " + module.execution().getGoal()
-              + ", which starts the cluster of kafka.yaml (kafka-k3s.file); use rehearse for manifests";
+          MANIFESTS_PROPERTY + " is not supported by " + module.execution().getGoal()
+              + ", which starts the cluster of a kafka.yaml. To test other manifests, use the rehearse goal";
       if (module.isCommandLineInvocation()) {
         throw new TaskFailureException(text);
       }

@@ -38,10 +38,10 @@ record LocalBrokerRegistry(Map<Object, Object> context, String clusterName) {
       return false;
     }
     if (!requestedCluster.equals(context.get(DESCRIPTION_KEY_PREFIX + key()))) {
-      throw new TaskFailureException("The brokers of " + context.get(DESCRIPTION_KEY_PREFIX + key())
-          + " are already running, so those of " + requestedCluster
-          + " are not started: call kafka-k3s:stop"
-          + " first, or start the other cluster in an execution of its own.");
+      throw new TaskFailureException(
+          "The brokers of " + context.get(DESCRIPTION_KEY_PREFIX + key())
+              + " are already running, so the brokers of " + requestedCluster
+              + " cannot be started. Run kafka-k3s:stop first, or start the other cluster in a separate execution.");
     }
     return true;
   }
@@ -95,9 +95,11 @@ record LocalBrokerRegistry(Map<Object, Object> context, String clusterName) {
               && isBuildEndOrModuleFailure(event, project)
               && stopAllBrokers(context)) {
             String why = event.getType() == ExecutionEvent.Type.SessionEnded
-                ? "the build ends without kafka-k3s:stop"
+                ? "the build ended without kafka-k3s:stop"
                 : "the module has failed";
-            module.log().info("The brokers of " + project.getArtifactId() + " are stopped: " + why);
+            module
+                .log()
+                .info("Stopped the brokers of " + project.getArtifactId() + ", because " + why);
           }
           try {
             return delegate == null ? null : method.invoke(delegate, arguments);

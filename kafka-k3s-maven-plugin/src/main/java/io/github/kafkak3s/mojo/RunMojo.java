@@ -67,7 +67,7 @@ public final class RunMojo extends AbstractLocalMojo {
     ModuleInvocation first = calls.get(0);
     boolean isModule =
         calls.stream().filter(each -> each.project() == first.project()).count() == 1;
-    return "there are several clusters: " + String.join(", ", files) + "; choose one with "
+    return "The build has several clusters: " + String.join(", ", files) + ". Choose one with "
         + (isModule
             ? "-pl :" + first.project().getArtifactId()
             : "-Dkafka-k3s.file=" + files.get(0));

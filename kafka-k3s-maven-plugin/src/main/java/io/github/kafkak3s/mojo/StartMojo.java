@@ -87,21 +87,24 @@ public final class StartMojo extends AbstractLocalMojo {
     Optional<Path> users = brokers.cluster().userConfigDirectory();
     properties.publishConnectionProperties(brokers.cluster().bootstrapServers(), users);
     String lost = module.session().getUserProperties().containsKey(TestProperties.ARG_LINE)
-        ? "argLine is given on the command line and overrides this module's"
+        ? "The argLine on the command line overrides the argLine of this module"
         : FailsafeFlags.overridesArgLine(module.project())
-            ? "the argLine of maven-failsafe-plugin in the POM has no @{argLine} in it"
+            ? "The argLine of maven-failsafe-plugin in the POM does not contain @{argLine}"
             : "";
     if (!lost.isEmpty()) {
       getLog()
-          .warn(lost + ": tests do not get the system property "
-              + properties.bootstrapServersPropertyName() + " and must read the file");
+          .warn(lost + ", so tests do not get the system property "
+              + properties.bootstrapServersPropertyName()
+              + ". Read the address from client.properties instead");
     }
     getLog()
-        .info("For tests: system property " + properties.bootstrapServersPropertyName() + ", and "
+        .info("Tests find the brokers in the system property "
+            + properties.bootstrapServersPropertyName() + ", or in "
             + step.paths()
                 .displayPath(module.executionDirectory().resolve("local/client.properties")));
     users.ifPresent(each -> getLog()
-        .info("As a user of kafka.yaml: system property " + properties.usersPropertyName() + ", "
-            + step.paths().displayPath(each) + "/<name>.properties"));
+        .info("The client configuration of each user is in the directory of the system property "
+            + properties.usersPropertyName() + ": " + step.paths().displayPath(each)
+            + "/<name>.properties"));
   }
 }

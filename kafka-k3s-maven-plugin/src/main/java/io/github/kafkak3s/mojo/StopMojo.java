@@ -20,6 +20,6 @@ public final class StopMojo extends AbstractGoalMojo {
     @SuppressWarnings("unchecked")
     Map<Object, Object> context = getPluginContext();
     boolean wasRunning = LocalBrokerRegistry.stopAllBrokers(context);
-    getLog().info(wasRunning ? "Stopped the brokers" : "No brokers run in this module");
+    getLog().info(wasRunning ? "Stopped the brokers" : "No brokers are running in this module");
   }
 }

@@ -47,8 +47,9 @@ class BuildBrokersTest {
             TaskFailureException.class, () -> kept.areRunning("kafka.yaml, environment dev"))
         .getMessage();
     assertTrue(
-        message.startsWith("The brokers of kafka.yaml are already running, so those of kafka.yaml,"
-            + " environment dev are not started"),
+        message.startsWith(
+            "The brokers of kafka.yaml are already running, so the brokers of kafka.yaml,"
+                + " environment dev cannot be started"),
         message);
     assertEquals(0, closed.get());
   }

@@ -113,7 +113,9 @@ class GoalsTest {
   @InjectMojo(goal = "explain", pom = "pom.xml")
   void explainFailsWithoutRule(ExplainMojo explain) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, explain::execute);
-    assertEquals("name the rule, by its id or its name: -Drule=KK3501", fault.getMessage());
+    assertEquals(
+        "Select a rule by its id or name, such as -Drule=KK3501, or a page, such as -Dpage=backup",
+        fault.getMessage());
   }
 
   @Test
@@ -122,7 +124,7 @@ class GoalsTest {
   void updateBaselineRequiresBaselineFile(LintMojo lint) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, lint::execute);
     assertEquals(
-        "kafka-k3s.updateBaseline: name the file to write with kafka-k3s.baseline",
+        "kafka-k3s.updateBaseline needs a file to write. Set kafka-k3s.baseline to its path",
         fault.getMessage());
   }
 
@@ -207,7 +209,9 @@ class GoalsTest {
   @MojoParameter(name = "rehearseHeap", value = "64")
   void rehearseRejectsHeapWithoutUnit(RehearseMojo rehearse) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, rehearse::execute);
-    assertEquals("kafka-k3s.rehearse.heap: \"64\" is not like 256m or 1g", fault.getMessage());
+    assertEquals(
+        "kafka-k3s.rehearse.heap: \"64\" is not a heap size, such as 256m or 1g",
+        fault.getMessage());
   }
 
   private static String failureMessage(RehearseMojo rehearse) {
@@ -220,7 +224,7 @@ class GoalsTest {
   void rehearseRejectsTimeoutWithUnit(RehearseMojo rehearse) {
     assertEquals(
         "kafka-k3s.rehearse.timeout: \"10m\" is not a whole number of seconds from 1 to 999999999,"
-            + " like 600",
+            + " such as 600",
         failureMessage(rehearse));
   }
 
@@ -230,7 +234,7 @@ class GoalsTest {
   void rehearseRejectsNegativeTimeout(RehearseMojo rehearse) {
     assertEquals(
         "kafka-k3s.rehearse.timeout: \"-1\" is not a whole number of seconds from 1 to 999999999,"
-            + " like 600",
+            + " such as 600",
         failureMessage(rehearse));
   }
 }

@@ -75,7 +75,7 @@ public record CheckTask(String base, Map<String, String> variables) {
    * these fields, because {@code generate} overwrites edits to the manifests.
    */
   private static String editedFieldsHint(List<String> fields) {
-    return "\nIt overwrites the manifests. If they were edited, make the change in kafka.yaml instead:\n  "
+    return "\nThat command overwrites the manifests. To keep your edits, make them in these fields of kafka.yaml:\n  "
         + fields.stream().limit(MAX_LISTED_FILES).collect(Collectors.joining("\n  "));
   }
 

@@ -37,7 +37,8 @@ final class ClientFiles {
       }
       writePodList();
     } catch (IOException e) {
-      throw new LocalException("Cannot write what tests read into " + directory + ": " + e, e);
+      throw new LocalException(
+          "Cannot write the client configuration to " + directory + ": " + e, e);
     }
   }
 

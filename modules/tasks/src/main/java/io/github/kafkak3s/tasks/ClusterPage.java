@@ -77,7 +77,7 @@ record ClusterPage(BuildModule module, String page, String environment, String p
     Map<String, String> options = new LinkedHashMap<>();
     options.put("page", page);
     options.put("kafka-k3s.environment", clusters.get(0).environment());
-    return "The names in this page are examples. For one of your %s clusters: %s\n\n"
+    return "This page uses example names, because you have %s clusters. To see the names of one cluster, run: %s\n\n"
         .formatted(clusters.size(), module.goalCommand("explain", options));
   }
 }

@@ -89,7 +89,7 @@ final class ClusterSearchResult {
         }
       }
       for (UnresolvedConstruct unknown : bundle.unresolvedConstructs()) {
-        lines.add(unknown.location() + ": not followed: " + unknown.description());
+        lines.add(unknown.location() + ": cannot interpret " + unknown.description());
       }
     }
   }
@@ -104,7 +104,7 @@ final class ClusterSearchResult {
     return others.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "Not rehearsed, because no pod there runs Kafka: " + joinTruncated(others, ", "));
+            "Skipped these directories, which have no Kafka pods: " + joinTruncated(others, ", "));
   }
 
   /**

@@ -29,7 +29,8 @@ public record ExplainTask(
       return;
     }
     if (rule == null) {
-      throw new TaskFailureException("name the rule, by its id or its name: -Drule=KK3501");
+      throw new TaskFailureException(
+          "Select a rule by its id or name, such as -Drule=KK3501, or a page, such as -Dpage=backup");
     }
     Optional<RuleTable.Row> found = RuleTable.find(rule);
     if (found.isEmpty()) {

@@ -34,7 +34,7 @@ public record ForwardTask(KafkaJarsProvider jars, String context, String user, S
         GoalParameters.isPort(forwardPort),
         "forward.port",
         forwardPort,
-        "is not a port, like 9092");
+        "is not a port, such as 9092");
     KafkaFile source = compilation.get().files().values().iterator().next();
     Cluster cluster = LocalSecrets.resolveCluster(source).orElseThrow();
     forwardPortsUntilStopped(step.module(), cluster, Integer.parseInt(forwardPort));
@@ -105,7 +105,7 @@ public record ForwardTask(KafkaJarsProvider jars, String context, String user, S
     if (users.size() != 1) {
       throw new TaskFailureException(
           users.isEmpty()
-              ? "Clients of " + cluster.name() + " authenticate, but kafka.yaml has no users"
+              ? "Clients of " + cluster.name() + " must authenticate, but kafka.yaml has no users"
               : "Choose the user that clients authenticate as with kafka-k3s.user: "
                   + String.join(", ", users));
     }

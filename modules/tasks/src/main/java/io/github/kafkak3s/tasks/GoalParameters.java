@@ -23,7 +23,10 @@ final class GoalParameters {
     Optional<List<KubernetesNode>> hosts =
         Optional.ofNullable(text).flatMap(LintContext::parseNodes);
     failUnlessValid(
-        text == null || hosts.isPresent(), "nodes", text, "is not like servers=1,agents=2");
+        text == null || hosts.isPresent(),
+        "nodes",
+        text,
+        "is not a list of node counts, such as servers=1,agents=2");
     return hosts;
   }
 
@@ -47,14 +50,14 @@ final class GoalParameters {
   /** Validates a heap size in {@code java -Xmx} format. Returns empty if it is not set. */
   static Optional<String> parseHeapSize(String name, String text) throws TaskFailureException {
     boolean isSize = text == null || text.matches("[1-9][0-9]{0,9}[kKmMgG]");
-    failUnlessValid(isSize, name, text, "is not like 256m or 1g");
+    failUnlessValid(isSize, name, text, "is not a heap size, such as 256m or 1g");
     return Optional.ofNullable(text);
   }
 
   static Duration parseSeconds(String name, String text) throws TaskFailureException {
     boolean isNumber = text.matches("[1-9][0-9]{0,8}");
     failUnlessValid(
-        isNumber, name, text, "is not a whole number of seconds from 1 to 999999999, like 600");
+        isNumber, name, text, "is not a whole number of seconds from 1 to 999999999, such as 600");
     return Duration.ofSeconds(Long.parseLong(text));
   }
 

@@ -26,7 +26,7 @@ public record LintTask(
   public void run(BuildModule module) throws TaskExecutionException, TaskFailureException {
     if (updateBaseline && input.baseline() == null) {
       throw new TaskFailureException(
-          "kafka-k3s.updateBaseline: name the file to write with kafka-k3s.baseline");
+          "kafka-k3s.updateBaseline needs a file to write. Set kafka-k3s.baseline to its path");
     }
     if (input.manifests() == null) {
       lintKafkaYaml(module);
@@ -34,7 +34,7 @@ public record LintTask(
     }
     if (fix) {
       throw new TaskFailureException(
-          "kafka-k3s.fix edits kafka.yaml only; leave out kafka-k3s.manifests");
+          "kafka-k3s.fix edits only kafka.yaml, so it cannot be combined with kafka-k3s.manifests");
     }
     Path directory = module.resolveManifestsPath(input.manifests());
     new LintStep(module, buildLintOptions(module), false).lintManifests(directory);

@@ -143,8 +143,7 @@ public final class LocalBrokers implements AutoCloseable {
         return;
       }
     }
-    log.warn(
-        "The brokers' files were deleted while they were running, perhaps by mvn clean: stopping them");
+    log.warn("Stopping the brokers, because their files were deleted, perhaps by mvn clean");
     // Stop the brokers, because the files that they keep writing would interfere with the next
     // build.
     cluster.close();

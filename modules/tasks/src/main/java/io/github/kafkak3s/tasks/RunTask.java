@@ -36,8 +36,9 @@ public record RunTask(StartTask starter) {
       step.log().info("For clients: " + step.paths().displayPath(client));
       Optional<String> users =
           brokers.cluster().userConfigDirectory().map(step.paths()::displayPath);
-      users.ifPresent(
-          each -> step.log().info("As a user of kafka.yaml: " + each + "/<name>.properties"));
+      users.ifPresent(each -> step.log()
+          .info(
+              "Client configuration for each user of kafka.yaml: " + each + "/<name>.properties"));
       return ForegroundWaiter.awaitUserStop(
           step.module(), () -> !brokers.cluster().isClosed());
     }

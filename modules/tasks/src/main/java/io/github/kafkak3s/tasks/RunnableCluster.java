@@ -55,7 +55,7 @@ record RunnableCluster(String directory, ManifestModel bundle, KafkaCluster clus
         .toList();
     if (!unknown.isEmpty()) {
       log.warn("The image of " + String.join(", ", unknown)
-          + " does not say which Kafka release it has;" + " using " + release.version());
+          + " has no Kafka version in its tag. Using Kafka " + release.version());
     }
     List<String> releases = cluster.nodes().stream()
         .map(node -> node.release().version())
@@ -63,7 +63,7 @@ record RunnableCluster(String directory, ManifestModel bundle, KafkaCluster clus
         .toList();
     if (releases.size() > 1) {
       log.warn("The nodes of " + name() + " have Kafka " + String.join(" and ", releases)
-          + "; using " + release.version() + " for all of them");
+          + ". Using " + release.version() + " for all of them");
     }
     return release;
   }

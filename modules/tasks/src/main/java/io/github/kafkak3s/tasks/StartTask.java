@@ -87,7 +87,7 @@ public record StartTask(
     boolean isOneForAll = localNodes != null && all > 1;
     log.info("Starting " + cluster.name() + " on Kafka " + version + ": " + size
         + (size == 1 ? " pod" : " pods")
-        + (isOneForAll ? " in place of " + all + " nodes, replication capped at 1" : ""));
+        + (isOneForAll ? " instead of " + all + ", with replication factors limited to 1" : ""));
     local.untestedParts().forEach(each -> log.info("Different from production: " + each));
     for (LocalChange each : local.localChanges()) {
       log.debug("%s = %s in place of %s (%s)"
@@ -103,7 +103,10 @@ public record StartTask(
     Matcher parts = HOST_AND_PORT.matcher(text);
     boolean isRight = parts.matches() && GoalParameters.isPort(parts.group(2));
     GoalParameters.failUnlessValid(
-        isRight, "local.port", text, "is not like 9092 or 172.17.0.1:9092");
+        isRight,
+        "local.port",
+        text,
+        "is not a port or an address, such as 9092 or 172.17.0.1:9092");
     String host = parts.group(1) == null ? "127.0.0.1" : parts.group(1);
     return Optional.of(new FixedPorts(host, Integer.parseInt(parts.group(2))));
   }

@@ -70,7 +70,7 @@ class ClusterSearchResultTest {
         List.of("k8s/one", "k8s/two"),
         found.clusters().stream().map(RunnableCluster::directory).toList());
     assertEquals(
-        Optional.of("Not rehearsed, because no pod there runs Kafka: k8s/web"),
+        Optional.of("Skipped these directories, which have no Kafka pods: k8s/web"),
         found.skippedDirectoriesMessage());
   }
 
@@ -88,7 +88,7 @@ class ClusterSearchResultTest {
             + "\n  k8s/web.yaml:8:9: container main of Deployment web, image nginx:1.27, command"
             + " /opt/start\n  k8s/own/kafka.yaml:8:9: container main of Deployment web, image"
             + " registry.example/team/kafka:1, command /opt/start"
-            + "\n  k8s/strimzi/kafka.yaml:1:1: not followed: what is generated from Kafka orders"
+            + "\n  k8s/strimzi/kafka.yaml:1:1: cannot interpret what is generated from Kafka orders"
             + " (kafka.strimzi.io)"
             + NO_CLUSTER_MESSAGE_SUFFIX,
         findClusters().noClusterMessage());

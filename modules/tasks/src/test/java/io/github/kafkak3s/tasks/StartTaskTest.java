@@ -16,7 +16,8 @@ class StartTaskTest {
         Optional.of(new FixedPorts("k3s.lan", 9092)), StartTask.parseFixedPorts("k3s.lan:9092"));
     for (String wrong : List.of("9092-9094", "65536", ":9092", "")) {
       assertEquals(
-          "kafka-k3s.local.port: \"" + wrong + "\" is not like 9092 or 172.17.0.1:9092",
+          "kafka-k3s.local.port: \"" + wrong
+              + "\" is not a port or an address, such as 9092 or 172.17.0.1:9092",
           assertThrows(TaskFailureException.class, () -> StartTask.parseFixedPorts(wrong))
               .getMessage());
     }
