@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler;
 
+import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.CommittedQuorumState;
 import io.github.kafkak3s.compiler.cluster.Defaults;
@@ -32,7 +33,7 @@ import java.util.TreeMap;
  * @param provisioner the manifest of the provisioner's Job or Deployment; empty if there is neither
  * @param backup the manifests for backup and restore by file name, with the generated-file header
  * @param configMaps all ConfigMap manifests of the bundle
- * @param hasLegacyAdmissionPolicy whether the bundle has the first version of the admission policy
+ * @param admissionPolicy the version of the committed admission policy, or the current version if the bundle has no policy
  * @param quorum the KRaft quorum that the pods are configured with
  * @param acceptedRuleIds the breaking changes that users have accepted
  */
@@ -41,7 +42,7 @@ record CommittedStatefulSets(
     String provisioner,
     Map<String, String> backup,
     List<String> configMaps,
-    boolean hasLegacyAdmissionPolicy,
+    AdmissionPolicyVersion admissionPolicy,
     CommittedQuorumState quorum,
     String acceptedRuleIds) {
   private static final String PROVISION_JOB_SUFFIX = "-provision-job.yaml";
@@ -116,8 +117,7 @@ record CommittedStatefulSets(
         allConfigMaps,
         committed
             .readGeneratedFile(directory, cluster + "-validatingadmissionpolicy.yaml")
-            .filter(text -> !text.contains("\n  finalizers:\n"))
-            .isPresent(),
+            .map(AdmissionPolicyVersion::ofManifest).orElse(AdmissionPolicyVersion.CURRENT),
         isOther ? CommittedQuorumState.NONE : quorum,
         committed.acceptedRuleIds(file.directory(), directory));
   }
@@ -135,7 +135,7 @@ record CommittedStatefulSets(
         .map(DefaultsAnnotation::parseDefaults)
         .min(OLDEST_FIRST)
         .map(defaults -> withReleasedJars(
-            defaults.withQuorum(quorum).withLegacyAdmissionPolicy(hasLegacyAdmissionPolicy)));
+            defaults.withQuorum(quorum).withAdmissionPolicy(admissionPolicy)));
   }
 
   private Defaults withReleasedJars(Defaults defaults) {

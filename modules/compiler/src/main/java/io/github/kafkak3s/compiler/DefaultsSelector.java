@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler;
 
+import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.DefaultRetention;
@@ -98,10 +99,9 @@ final class DefaultsSelector {
           .orElse(now);
     }
     if (cluster.hasAdmissionPolicy()
-        && defaults(now).hasLegacyAdmissionPolicy()
-        && committed.areChangedBy(now.texts())) {
+        && upgradesAdmissionPolicy(now, level, committed)) {
       now = tryRenderWith(
-              defaults(now).withLegacyAdmissionPolicy(false),
+              defaults(now).withAdmissionPolicy(AdmissionPolicyVersion.CURRENT),
               "the current admission policy",
               now,
               committed)
@@ -129,6 +129,21 @@ final class DefaultsSelector {
   }
 
   /**
+   * Returns whether a change brings the current admission policy. A drain always does, because the
+   * older versions cannot tell whether it was deployed.
+   */
+  private static boolean upgradesAdmissionPolicy(
+      RenderedCluster rendering, Defaults.Level committedLevel, CommittedStatefulSets committed) {
+    boolean changesDrain = !rendering.file().spec().value(KafkaSpec.DRAIN).isEmpty()
+        && !committed.hasSameProvisioner(rendering.texts());
+    return switch (defaults(rendering).admissionPolicy()) {
+      case FIRST -> changesDrain || committed.areChangedBy(rendering.texts());
+      case SECOND -> changesDrain || defaults(rendering).level() != committedLevel;
+      case CURRENT -> false;
+    };
+  }
+
+  /**
    * Renders a cluster again with other defaults. If that fails, returns empty and adds the reason
    * to the notes of the existing rendering.
    *
@@ -145,7 +160,7 @@ final class DefaultsSelector {
       if (error.severity() == Severity.ERROR) {
         currentRendering
             .notes()
-            .add("%s would come with this change, but kafka.yaml does not fit: line %s: %s"
+            .add("cannot apply %s, because line %s of kafka.yaml would then have an error (%s)"
                 .formatted(description, error.location().line(), error.message()));
         return Optional.empty();
       }

@@ -339,7 +339,7 @@ class ReleasedBundlesTest {
     SortedMap<String, String> kept = GoldenBundles.outputFiles(compileProject(
         project, readCommittedBundles(project).withAcceptedChanges(Map.of("kafka", "KK9501"))));
     assertEquals(0, countWithNewestDefaults(kept));
-    assertTrue(kept.get(NOTES_FILE).contains("newer defaults would come with this change"));
+    assertTrue(kept.get(NOTES_FILE).contains("cannot apply newer defaults"));
     assertTrue(kept.get("kafka/kafka-statefulset.yaml").contains("kafka-k3s/accepted: KK9501"));
   }
 
@@ -518,6 +518,7 @@ class ReleasedBundlesTest {
       Map<String, String> committed = CaseFiles.readFiles(directory.resolve("deploy"));
       committed.putAll(stubStatefulSets(expected, released.level()));
       committed.putAll(stubConfigMaps(expected, released.level()));
+      committed.putAll(stubAdmissionPolicies(expected));
       committed.putAll(ReleasedProvisioners.provisionerFiles(
           Files.readString(directory.resolve("kafka.yaml")), released.level()));
       CaseFiles.replaceContents(directory.resolve("deploy"), committed);
@@ -533,6 +534,18 @@ class ReleasedBundlesTest {
       CaseFiles.replaceContents(directory.resolve("deploy"), texts);
     }
     return CaseFiles.readFiles(directory.resolve("deploy"));
+  }
+
+  /** Returns stubs that identify the listed admission policies as the second version. */
+  private static Map<String, String> stubAdmissionPolicies(String checksums) {
+    Map<String, String> stubs = new TreeMap<>();
+    checksums
+        .lines()
+        .filter(line -> line.endsWith("-validatingadmissionpolicy.yaml"))
+        .forEach(line -> stubs.put(
+            line.substring(line.lastIndexOf(' ') + 1),
+            GeneratedFileMarkers.HEADER + "\nmetadata:\n  finalizers:\n"));
+    return stubs;
   }
 
   /**

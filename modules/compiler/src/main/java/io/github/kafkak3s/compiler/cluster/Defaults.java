@@ -16,8 +16,7 @@ import java.util.Set;
  * @param provisioner the version of the provisioner, which is upgraded when the provisioner's
  *     manifests change anyway
  * @param quorum the quorum of the running cluster
- * @param hasLegacyAdmissionPolicy whether the bundle has the first version of the admission policy,
- *     which is replaced with the next change of a StatefulSet
+ * @param admissionPolicy the version of the admission policy, which is upgraded with the next drain or defaults version at the latest
  * @param releasedJars the committed jars that the bundle keeps instead of the current jars
  */
 public record Defaults(
@@ -25,7 +24,7 @@ public record Defaults(
     Level initialLevel,
     ProvisionerVersion provisioner,
     CommittedQuorumState quorum,
-    boolean hasLegacyAdmissionPolicy,
+    AdmissionPolicyVersion admissionPolicy,
     Map<BundledProgram, BundledProgram.Jar> releasedJars) {
   /** The defaults of a new cluster. */
   public static final Defaults NEWEST = new Defaults(Level.newest(), Level.newest());
@@ -120,7 +119,7 @@ public record Defaults(
         formed,
         level.hasProvisionJob() ? ProvisionerVersion.JOB : ProvisionerVersion.CURRENT,
         CommittedQuorumState.NONE,
-        false,
+        AdmissionPolicyVersion.CURRENT,
         Map.of());
   }
 
@@ -140,21 +139,21 @@ public record Defaults(
         initialLevel,
         provisioner,
         quorum,
-        hasLegacyAdmissionPolicy,
+        admissionPolicy,
         releasedJarsWithout(BundledProgram.NODE));
     return moved.isAtLeast(Level.PROVISIONER_DEPLOYMENT) ? moved.withCurrentProvisioner() : moved;
   }
 
   public Defaults withQuorum(CommittedQuorumState newQuorum) {
     return new Defaults(
-        level, initialLevel, provisioner, newQuorum, hasLegacyAdmissionPolicy, releasedJars);
+        level, initialLevel, provisioner, newQuorum, admissionPolicy, releasedJars);
   }
 
   /** Returns a copy that keeps the given jars and the given version of the provisioner. */
   public Defaults withProvisionerAndJars(
       ProvisionerVersion newProvisioner, Map<BundledProgram, BundledProgram.Jar> jars) {
     return new Defaults(
-        level, initialLevel, newProvisioner, quorum, hasLegacyAdmissionPolicy, Map.copyOf(jars));
+        level, initialLevel, newProvisioner, quorum, admissionPolicy, Map.copyOf(jars));
   }
 
   /**
@@ -167,8 +166,8 @@ public record Defaults(
         releasedJarsWithout(BundledProgram.PROVISION, BundledProgram.BACKUP));
   }
 
-  public Defaults withLegacyAdmissionPolicy(boolean isFirst) {
-    return new Defaults(level, initialLevel, provisioner, quorum, isFirst, releasedJars);
+  public Defaults withAdmissionPolicy(AdmissionPolicyVersion version) {
+    return new Defaults(level, initialLevel, provisioner, quorum, version, releasedJars);
   }
 
   private Map<BundledProgram, BundledProgram.Jar> releasedJarsWithout(BundledProgram... programs) {

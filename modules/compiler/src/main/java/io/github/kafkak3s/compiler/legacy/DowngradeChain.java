@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.legacy;
 
+import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -36,7 +37,7 @@ public final class DowngradeChain implements LegacyOutputHooks {
     if (defaults.provisioner().compareTo(ProvisionerVersion.FIRST_MOVER) < 0) {
       downgrades.add(new ReleasedProvisioner(cluster));
     }
-    if (defaults.hasLegacyAdmissionPolicy()) {
+    if (defaults.admissionPolicy() != AdmissionPolicyVersion.CURRENT) {
       downgrades.add(new LegacyAdmissionPolicy(cluster));
     }
   }
@@ -109,7 +110,7 @@ public final class DowngradeChain implements LegacyOutputHooks {
 
   @Override
   public boolean isPrunedLast(String kind) {
-    return defaults.hasLegacyAdmissionPolicy()
+    return defaults.admissionPolicy() == AdmissionPolicyVersion.FIRST
         ? LegacyAdmissionPolicy.KINDS_PRUNED_LAST.contains(kind)
         : LegacyOutputHooks.super.isPrunedLast(kind);
   }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.legacy;
 
+import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
@@ -7,10 +8,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Restores the first released version of the ValidatingAdmissionPolicy, which has no deletion
- * protection and is deleted together with the other manifests.
+ * Restores an older {@link AdmissionPolicyVersion} of the ValidatingAdmissionPolicy.
  */
 record LegacyAdmissionPolicy(Cluster cluster) implements Downgrade {
+  /** The kinds that Argo CD prunes last under the first version. */
   static final Set<String> KINDS_PRUNED_LAST = Set.of(
       "ConfigMap",
       "PodDisruptionBudget",
@@ -21,12 +22,13 @@ record LegacyAdmissionPolicy(Cluster cluster) implements Downgrade {
   @Override
   public void downgradeNonPoolObject(HasMetadata object) {
     boolean isPolicy = object.getKind().equals(AdmissionPolicyRenderer.POLICY_KIND);
+    boolean isFirst = cluster.defaults().admissionPolicy() == AdmissionPolicyVersion.FIRST;
     if (isPolicy) {
-      String template = Downgrade.readResource("first-admission-policy.yaml");
+      String template = Downgrade.readResource(isFirst ? "first-admission-policy.yaml" : "second-admission-policy.yaml");
       String spec = AdmissionPolicyRenderer.fillPlaceholders(template, cluster);
       Downgrade.setSpec(object, BeforeProgramConfigMaps.withoutNodeJarConfigMap(spec, cluster));
     }
-    if (isPolicy || object.getKind().equals(AdmissionPolicyRenderer.BINDING_KIND)) {
+    if (isFirst && (isPolicy || object.getKind().equals(AdmissionPolicyRenderer.BINDING_KIND))) {
       object.getMetadata().setFinalizers(List.of());
       object.getMetadata().setAnnotations(cluster.annotations());
     }

@@ -1,6 +1,9 @@
 package io.github.kafkak3s.compiler.render;
 
-import java.util.ArrayList;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.BROKER_REMOVED;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.QUORUM_CHANGE;
+
+import io.github.kafkak3s.core.diagnostics.Texts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,14 +17,22 @@ import java.util.regex.Pattern;
  * Reviewers therefore see them in the diff, and reverting a commit does not accept anything.
  */
 public final class AcceptedChanges {
+  /**
+   * The entry that lets drained brokers leave if the deployed objects do not list them as draining,
+   * because they have an older admission policy or none. Every version of the policy takes it for
+   * KK9505, but {@code check} does not, and still requires the drain in the base commit.
+   */
+  public static final String DRAINED_REMOVAL = "KK9505-drained";
+
   private static final String ANNOTATION_KEY = "kafka-k3s/accepted";
+  private static final String ENTRY_REGEX = "KK[0-9]{4}(?:-drained)?";
 
   /**
    * Matches the annotation line. A regular expression also works on files with merge conflict
    * markers, which a YAML parser rejects.
    */
   private static final Pattern ANNOTATION_LINE =
-      Pattern.compile("(?m)^ {4}" + ANNOTATION_KEY + ": \"?(KK[0-9]{4}(?: KK[0-9]{4})*)\"?$");
+      Pattern.compile("(?m)^ {4}%1$s: \"?(%2$s(?: %2$s)*)\"?$".formatted(ANNOTATION_KEY, ENTRY_REGEX));
 
   private AcceptedChanges() {}
 
@@ -72,19 +83,27 @@ public final class AcceptedChanges {
    */
   public static Optional<String> rejectionReason(
       Map<String, String> live, Map<String, String> committed) {
-    String before = live.getOrDefault(AdmissionPolicyRenderer.PODS_ANNOTATION, "");
-    String after = committed.getOrDefault(AdmissionPolicyRenderer.PODS_ANNOTATION, "");
-    List<String> removed = new ArrayList<>(List.of(before.split(" ")));
-    removed.removeAll(List.of(after.split(" ")));
-    if (before.isEmpty()
-        || removed.isEmpty()
-        || !readFromAnnotations(live).equals(readFromAnnotations(committed))) {
+    MembershipAnnotations before = new MembershipAnnotations(live);
+    MembershipAnnotations after = new MembershipAnnotations(committed);
+    Set<String> accepted =
+        newlyAcceptedIds(readFromAnnotations(live), readFromAnnotations(committed));
+    if (before.pods().isEmpty()
+        || accepted.contains(BROKER_REMOVED.id())
+        || accepted.contains(DRAINED_REMOVAL)) {
       return Optional.empty();
     }
-    return Optional.of(
-        after.isEmpty()
-            ? "are older than the admission policy of the cluster"
-            : "remove " + String.join(", ", removed) + ", with replicas and votes");
+    if (after.pods().isEmpty()) {
+      return Optional.of("are older than the admission policy of the cluster");
+    }
+    List<String> undrained = before.undrainedBrokersRemovedBy(after);
+    if (!undrained.isEmpty()) {
+      return Optional.of("remove %s, whose drain was never deployed"
+          .formatted(Texts.joinWithAnd(undrained)));
+    }
+    List<String> removed = before.protectedPodsRemovedBy(after);
+    return removed.isEmpty() || accepted.contains(QUORUM_CHANGE.id())
+        ? Optional.empty()
+        : Optional.of("remove " + String.join(", ", removed) + ", with replicas and votes");
   }
 
   /** Concatenates two space-separated lists of accepted rule ids. */
@@ -95,7 +114,7 @@ public final class AcceptedChanges {
   /** Returns the rule ids that {@code after} appends to {@code before}. */
   public static Set<String> newlyAcceptedIds(String before, String after) {
     return after.startsWith(before) && after.length() > before.length()
-        ? Set.of(after.substring(before.length()).strip().split(" "))
+        ? Set.copyOf(List.of(after.substring(before.length()).strip().split(" ")))
         : Set.of();
   }
 }

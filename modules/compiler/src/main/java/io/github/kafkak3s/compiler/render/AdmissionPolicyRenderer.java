@@ -3,7 +3,6 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.yaml.Json;
@@ -23,9 +22,6 @@ public final class AdmissionPolicyRenderer {
   private static final String API_VERSION = "admissionregistration.k8s.io/v1";
   public static final String POLICY_KIND = "ValidatingAdmissionPolicy";
   public static final String BINDING_KIND = "ValidatingAdmissionPolicyBinding";
-
-  /** The annotation that lists the cluster's pod names. */
-  static final String PODS_ANNOTATION = "kafka-k3s/pods";
 
   /**
    * The kinds whose updates the policy checks. Jobs are excluded because they are never updated.
@@ -91,7 +87,7 @@ public final class AdmissionPolicyRenderer {
   }
 
   static boolean isCheckedByPolicy(Map<String, Object> object) {
-    return YamlTrees.valueAt(object, "metadata", "annotations", PODS_ANNOTATION) != null;
+    return YamlTrees.valueAt(object, "metadata", "annotations", MembershipAnnotations.PODS) != null;
   }
 
   /** Adds the policy's annotations to an already patched object. */
@@ -99,8 +95,7 @@ public final class AdmissionPolicyRenderer {
       Cluster cluster, LegacyOutputHooks compatibility, Map<String, Object> object) {
     String kind = String.valueOf(object.get("kind"));
     if (CHECKED_KINDS.contains(kind)) {
-      List<String> pods = cluster.nodes().stream().map(ClusterNode::podName).toList();
-      Annotations.addIfAbsent(object, PODS_ANNOTATION, String.join(" ", pods));
+      MembershipAnnotations.addTo(object, cluster);
     }
 
     if (compatibility.isPrunedLast(kind)

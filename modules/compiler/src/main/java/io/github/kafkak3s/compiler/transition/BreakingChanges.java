@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.transition;
 
+import io.github.kafkak3s.compiler.render.AcceptedChanges;
+import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
@@ -50,13 +52,22 @@ final class BreakingChanges {
   }
 
   /**
-   * Marks a safe change as accepted in the manifests, because the admission policy would otherwise
-   * reject the change.
+   * Records the removal of drained brokers for the admission policy, if the policy needs it.
+   *
+   * @param isKnownToPolicy whether the policy can see the drain on the deployed objects
    */
-  void recordAcceptedChangeForAdmissionPolicy(Rule rule) {
-    if (!inManifests.contains(rule.id())) {
-      newlyAccepted.add(rule.id());
+  void recordDrainedRemoval(boolean isKnownToPolicy) {
+    String id = TransitionRules.BROKER_REMOVED.id();
+    if (accepted.contains(id)) {
+      newlyAccepted.add(id);
+    } else if (!isKnownToPolicy) {
+      newlyAccepted.add(AcceptedChanges.DRAINED_REMOVAL);
     }
+  }
+
+  /** Returns whether the user accepts a rule, in this run or in the new manifests. */
+  boolean isAccepted(Rule rule) {
+    return accepted.contains(rule.id()) || inManifests.contains(rule.id());
   }
 
   /**
@@ -64,31 +75,49 @@ final class BreakingChanges {
    * change is rejected.
    */
   boolean reportChange(Rule rule, SourceLocation location, String message, String help) {
-    return reportUnlessAccepted(rule, location, message, help, "to continue anyway");
+    return report(rule, location, message, help, acceptSentence("To continue anyway", rule));
+  }
+
+  /**
+   * Reports a change of a value that the disks store. Such a change is right if the committed value
+   * never matched the disks, as after a reinstallation on existing volumes.
+   *
+   * @param value the stored value, such as "cluster id"
+   */
+  void reportStoredValueChange(
+      Rule rule, SourceLocation location, String message, String help, String value) {
+    String condition =
+        "If status shows that the disks already have the new %s, keep your change".formatted(value);
+    report(rule, location, message, help, condition + " and add " + acceptOption(rule));
   }
 
   /** Reports a change that is safe only after the user runs a command in the cluster. */
-  void reportChangeNeedingCommand(Rule rule, SourceLocation location, String message, String help) {
-    reportUnlessAccepted(
-        rule, location, message, help, "once that is done, or if nothing runs yet");
+  void reportChangeNeedingCommand(
+      Rule rule, SourceLocation location, String message, String help, String command) {
+    String accept = acceptSentence("Once that is done, or if nothing runs yet", rule);
+    report(rule, location, message, help, accept + ". The command is: " + command);
   }
 
-  private boolean reportUnlessAccepted(
-      Rule rule, SourceLocation location, String message, String help, String when) {
+  private static String acceptSentence(String condition, Rule rule) {
+    return condition + ", add " + acceptOption(rule);
+  }
+
+  private static String acceptOption(Rule rule) {
+    return "-Dkafka-k3s.accept=" + rule.id();
+  }
+
+  private boolean report(
+      Rule rule, SourceLocation location, String message, String help, String howToAccept) {
     boolean isError = rule.severity() == Severity.ERROR;
-    boolean isAccepted = accepted.contains(rule.id()) || inManifests.contains(rule.id());
-    boolean isRejected = isError && !isAccepted;
-    if (isError && isAccepted && !inManifests.contains(rule.id())) {
-      newlyAccepted.add(rule.id());
+    if (isAccepted(rule)) {
+      if (isError && !inManifests.contains(rule.id())) {
+        newlyAccepted.add(rule.id());
+      }
+      return false;
     }
-    if (!isAccepted) {
-      String accept = "; %s: -Dkafka-k3s.accept=%s".formatted(when, rule.id());
-      String where = environment.isEmpty() || help.isEmpty()
-          ? help
-          : help + " (in environments." + environment + ")";
-      findings.add(rule, location, message, isRejected ? where + accept : where);
-    }
-    return isRejected;
+    String advice = environment.isEmpty() ? help : help + " (in environments." + environment + ")";
+    findings.add(rule, location, message, isError ? advice + ". " + howToAccept : advice);
+    return isError;
   }
 
   /** Adds a manual step that has no single command to run. */

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.transition;
 
+import java.util.stream.Stream;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.DOWNGRADE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.OLD_CLIENTS_REJECTED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
@@ -23,10 +24,13 @@ import java.util.Set;
 /** Checks how a change affects the data and availability of running brokers. */
 record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
   private static final int MAX_LISTED_NAMES = 4;
+  private static final String RESTARTER_ADVICE =
+      "set restarter: true in spec. The restarter restarts one pod at a time, and only while all other pods are ready";
 
   void checkChanges() {
     checkStaleImageDigests();
     checkRequiredKubernetesNodeCount();
+    checkNewPodsExcludedByRunningPods();
     checkKafkaVersionChange();
     checkRollingRestarts();
   }
@@ -40,7 +44,7 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     if (needed > Math.max(1, requiredKubernetesNodeCount(before))) {
       breaking.addStep(
           ROLLING_RESTART,
-          "%s pods must be on different Kubernetes nodes now: with fewer nodes than that, one stays Pending, and after a restart of all it may be a controller"
+          "the cluster now needs %s Kubernetes nodes, because its pods may not share a node. With fewer nodes, a pod stays Pending, and after a full restart that pod can be a controller"
               .formatted(needed));
     }
   }
@@ -57,6 +61,28 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
             .count())
         .max()
         .orElse(0);
+  }
+
+  /** Warns if a new pod may share a Kubernetes node, but the running pods' anti-affinity forbids it. */
+  private void checkNewPodsExcludedByRunningPods() {
+    List<String> excluded = after.nodes().values().stream()
+        .filter(pod -> !before.nodes().containsKey(pod.podName()))
+        .filter(pod -> requiredRulesOf(pod).findAny().isEmpty())
+        .filter(pod -> before.nodes().values().stream()
+            .flatMap(BrokerTransitions::requiredRulesOf)
+            .anyMatch(rule -> rule.selector().matches(pod.workload().podLabels(pod.index()))))
+        .map(KafkaNode::podName)
+        .toList();
+    if (!excluded.isEmpty()) {
+      breaking.addStep(ROLLING_RESTART,
+          ("before the push, make sure that a Kubernetes node is free for %s. The running pods have older defaults, so they do not share"
+              + " their nodes despite spread. If no node is free, undo this change, deploy a new value of restart, and then repeat the change")
+              .formatted(joinAbbreviated(excluded)));
+    }
+  }
+
+  private static Stream<PodPlacement.SeparationRule> requiredRulesOf(KafkaNode pod) {
+    return PodPlacement.separationRulesOf(pod.workload()).stream().filter(PodPlacement.SeparationRule::isRequired);
   }
 
   /** Returns whether this is an upgrade to Kafka 4, which drops support for old clients. */
@@ -82,7 +108,7 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
         breaking.reportChange(
             STALE_IMAGE_DIGEST,
             container.node().locationOf("image"),
-            "%s changes from %s to %s, but its digest stays, which decides what runs: still %s"
+            "the tag of %s changes from %s to %s, but the digest is unchanged. The digest selects the image, so the pods keep running %s"
                 .formatted(now.repository(), old, tag, old),
             "write the digest of %s, or remove the digest".formatted(tag));
       }
@@ -97,8 +123,8 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     if (upgradeDropsOldClients()) {
       breaking.addStep(
           OLD_CLIENTS_REJECTED,
-          "before the push, look for old clients: Kafka 4 rejects Java clients before 0.11, and"
-              + " supports them from 2.1 on. To find old clients on the running brokers: mvn"
+          "before the push, check for old clients. Kafka 4 supports only Java clients from 2.1 on, and"
+              + " rejects those before 0.11. To find them on the running brokers, see mvn"
               + " kafka-k3s:explain -Drule=KK9520");
     }
     for (KafkaNode was : before.nodes().values()) {
@@ -111,11 +137,11 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
         breaking.reportChange(
             DOWNGRADE,
             was.container().node().locationOf("image"),
-            ("Kafka is downgraded from %s to %s: an older release does not start on "
-                    + "the metadata of a newer one")
+            ("Kafka is downgraded from %s to %s. An older release does not start on "
+                    + "the metadata of a newer release")
                 .formatted(was.release().minorVersion(), now.release().minorVersion()),
-            ("restore the version; a downgrade is possible only while the cluster's "
-                    + "metadata version is %s or older (kafka-features describe)")
+            ("restore the version. A downgrade is possible only if kafka-features describe "
+                    + "shows metadata version %s or older")
                 .formatted(now.release().minorVersion()));
         return;
       }
@@ -136,12 +162,18 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
         sets.add(set.getKey());
       }
     }
-    if (!sets.isEmpty()) {
-      breaking.addStep(
-          ROLLING_RESTART,
-          "this change restarts the pods of %s: push it while every pod is ready"
-              .formatted(joinAbbreviated(sets)));
+    if (sets.isEmpty()) {
+      return;
     }
+    String restart = "this change restarts the pods of " + joinAbbreviated(sets);
+    if (after.hasRestarter()) {
+      breaking.addStep(ROLLING_RESTART, restart + ", one at a time");
+      return;
+    }
+    breaking.addStep(
+        ROLLING_RESTART,
+        restart + ". Push it while every pod is ready"
+            + (after.hasDisruptionBudget() ? ", or " + RESTARTER_ADVICE : ""));
     Map<String, KafkaNode> voting = before.nodes(Role.CONTROLLER);
     List<String> controllers = statefulSetsContaining(voting, sets);
     List<String> brokers = statefulSetsContaining(before.nodes(Role.BROKER), sets);
@@ -149,12 +181,12 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     if (controllers.size() > 1 && controllers.size() > (voters - 1) / 2) {
       reportSimultaneousRestart(
           controllers,
-          "with %s of %s controllers down, there is no quorum"
+          "With %s of %s controllers down, there is no quorum"
               .formatted(controllers.size(), voters));
     } else if (brokers.size() > 1 && brokers.size() > before.toleratedBrokerFailures()) {
       reportSimultaneousRestart(
           brokers,
-          "with %s brokers down, the partitions that they share accept no writes"
+          "With %s brokers down, the partitions that they share accept no writes"
               .formatted(brokers.size()));
     }
   }
@@ -163,11 +195,11 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     breaking.reportChange(
         SIMULTANEOUS_RESTART,
         before.statefulSets().get(sets.get(0)).location(),
-        "this change restarts a pod of %s StatefulSets at the same time (%s): %s"
+        "this change restarts pods of %s StatefulSets at the same time (%s). %s"
             .formatted(sets.size(), joinAbbreviated(sets), consequence),
-        "change one pool at a time, each in a separate commit (its config, "
-            + "resources or restart); change what they have in common, such as the "
-            + "version, when traffic is low");
+        after.hasDisruptionBudget()
+            ? RESTARTER_ADVICE
+            : "change one pool per commit. Change shared settings, such as the version, when traffic is low");
   }
 
   /** Returns the StatefulSets whose first pod is in {@code pods}. */

@@ -1,10 +1,13 @@
 package io.github.kafkak3s.compiler.transition;
 
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
+import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.MIN_ISR_CHANGE_IGNORED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.NOT_RETROACTIVE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.REPLICATION_CHANGED;
 
-import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
@@ -43,7 +46,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
     if (isChanged(PARTITIONS)) {
       breaking.addStep(
           NOT_RETROACTIVE,
-          "add partitions to existing topics that need more: they keep their present number",
+          "existing topics keep their partition count, because num.partitions applies only to new topics. Add partitions to each topic that needs more",
           buildToolCommand(
               "kafka-topics", "--alter --topic … --partitions " + settingValue(after, PARTITIONS)));
     }
@@ -54,10 +57,11 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
           NOT_RETROACTIVE,
           before.explicitSetting(TIERED_STORAGE_ENABLE).orElseThrow().location(),
           TIERED_STORAGE_ENABLE
-              + " is no longer true, but topics stay tiered: brokers do not start while a topic"
-              + " with remote.storage.enable=true exists",
-          "first write remote.storage.enable: false and remote.log.delete.on.disable: true into the"
-              + " config of each such topic; this deletes its uploaded records");
+              + " is no longer true, but existing topics stay tiered. Brokers do not start while any topic"
+              + " has remote.storage.enable=true",
+          "keep tiered storage if you need the uploaded records, because turning it off deletes them."
+              + " Otherwise, first deploy remote.storage.enable: false and"
+              + " remote.log.delete.on.disable: true in the config of each tiered topic");
     }
   }
 
@@ -73,7 +77,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
       // not in sync until its data has been copied.
       breaking.addStep(
           MIN_ISR_CHANGE_IGNORED,
-          "last, once every topic has its new replicas, set %s, which stays %s until then: earlier, writes would wait for the copying"
+          "once every topic has its new replicas, raise %s, which is still %s. If you raise it earlier, writes fail until the replicas are copied"
               .formatted(MIN_ISR, retainedMinIsr),
           command);
       return;
@@ -81,10 +85,10 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
     breaking.reportChangeNeedingCommand(
         MIN_ISR_CHANGE_IGNORED,
         before.explicitSetting(MIN_ISR).orElseThrow().location(),
-        "%s changes from %s to %s only in the files: a cluster formed by Kafka 4.1 or"
-                .formatted(MIN_ISR, retainedMinIsr, now)
-            + " later has it in its metadata, and keeps " + retainedMinIsr,
-        "set it in the running cluster first: " + command);
+        "%1$s changes from %2$s to %3$s in the manifests, but the running cluster keeps %2$s. Since Kafka 4.1, this setting is stored in the cluster metadata"
+            .formatted(MIN_ISR, retainedMinIsr, now),
+        "first change the setting in the running cluster",
+        command);
   }
 
   private void compareInternalTopic(String prefix, String topic) {
@@ -102,8 +106,8 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
                       settingValue(before, partitions),
                       settingValue(after, partitions),
                       topic),
-              "leave it as it was: groups and transactions are located by the number of "
-                  + "partitions"));
+              "restore the old value, because Kafka uses the partition count to locate groups and"
+                  + " transactions"));
     }
     compareInternalTopicSetting(prefix + "min.isr", topic, MIN_ISR);
     compareInternalTopicSetting(prefix + "segment.bytes", topic, "segment.bytes");
@@ -117,7 +121,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
     if (isChanged(option) && !isUpdatedByProvisioner(topic, topicProperty)) {
       breaking.addStep(
           NOT_RETROACTIVE,
-          "set %s of %s, which keeps %s"
+          "change %s of the existing topic %s, which would otherwise stay at %s"
               .formatted(topicProperty, topic, settingValue(before, option)),
           buildToolCommand(
               "kafka-configs",
@@ -133,15 +137,14 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
    * formed with eligible leader replicas (Kafka 4.1 or later).
    */
   Optional<Integer> findRetainedMinIsr() {
-    String provisioned = "default " + MIN_ISR;
     boolean isFormed = !before.isReleaseBefore(Threshold.ELIGIBLE_LEADERS)
         && before
             .storageFormatReleaseVersion()
             .map(Threshold.ELIGIBLE_LEADERS::appliesToMetadataVersion)
             .orElse(true);
     boolean isKept = isChanged(MIN_ISR)
-        && !after.desiredState().containsKey(provisioned)
-        && (isFormed || before.desiredState().containsKey(provisioned));
+        && !after.desiredState().has(Kind.DEFAULT, MIN_ISR)
+        && (isFormed || before.desiredState().has(Kind.DEFAULT, MIN_ISR));
     int kept = Digits.parseOrMinusOne(settingValue(before, MIN_ISR), 4);
     return isKept && kept >= 0 ? Optional.of(kept) : Optional.empty();
   }
@@ -161,8 +164,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
    * scale-up.
    */
   private boolean isUpdatedByProvisioner(String topic, String option) {
-    LocatedString options = after.desiredState().get("replicate " + topic);
-    return options != null && options.text().contains(option + "=");
+    return after.desiredState().find(Kind.REPLICATE, topic).filter(line -> line.settings().containsKey(option)).isPresent();
   }
 
   private static String settingValue(IndexedBundle facts, String option) {
@@ -178,7 +180,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
    * only to new topics.
    */
   private void compareReplicationFactors() {
-    if (isUpdatedByProvisioner("*", "replicas") && isChanged(DEFAULT_REPLICATION_FACTOR)) {
+    if (isUpdatedByProvisioner(StateFile.ALL_OTHER_TOPICS, StateLine.REPLICAS) && isChanged(DEFAULT_REPLICATION_FACTOR)) {
       return;
     }
     List<String> kept = new ArrayList<>();
@@ -187,19 +189,19 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
         (prefix, topic) -> factors.put(prefix + "replication.factor", topic));
     factors.put(DEFAULT_REPLICATION_FACTOR, "topics created with defaults");
     factors.forEach((option, topics) -> {
-      boolean isRaised = isUpdatedByProvisioner(topics, "replicas")
+      boolean isRaised = isUpdatedByProvisioner(topics, StateLine.REPLICAS)
           && Digits.parseOrMinusOne(settingValue(after, option), 4)
               > Digits.parseOrMinusOne(settingValue(before, option), 4);
       if (isChanged(option) && !isRaised) {
-        kept.add("%s (%s, new topics get %s)"
+        kept.add("%s (%s instead of %s)"
             .formatted(topics, settingValue(before, option), settingValue(after, option)));
       }
     });
     if (!kept.isEmpty()) {
       breaking.addStep(
           REPLICATION_CHANGED,
-          "existing topics keep their replication factor, unless they declare replicationFactor: "
-              + String.join(", ", kept));
+          "existing topics keep their replication factor unless they declare replicationFactor. This affects "
+              + Texts.joinWithAnd(kept));
     }
   }
 
@@ -211,11 +213,11 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
       return;
     }
     int order = MetadataVersions.compare(now.get(), was.get());
-    if (order > 0 && !after.desiredState().containsKey("feature metadata.version")) {
+    if (order > 0 && !after.desiredState().has(Kind.FEATURE, "metadata.version")) {
       breaking.addStep(
           NOT_RETROACTIVE,
-          ("once every pod runs Kafka %s, raise the metadata version, which stays %s until"
-                  + " then (never by --release-version)")
+          ("once every pod runs Kafka %s, raise the metadata version, which is still %s. This"
+                  + " cannot be undone. Do not use --release-version, which also makes the quorum dynamic")
               .formatted(
                   after.release().map(KafkaRelease::minorVersion).orElse(now.get()), was.get()),
           buildToolCommand("kafka-features", "upgrade --metadata " + now.get()));
@@ -225,10 +227,9 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
           .ifPresent(script -> breaking.reportChange(
               NOT_RETROACTIVE,
               script.location(),
-              ("disks would be formatted with metadata version %s, not %s: a running"
-                      + " cluster keeps the newer one")
+              "metadataVersion is lowered from %2$s to %1$s, but the running cluster keeps %2$s"
                   .formatted(now.get(), was.get()),
-              "leave metadataVersion as it was; it cannot be lowered again"));
+              "restore metadataVersion, because Kafka cannot lower it"));
     }
   }
 

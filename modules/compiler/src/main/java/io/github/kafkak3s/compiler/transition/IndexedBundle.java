@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.transition;
 
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.compiler.render.MembershipAnnotations;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -58,10 +60,11 @@ final class IndexedBundle {
   private final Map<String, K8sObject> statefulSets = new TreeMap<>();
   private final Map<String, KafkaNode> nodes = new TreeMap<>();
   private final Map<String, LocatedString> reformats = new TreeMap<>();
-  private final Map<String, LocatedString> provisioned = new TreeMap<>();
+  private final StateFile desiredState;
 
   private IndexedBundle(ManifestModel model) {
     this.model = model;
+    this.desiredState = StateFile.of(model.set().ofKind("ConfigMap"));
     model.set().ofKind("StatefulSet").forEach(set -> statefulSets.put(set.name(), set));
     model.nodes().forEach(node -> nodes.put(node.podName(), node));
     for (K8sObject map : model.set().ofKind("ConfigMap")) {
@@ -70,7 +73,6 @@ final class IndexedBundle {
           .map(line ->
               new LocatedString(line.text().substring(REFORMAT_PREFIX.length()), line.location()))
           .forEach(pod -> reformats.putIfAbsent(pod.text(), pod));
-      readConfigMapLines(map, "cluster.state").forEach(this::addDesiredStateLine);
     }
   }
 
@@ -93,8 +95,8 @@ final class IndexedBundle {
           fault.rule(),
           fault.location(),
           fault.message(),
-          "generate compares with what is committed: restore this file from Git, or remove it if"
-              + " nothing runs yet");
+          "restore this file from Git, because generate compares the new manifests with it. If the"
+              + " cluster was never deployed, you can delete the file instead");
     }
     return new IndexedBundle(ManifestModel.of(
         ManifestSet.of(directory, texts, documents), LintContext.NONE, catalogues));
@@ -110,15 +112,6 @@ final class IndexedBundle {
         .toList();
   }
 
-  private void addDesiredStateLine(LocatedString line) {
-    String[] words = line.text().split("[ =]", 3);
-    if (words.length > 1 && !line.text().startsWith("#")) {
-      provisioned.put(
-          words[0] + " " + words[1],
-          new LocatedString(words.length > 2 ? words[2] : "", line.location()));
-    }
-  }
-
   /** Returns a new map of all objects by their API identity. */
   Map<String, K8sObject> objects() {
     Map<String, K8sObject> objects = new TreeMap<>();
@@ -128,6 +121,26 @@ final class IndexedBundle {
 
   boolean hasAdmissionPolicy() {
     return !model.set().ofKind("ValidatingAdmissionPolicy").isEmpty();
+  }
+
+  /** Returns whether the admission policy can tell from the objects that these brokers drain. */
+  boolean annotatesAsDraining(List<String> pods) {
+    return statefulSets.values().stream()
+        .allMatch(set -> new MembershipAnnotations(set.annotations()).draining().containsAll(pods));
+  }
+
+  /** Returns whether the restarter updates the pods, one at a time across all StatefulSets. */
+  boolean hasRestarter() {
+    return statefulSets.values().stream()
+        .anyMatch(set -> set.annotations().containsKey("kafka-k3s/rollout"));
+  }
+
+  boolean hasDisruptionBudget() {
+    return !model.set().ofKind("PodDisruptionBudget").isEmpty();
+  }
+
+  boolean isStopped() {
+    return statefulSets.values().stream().anyMatch(Workload::isStopped);
   }
 
   /** Returns the StatefulSets by name. */
@@ -282,12 +295,9 @@ final class IndexedBundle {
         .findFirst();
   }
 
-  /**
-   * Returns the lines of the provisioner's desired state. Each key is the kind and name that start
-   * a line, such as {@code topic orders.placed}, and each value is the remainder of that line.
-   */
-  Map<String, LocatedString> desiredState() {
-    return provisioned;
+  /** Returns the provisioner's desired state, which is empty if there is no provisioner. */
+  StateFile desiredState() {
+    return desiredState;
   }
 
   /** Returns the Secrets that the generated pods need and that the bundle does not provide. */

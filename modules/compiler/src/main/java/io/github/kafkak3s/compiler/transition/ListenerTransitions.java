@@ -59,14 +59,14 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
     breaking.reportChange(
         TWO_PHASE_LISTENER_CHANGE,
         was.location(),
-        "the %s listener changes from %s to %s in one step: during the rolling restart, old and new nodes cannot connect to each other"
+        "the %s listener changes from %s to %s in one step. During the rolling restart, old and new Kafka nodes cannot connect to each other"
             .formatted(
                 role == Role.BROKER ? "inter-broker" : "controller",
                 was.describeListener(old),
                 now.describeListener(next)),
         isToTls == was.listenersByName().get(old).protocol().isEncrypted()
-            ? "restore name and port of " + old
-            : "set plaintext: %s under tls for this step, and take the next one once every pod has restarted"
+            ? "restore the name and port of the listener " + old
+            : "set plaintext: %s under tls in this commit, and take the next step once every pod has restarted"
                 .formatted(step));
     return true;
   }
@@ -89,12 +89,12 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
       breaking.reportChange(
           CLIENT_LISTENER_CHANGED,
           was.location(),
-          was.describeListener(first)
+          "the listener " + was.describeListener(first)
               + next.map(to -> (to.isEmpty()
                           ? " loses its external address"
                           : " gets the external address " + to)
-                      + ": clients cannot connect to the old one")
-                  .orElse(" is removed or changes: its clients cannot connect to brokers that"
+                      + ". Clients that use the old address can no longer connect")
+                  .orElse(" is removed or changed. Its clients cannot connect to brokers that"
                       + " have restarted"),
           kept.stream()
               .filter(name ->
@@ -117,9 +117,9 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
         && now.listenersByName().values().stream()
             .anyMatch(each -> each.protocol().equals(gone.protocol()));
     return isReplaced
-        ? "to keep it, add this below listeners: %s: {port: %s, for: clients}"
+        ? "to keep the listener, add \"%s: {port: %s, for: clients}\" under listeners"
             .formatted(name, gone.port())
-        : "keep it, add a second client listener, and move the clients there first";
+        : "keep this listener, add a second client listener, and move the clients to the new listener first";
   }
 
   /**
@@ -135,7 +135,7 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
     if (!names.isEmpty() && !secrets.isEmpty()) {
       breaking.addStep(
           SECRET_NEEDED,
-          "before the push, renew the certificate in %s: external clients need the name %s in it"
+          "before the push, renew the certificate in the Secret %s, so that it includes %s for external clients"
               .formatted(String.join(", ", secrets), String.join(", ", names)));
     }
   }

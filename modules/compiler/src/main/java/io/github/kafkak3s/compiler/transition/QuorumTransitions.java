@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.transition;
 
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.NODE_ID_CHANGE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.QUORUM_CHANGE;
 
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
@@ -28,9 +29,9 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
       return breaking.reportChange(
           QUORUM_CHANGE,
           IndexedBundle.configLocationOf(before.nodes().values().iterator().next()),
-          "controllers are added together with TLS: the provisioner that adds them connects with TLS,"
-              + " which the running nodes do not have yet",
-          "add tls in a separate commit, and the controllers once every pod has restarted");
+          "this change adds controllers and enables TLS. The new controllers cannot join, because"
+              + " the running Kafka nodes do not accept TLS yet",
+          "add tls in a separate commit, and add the controllers once every pod has restarted");
     }
     if (before.nodes().values().stream().anyMatch(DynamicQuorum::isUsedBy)) {
       compareDynamicQuorum();
@@ -66,17 +67,44 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     Set<String> added = new TreeSet<>(now);
     added.removeAll(gone);
     gone.removeAll(now);
+    if (hostsOf(gone).equals(hostsOf(added))) {
+      reportVoterIdChange(changed.get(), added, gone);
+      return false;
+    }
     boolean isRejected = breaking.reportChange(
         QUORUM_CHANGE,
         changed.get().property().keyLocation(),
-        ("the voters of a static quorum change (%s): during the rolling restart, voters with "
-                + "different lists elect different leaders, and new ones with empty disks "
-                + "can erase the cluster")
+        ("the voters of a static quorum change (%s). During the rolling restart, controllers with "
+                + "different voter lists can elect different leaders, and new controllers with empty "
+                + "disks can erase the cluster")
             .formatted(describeVoterChanges(added, gone)),
         gone.isEmpty()
             ? scaleUpInstruction(now.size(), added.size())
-            : "keep the controllers as they are; add brokers in a separate pool");
+            : "restore the number, names and addresses of the controllers. To add brokers, use a"
+                + " separate pool");
     return isRejected && gone.isEmpty();
+  }
+
+  /**
+   * Reports voters that keep their hosts but get other node ids. Accepting the new node ids also
+   * accepts this consequence, so that kafka.yaml can be corrected to match existing disks.
+   */
+  private void reportVoterIdChange(Voters voters, Set<String> added, Set<String> gone) {
+    if (!breaking.isAccepted(NODE_ID_CHANGE)) {
+      breaking.reportChange(
+          QUORUM_CHANGE,
+          voters.property().keyLocation(),
+          "the voters of a static quorum get other node ids (%s)"
+              .formatted(describeVoterChanges(added, gone)),
+          "resolve %s. This error disappears once you restore or accept the node ids"
+              .formatted(NODE_ID_CHANGE.id()));
+    }
+  }
+
+  private static Set<String> hostsOf(Set<String> voters) {
+    return voters.stream()
+        .map(voter -> voter.substring(voter.indexOf('@') + 1))
+        .collect(Collectors.toSet());
   }
 
   /**
@@ -85,20 +113,19 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
    */
   private String scaleUpInstruction(int controllers, int added) {
     if (controllers % 2 == 0) {
-      return "for more brokers, restore replicas%s and add the pool %s; for more controllers, run %s"
+      return "for more brokers, restore replicas%s and add the pool %s. For more controllers, use an odd number, such as %s"
           .formatted(firstNodeIdHelp(), brokerPoolSnippet(added), controllers + 1);
     }
     if (after.isReleaseBefore(Threshold.QUORUM_UPGRADE)) {
-      return "upgrade to Kafka 4.1 or later first: from then on, controllers can join a running"
-          + " cluster";
+      return "first upgrade to Kafka 4.1 or later, in which controllers can join a running cluster";
     }
     if (!before.release().equals(after.release())) {
-      return "change the version in a separate commit: then controllers can join the running cluster";
+      return "change the version in a separate commit, and add the controllers afterwards";
     }
     return after.nodes().values().stream()
             .anyMatch(node -> node.formatCommand().guard() == EmptyDiskGuard.OPEN_POLICY)
-        ? "set bootstrap: false, since the cluster has formed: then the new controllers join it"
-        : "change the image and the listeners of nodes in a separate commit: then controllers can join the running cluster";
+        ? "set bootstrap: false, so that the new controllers join the running cluster"
+        : "change the image and the inter-node listeners in a separate commit, and add the controllers afterwards";
   }
 
   /**
@@ -151,26 +178,24 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     int left = voters - gone.size();
     boolean hasMajority = left > voters / 2;
     List<String> pods = List.copyOf(gone.keySet());
-    String what = hasMajority ? removeControllersCommand(gone.values()) : "";
     breaking.reportChange(
         QUORUM_CHANGE,
         IndexedBundle.configLocationOf(gone.get(pods.get(0))),
-        "%s %s removed, but %s in the quorum as %s%s"
+        "this change removes %s of %s controllers (%s), but the quorum still counts removed controllers as voters%s"
             .formatted(
+                pods.size(),
+                voters,
                 BrokerTransitions.joinAbbreviated(pods),
-                pods.size() == 1 ? "is" : "are",
-                pods.size() == 1 ? "stays" : "stay",
-                pods.size() == 1 ? "a voter that is down" : "voters that are down",
-                hasMajority ? "" : ": %s of %s voters are not a majority".formatted(left, voters)),
+                hasMajority ? "" : ". The remaining controllers would not be a majority"),
         hasMajority
-            ? "remove them from the quorum once their pods are gone: " + what
+            ? "keep the controllers. If you accept the change instead, generate prints the command that removes the voters"
             : "keep at least %s controllers".formatted(voters / 2 + 1 | 1));
     if (hasMajority) {
       breaking.addStep(
           QUORUM_CHANGE,
-          "once the pods are gone, remove their controllers from the quorum, where they count as"
-              + " voters that are down",
-          what);
+          "once the pods are gone, remove their controllers from the quorum. Until then, they count"
+              + " as voters that are down",
+          removeControllersCommand(gone.values()));
     }
   }
 

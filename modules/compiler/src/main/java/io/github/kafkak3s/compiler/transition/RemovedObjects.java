@@ -48,7 +48,7 @@ final class RemovedObjects {
         // it can delete the policy. The user must delete it manually.
         breaking.addStep(
             IMMUTABLE_CHANGE,
-            "after the push, delete the admission policy, and sync again: until then the API server rejects these manifests",
+            "after the push, delete the admission policy, and sync again. Until then, the API server rejects these manifests",
             ("kubectl patch %1$sbinding,%1$s %2$s --type=merge -p '{\"metadata\":{\"finalizers\":null}}'"
                     + " && kubectl delete %1$sbinding,%1$s %2$s")
                 .formatted(ADMISSION_POLICY_KIND.toLowerCase(Locale.ROOT), object.name()));
@@ -60,12 +60,20 @@ final class RemovedObjects {
           .anyMatch(secret -> needed.contains(secret.name()));
       if (!isNeeded
           && !PROTECTED_KINDS.contains(object.kind())
+          && !deletesItsPvcs(object)
           && !object.kind().startsWith(ADMISSION_POLICY_KIND)) {
         byNamespace
             .computeIfAbsent(object.namespace(), any -> new TreeSet<>())
             .add(object.kind().toLowerCase(Locale.ROOT) + "/" + object.name());
       }
     }
+  }
+
+  private static boolean deletesItsPvcs(K8sObject object) {
+    return object
+        .node()
+        .textAt("spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted")
+        .equals("Delete");
   }
 
   /** Returns the command that deletes the removed objects, or an empty string if there are none. */

@@ -32,8 +32,8 @@ record RetentionChange(IndexedBundle before, IndexedBundle after, BreakingChange
     if (retentionBytesOf(after) < bytes) {
       reportLoweredLimit(
           RETENTION_BYTES,
-          "each partition keeps at most %s bytes (was %s)"
-              .formatted(retentionBytesOf(after), bytes == Long.MAX_VALUE ? "all" : bytes),
+          "the size limit of each partition drops from %s to %s bytes"
+              .formatted(bytes == Long.MAX_VALUE ? "unlimited" : bytes, retentionBytesOf(after)),
           bytes == Long.MAX_VALUE ? -1 : bytes);
     }
     long millis = retentionMillisOf(before);
@@ -44,11 +44,11 @@ record RetentionChange(IndexedBundle before, IndexedBundle after, BreakingChange
       boolean isUnbounded = millis == Long.MAX_VALUE;
       reportLoweredLimit(
           option,
-          "records are kept for %s %s (was %s)"
+          "the retention time drops from %s to %s %s"
               .formatted(
+                  isUnbounded ? "unlimited" : millis / unit,
                   now / unit,
-                  unitNameOf(option, now / unit),
-                  isUnbounded ? "forever" : millis / unit),
+                  unitNameOf(option, now / unit)),
           isUnbounded ? -1 : millis / unit);
     }
   }
@@ -81,8 +81,8 @@ record RetentionChange(IndexedBundle before, IndexedBundle after, BreakingChange
     breaking.reportChange(
         RETENTION_LOWERED,
         location,
-        what + ": soon after the restart the brokers delete everything beyond that",
-        "set %s: %s in spec.config to keep it".formatted(option, was));
+        what + ". Soon after they restart, the brokers delete the records that exceed the new limit",
+        "to keep these records, set %s: %s in spec.config".formatted(option, was));
   }
 
   private static long retentionBytesOf(IndexedBundle facts) {

@@ -1,5 +1,9 @@
 package io.github.kafkak3s.compiler.transition;
 
+import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.BROKER_REMOVED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
 
@@ -17,6 +21,7 @@ import java.util.Set;
  */
 record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
   private static final String WAIT_COMMAND = "mvn kafka-k3s:status -Dkafka-k3s.wait=600";
+  private static final String EMPTY_STATUS = "status shows \"empty, safe to remove\"";
 
   /**
    * Reports brokers that the change removes. Brokers are matched by pod name, because a renamed pod
@@ -32,50 +37,89 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     }
     SourceLocation location = IndexedBundle.configLocationOf(brokers.get(gone.get(0)));
     List<String> undrained =
-        gone.stream().filter(pod -> !hasDesiredStateLine(before, "drain", pod)).toList();
+        gone.stream().filter(pod -> !hasStateLine(before, Kind.DRAIN, pod)).toList();
     int factor =
         Digits.parseOrMinusOne(before.explicitSetting("offsets.topic.replication.factor", ""), 4);
     if (gone.size() == brokers.size()) {
       breaking.reportChange(
           BROKER_REMOVED,
           location,
-          "every broker is removed (%s), and with them every record: the new ones start with empty disks"
+          "this change removes every broker (%s). The new brokers start without any records"
               .formatted(BrokerTransitions.joinAbbreviated(gone)),
-          "keep the pool's name; or add the new pool next to it, drain the old brokers, and remove"
-              + " them in a later commit (docs/scaling.md)");
+          replacementHelp(gone));
     } else if (left.size() < factor) {
       breaking.reportChange(
           BROKER_REMOVED,
           location,
-          "%s, but existing topics such as __consumer_offsets have %s replicas: they stay under-replicated, and partitions without another replica lose their records"
-              .formatted(describeLeavingBrokers(gone, brokers.size()), factor),
+          "%s, but existing topics such as __consumer_offsets have %s replicas. These topics would stay under-replicated, and partitions without another replica would lose their records"
+              .formatted(describeRemoval(gone), factor),
           "keep at least %s brokers".formatted(factor));
     } else if (!undrained.isEmpty()) {
       breaking.reportChange(
           BROKER_REMOVED,
           location,
-          "%s without being drained: partitions without another replica lose their records"
-              .formatted(describeLeavingBrokers(undrained, brokers.size())),
-          "use two commits: first keep nodePools as it was and add drain: [%s] to spec; once status shows \"empty, safe to remove\", remove the pods from nodePools and drain"
-              .formatted(String.join(", ", undrained)));
+          "%s before a drain was deployed. Partitions without another replica would lose their records"
+              .formatted(describeRemoval(undrained)),
+          drainHelp(undrained));
+    } else if (before.isStopped()) {
+      breaking.reportChange(
+          BROKER_REMOVED,
+          location,
+          "%s while the cluster is stopped, so the drain may not have run. Partitions without another replica would lose their records"
+              .formatted(describeRemoval(gone)),
+          "start the cluster in a separate commit, and remove the brokers once " + EMPTY_STATUS);
     } else {
       if (after.hasAdmissionPolicy()) {
-        breaking.recordAcceptedChangeForAdmissionPolicy(BROKER_REMOVED);
+        breaking.recordDrainedRemoval(before.annotatesAsDraining(gone));
       }
       breaking.addStep(
           BROKER_REMOVED,
-          "push this only if status has shown %s as \"empty, safe to remove\""
+          "push this change only after the drain was deployed and status has shown %s as \"empty, safe to remove\""
               .formatted(BrokerTransitions.joinAbbreviated(gone)));
     }
   }
 
-  private static String describeLeavingBrokers(List<String> pods, int brokers) {
-    return "%s of %s brokers %s (%s)"
+  private String describeRemoval(List<String> pods) {
+    return "this change removes %s of %s brokers (%s)"
         .formatted(
-            pods.size(),
-            brokers,
-            pods.size() == 1 ? "leaves" : "leave",
-            BrokerTransitions.joinAbbreviated(pods));
+            pods.size(), before.nodes(Role.BROKER).size(), BrokerTransitions.joinAbbreviated(pods));
+  }
+
+  /** Returns the help for a change that replaces all brokers, by a rename or a change of roles. */
+  private String replacementHelp(List<String> gone) {
+    List<String> deleted =
+        gone.stream().filter(pod -> !after.nodes().containsKey(pod)).toList();
+    if (deleted.stream().anyMatch(before.nodes(Role.CONTROLLER)::containsKey)) {
+      return "restore the pool's name. A pool with controllers cannot be renamed or replaced";
+    }
+    boolean mayBeRenamed = !deleted.isEmpty() && controllersThatBecomeBrokers().isEmpty();
+    return (mayBeRenamed ? "restore the pool's name, or " : "") + drainHelp(gone);
+  }
+
+  /** Returns the commits that remove brokers safely, beginning with any brokers to add. */
+  private String drainHelp(List<String> leaving) {
+    List<String> steps = new ArrayList<>();
+    List<String> promoted = controllersThatBecomeBrokers();
+    String keep = "Keep the old brokers in nodePools, and add ";
+    String spread =
+        ". Set spread: preferred on both pools, unless each broker has its own Kubernetes node";
+    if (!promoted.isEmpty()) {
+      steps.add(keep + "the broker role to " + BrokerTransitions.joinAbbreviated(promoted) + spread);
+    } else if (!before.nodes(Role.BROKER).keySet().containsAll(after.nodes(Role.BROKER).keySet())) {
+      steps.add(keep + "the new brokers" + spread);
+    }
+    steps.add(
+        (steps.isEmpty() ? keep : "Add ") + "drain: [%s] to spec".formatted(String.join(", ", leaving)));
+    steps.add("Once %s, remove the old brokers from nodePools and drain".formatted(EMPTY_STATUS));
+    return IntStream.range(0, steps.size())
+        .mapToObj(index -> "(%s) %s".formatted(index + 1, steps.get(index)))
+        .collect(Collectors.joining(". ", "deploy these steps one at a time. ", ""));
+  }
+
+  private List<String> controllersThatBecomeBrokers() {
+    return after.nodes(Role.BROKER).keySet().stream()
+        .filter(pod -> before.nodes().containsKey(pod) && !before.nodes().get(pod).isBroker())
+        .toList();
   }
 
   /**
@@ -83,13 +127,12 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
    * long before their replicas have been copied.
    */
   void addReplicaMoveSteps() {
-    List<String> added = podsWithNewDesiredStateLine("added");
-    List<String> drained = podsWithNewDesiredStateLine("drain");
-    if (after.desiredState().containsKey("replicate *")
+    List<String> added = podsWithNewStateLine(Kind.ADDED);
+    List<String> drained = podsWithNewStateLine(Kind.DRAIN);
+    if (after.desiredState().replicatesAllTopics()
         && !before.nodes().keySet().containsAll(after.nodes().keySet())) {
-      addWaitStep(
-          "the running cluster grows: first the new pods join it, then they get their share of"
-              + " the replicas, and the old pods restart if their config changes");
+      addWaitStep("the new pods join the running cluster, and then get their share of the"
+          + " replicas. The old pods restart if their config changes");
     } else if (!added.isEmpty()) {
       addWaitStep("the provisioner moves a share of the existing replicas and leaders to "
           + BrokerTransitions.joinAbbreviated(added));
@@ -103,20 +146,19 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
   private void addWaitStep(String move) {
     breaking.addStep(
         ROLLING_RESTART,
-        move + ". This waits until all is done: " + WAIT_COMMAND + breaking.environmentOption());
+        move + ". To wait for the moves, run " + WAIT_COMMAND + breaking.environmentOption());
   }
 
-  private List<String> podsWithNewDesiredStateLine(String kind) {
+  private List<String> podsWithNewStateLine(Kind kind) {
     return after.nodes(Role.BROKER).keySet().stream()
-        .filter(
-            pod -> hasDesiredStateLine(after, kind, pod) && !hasDesiredStateLine(before, kind, pod))
+        .filter(pod -> hasStateLine(after, kind, pod) && !hasStateLine(before, kind, pod))
         .toList();
   }
 
   /** Returns whether the desired state has a line such as {@code drain 3} for a pod. */
-  private static boolean hasDesiredStateLine(IndexedBundle facts, String kind, String pod) {
-    KafkaNode node = facts.nodes().get(pod);
+  private static boolean hasStateLine(IndexedBundle bundle, Kind kind, String pod) {
+    KafkaNode node = bundle.nodes().get(pod);
     return node != null
-        && node.nodeId().stream().anyMatch(id -> facts.desiredState().containsKey(kind + " " + id));
+        && node.nodeId().stream().anyMatch(id -> bundle.desiredState().has(kind, String.valueOf(id)));
   }
 }

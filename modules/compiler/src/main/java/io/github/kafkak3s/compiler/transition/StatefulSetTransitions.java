@@ -57,7 +57,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       reportImmutableChange(
           was,
           was.locationOf("spec", "volumeClaimTemplates"),
-          "the volumes of StatefulSet %s change (%s, now %s)"
+          "the volumes of StatefulSet %s change from [%s] to [%s]"
               .formatted(
                   name, String.join(", ", claims.keySet()), String.join(", ", newClaims.keySet())));
     }
@@ -66,9 +66,9 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         breaking.reportChange(
             STORAGE_SHRINK,
             old.location(),
-            "volume %s of StatefulSet %s is removed: the cluster loses the data on it"
+            "this change removes the volume \"%s\" from StatefulSet %s. The cluster would lose the data on that volume"
                 .formatted(claim, name),
-            "restore it");
+            "restore the volume in the pool's storage field");
       } else if (!Transitions.haveEqualValuesAt(old, newClaims.get(claim), "metadata")
           || !Transitions.haveEqualValuesAt(old, newClaims.get(claim), "spec")) {
         comparePvcTemplate(was, old, newClaims.get(claim));
@@ -91,24 +91,24 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       String directory = directories.get(i).text();
       String newDirectory = newDirectories.get(i).text();
       if (!directory.equals(newDirectory)) {
-        breaking.reportChange(
+        breaking.reportStoredValueChange(
             STORAGE_SHRINK,
             directories.get(i).location(),
-            "the records of StatefulSet %s are in %s, and its pods look for them in %s: each exits when it restarts"
+            "the log directory of StatefulSet %s changes from %s to %s. A pod whose records are in the old directory exits when it restarts"
                 .formatted(name, directory, newDirectory),
-            "restore storage.logDir");
+            "restore storage.logDir", "directory");
         return;
       }
     }
     String user = was.node().textAt(RUN_AS_USER_PATH);
     String newUser = now.node().textAt(RUN_AS_USER_PATH);
     if (hasNodeLocalVolume(was) && !user.equals(newUser)) {
-      breaking.reportChange(
+      breaking.reportStoredValueChange(
           STORAGE_SHRINK,
           was.locationOf(RUN_AS_USER_PATH),
-          "the records of StatefulSet %s belong to user %s, and its pods run as %s: each exits when it restarts"
+          "the user of StatefulSet %s changes from %s to %s. A pod whose files belong to the old user exits when it restarts"
               .formatted(name, user, newUser),
-          "restore runAsUser");
+          "restore runAsUser", "owner");
     }
   }
 
@@ -140,13 +140,13 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       reportStorageClassChange(
           set,
           was.locationOf("spec"),
-          "the storage class of claim %s of StatefulSet %s changes from \"%s\" to \"%s\": a claim cannot change its class"
+          "the storage class of the volume \"%s\" of StatefulSet %s changes from \"%s\" to \"%s\", but an existing PVC cannot change its class"
               .formatted(claim, set.name(), oldClass, newClass));
     } else if (isSmallerQuantity(newSize, size)) {
       breaking.reportChange(
           STORAGE_SHRINK,
           was.locationOf("spec", "resources", "requests", "storage"),
-          "claim %s of StatefulSet %s shrinks from %s to %s: a claim cannot shrink"
+          "the volume \"%s\" of StatefulSet %s shrinks from %s to %s, but an existing PVC cannot shrink"
               .formatted(claim, set.name(), size, newSize),
           "restore the size");
       addRecreateStep(set);
@@ -154,9 +154,9 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       reportImmutableChange(
           set,
           was.location(),
-          "the claim template %s of StatefulSet %s changes".formatted(claim, set.name()));
+          "the PVC template \"%s\" of StatefulSet %s changes".formatted(claim, set.name()));
     } else {
-      String change = "the size of claim template %s of StatefulSet %s changes from %s to %s"
+      String change = "the size of the volume \"%s\" of StatefulSet %s changes from %s to %s"
           .formatted(claim, set.name(), size, newSize);
       if (before.storageClass(was).isNodeLocal()) {
         reportLocalVolumeResize(set, was, change);
@@ -164,7 +164,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         reportImmutableChange(set, was.location(), change);
         breaking.addStep(
             IMMUTABLE_CHANGE,
-            "enlarge the existing claims, if storage class %s can expand volumes; if it cannot, restore the size: log.retention.bytes follows it, and the old volumes would fill up"
+            "expand the existing PVCs. If storage class %s cannot expand volumes, restore the size instead, because log.retention.bytes grows with the size and would fill the old volumes"
                 .formatted(oldClass),
             "for pod in %s; do kubectl -n %s patch pvc %s-$pod -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"%s\"}}}}'; done"
                 .formatted(joinPodNames(set), set.namespace(), claim, newSize));
@@ -174,17 +174,25 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
 
   /** Reports a changed storage class, which takes effect only when a pod's PVCs are replaced. */
   private void reportStorageClassChange(K8sObject set, SourceLocation location, String message) {
-    String replacePvcs = describeUnreplicatedData(set)
-        .map(copy ->
-            "keep the PVCs of %s, which hold the only copy of %s. Add Kafka nodes before you replace them (docs/scaling.md)"
-                .formatted(set.name(), copy))
-        .orElse(
-            "replace the PVCs of %s one pod at a time, each after checking for partitions that have no other replica (docs/replace-a-disk.md)"
-                .formatted(set.name()));
+    Optional<String> onlyCopy = describeUnreplicatedData(set);
     breaking.reportChange(
-        STORAGE_SHRINK, location, message, "restore the class, or accept it and " + replacePvcs);
+        STORAGE_SHRINK,
+        location,
+        message,
+        "restore the storage class. The new class applies only to new PVCs, and "
+            + onlyCopy
+                .map(data -> "the existing PVCs hold the only copy of " + data)
+                .orElse("you would have to replace the disk of each pod"));
     addRecreateStep(set);
-    breaking.addStep(STORAGE_SHRINK, "then " + replacePvcs);
+    breaking.addStep(
+        STORAGE_SHRINK,
+        onlyCopy
+            .map(data ->
+                "do not delete the PVCs of %s, because they hold the only copy of %s. Add Kafka nodes before you replace them (docs/scaling.md)"
+                    .formatted(set.name(), data))
+            .orElse(
+                "deleting a PVC destroys the partitions that have no other replica. For one pod of %s at a time, move such partitions away with drain, and then replace the pod's PVC (docs/replace-a-disk.md)"
+                    .formatted(set.name())));
   }
 
   /**
@@ -208,21 +216,21 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
   private void reportLocalVolumeResize(K8sObject set, YamlMap claim, String change) {
     String retention = before.explicitSetting(RETENTION_BYTES, "-1");
     String newRetention = after.explicitSetting(RETENTION_BYTES, "-1");
-    String effect = "storage class %s enlarges no existing volume"
+    String effect = "Storage class %s does not expand existing volumes"
         .formatted(claim.textAt("spec", "storageClassName"));
     if (!retention.equals(newRetention)) {
-      effect += ", but %s changes from %s to %s for each partition, which restarts the brokers"
+      effect += ", but the brokers restart, and %s changes from %s to %s per partition"
           .formatted(RETENTION_BYTES, retention, newRetention);
     }
     breaking.reportChange(
         IMMUTABLE_CHANGE,
         claim.location(),
-        change + ", which the API server rejects; " + effect,
+        change + ", which the API server rejects. " + effect,
         "restore the size. To keep more records, check the free space on the Kubernetes nodes and set %s in spec.config"
             .formatted(RETENTION_BYTES));
     breaking.addStep(
         IMMUTABLE_CHANGE,
-        "before the push, check the free space on the Kubernetes nodes of %s: %s"
+        "before the push, check the free space on the Kubernetes nodes of %s. %s"
             .formatted(set.name(), effect));
     addRecreateStep(set);
   }
@@ -244,9 +252,9 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     breaking.reportChange(
         IMMUTABLE_CHANGE,
         location,
-        what + ", which the API server rejects: the sync will fail",
-        "restore it, or push it, then delete the StatefulSet without its pods and sync again: "
-            + orphanDeleteCommand(set));
+        what + ". The API server rejects this change, so the sync will fail",
+        "undo the change. If you accept it instead, generate prints the command that replaces the"
+            + " StatefulSet and keeps its pods");
     addRecreateStep(set);
   }
 
@@ -257,14 +265,10 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
   private void addRecreateStep(K8sObject set) {
     breaking.addStep(
         IMMUTABLE_CHANGE,
-        "after the push, delete StatefulSet %s without its pods, and sync again: until then the API server rejects it, and with Argo CD a pod that restarts gets the new configuration with its old volumes"
+        "right after the push, delete StatefulSet %s without its pods, and sync again. Until then, the API server rejects the new StatefulSet. Argo CD still applies the new ConfigMap, so a pod that restarts meanwhile gets the new configuration with its old volumes"
             .formatted(set.name()),
-        orphanDeleteCommand(set));
-  }
-
-  private static String orphanDeleteCommand(K8sObject set) {
-    return "kubectl -n %s delete statefulset %s --cascade=orphan"
-        .formatted(set.namespace(), set.name());
+        "kubectl -n %s delete statefulset %s --cascade=orphan"
+            .formatted(set.namespace(), set.name()));
   }
 
   /**
@@ -277,7 +281,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     if (hasNodeLocalVolume(was) && !labels.isEmpty()) {
       breaking.addStep(
           ROLLING_RESTART,
-          "the pods of %s stay on the Kubernetes nodes that hold their volumes: before the push, give those nodes the labels %s, or the pods become Pending. To move the pods, follow docs/kubernetes-nodes.md, \"Moving to other nodes\""
+          "the pods of %s stay on the Kubernetes nodes that hold their volumes. Before the push, give those nodes the labels %s, or the pods become Pending. To move the pods, follow \"Moving to other nodes\" in docs/kubernetes-nodes.md"
               .formatted(name, String.join(", ", labels)));
     }
   }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.transition;
 
+import io.github.kafkak3s.manifests.provisioner.StateLine;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.BROKER_REMOVED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.CLUSTER_ID_CHANGE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.NODE_ID_CHANGE;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  */
 public final class Transitions {
   private static final String MOVED_DIRECTORY_MESSAGE =
-      "this was %s until now: %sdelete that directory and commit. In the cluster first create the Application or Kustomization for the new directory, wait until it is Synced or Ready, and only then delete the old one: otherwise that deletes the brokers";
+      "this cluster has moved from the directory %s. Deleting its Application or Kustomization too early deletes the brokers. (1) %s the old directory, and commit. (2) Create the Application or Kustomization for the new directory. (3) Once it is Synced or Ready, delete the old Application or Kustomization";
   private static final String EXPLAIN_ENVIRONMENTS_COMMAND =
       "mvn kafka-k3s:explain -Dpage=environments";
 
@@ -153,7 +154,7 @@ public final class Transitions {
     for (String secret : issued) {
       breaking.addStep(
           SECRET_NEEDED,
-          "%screate the Secret %s with the certificate of its listener, unless it exists"
+          "%screate the Secret %s with the listener's certificate, if it does not exist yet"
               .formatted(when, secret),
           "kubectl -n %s create secret tls %s --cert=tls.crt --key=tls.key"
               .formatted(after.namespacedClusterName().replaceFirst("/.*", ""), secret));
@@ -203,7 +204,7 @@ public final class Transitions {
               BROKER_REMOVED,
               MOVED_DIRECTORY_MESSAGE.formatted(
                   committed.displayNameOf(directory),
-                  moveCaCertificateInstruction(directory, after)),
+                  firstMoveInstruction(directory, after)),
               EXPLAIN_ENVIRONMENTS_COMMAND);
           return compareClusterVersions(before, after);
         }
@@ -216,10 +217,10 @@ public final class Transitions {
         && compareClusterVersions(other.get(), after);
   }
 
-  /** Returns the instruction to move the public CA certificate, if the old directory has one. */
-  private String moveCaCertificateInstruction(String formerDirectory, IndexedBundle after) {
+  /** Returns the verbs of the first step, which also moves the public CA certificate, if any. */
+  private String firstMoveInstruction(String formerDirectory, IndexedBundle after) {
     String name = after.namespacedClusterName().replaceFirst(".*/", "") + "-ca.crt";
-    return committed.hasFile(formerDirectory, name) ? "move " + name + " here, " : "";
+    return committed.hasFile(formerDirectory, name) ? "Move " + name + " to the new directory, delete" : "Delete";
   }
 
   /** Compares two versions of a bundle, and returns whether they describe the same cluster. */
@@ -231,10 +232,10 @@ public final class Transitions {
       breaking.reportChange(
           BROKER_REMOVED,
           before.statefulSets().values().iterator().next().location(),
-          "cluster %s becomes %s: this is a new cluster with empty disks, and every record stays behind"
+          "renaming cluster %s to %s creates a new cluster with empty disks. All records stay on the old disks"
               .formatted(before.namespacedClusterName(), after.namespacedClusterName()),
-          "restore name and namespace under metadata; a second cluster needs its own kafka.yaml"
-              + " and outputDirectory");
+          "restore metadata.name and metadata.namespace. For a second cluster, use a separate"
+              + " kafka.yaml and outputDirectory");
       addCreateSecretsSteps("", Set.of(), after);
       return false;
     }
@@ -247,12 +248,12 @@ public final class Transitions {
       if (was.isPresent()
           && now.isPresent()
           && !now.get().text().equals(was.get().text())) {
-        breaking.reportChange(
+        breaking.reportStoredValueChange(
             NODE_ID_CHANGE,
             was.get().location(),
-            "node.id of pod %s changes from %s to %s: Kafka rejects its disk"
+            "the node.id of pod %s changes from %s to %s. Kafka does not start on a disk that has another node id"
                 .formatted(pod, was.get().text(), now.get().text()),
-            "restore its firstNodeId");
+            "restore firstNodeId of the pod's pool", "node id");
       }
     });
     boolean cannotGrow = new QuorumTransitions(before, after, breaking).reportUnsafeChanges();
@@ -286,7 +287,7 @@ public final class Transitions {
    */
   private void checkLeftoverProvisioningJob(IndexedBundle before, IndexedBundle after) {
     boolean isChanged = !before.desiredState().isEmpty()
-        && !withoutLocations(before.desiredState()).equals(withoutLocations(after.desiredState()));
+        && !stateLinesOf(before).equals(stateLinesOf(after));
     boolean mayHaveJob = Stream.of(before, after)
             .flatMap(side -> side.objects().values().stream())
             .noneMatch(object -> object.hasKind("Job"))
@@ -296,15 +297,13 @@ public final class Transitions {
       String[] identity = after.namespacedClusterName().split("/", 2);
       breaking.addStep(
           ROLLING_RESTART,
-          "with kubectl apply, delete the Job that applied topics and users before, if it is still there: after a revert it would not run again. kubectl -n %s delete job -l kafka-k3s/cluster=%s"
+          "if you deploy with kubectl apply, delete the old provisioning Job, because it would not run again after a revert. Run kubectl -n %s delete job -l kafka-k3s/cluster=%s"
               .formatted(identity[0], identity[1]));
     }
   }
 
-  private static Map<String, String> withoutLocations(Map<String, LocatedString> facts) {
-    Map<String, String> texts = new TreeMap<>();
-    facts.forEach((key, fact) -> texts.put(key, fact.text()));
-    return texts;
+  private static Set<String> stateLinesOf(IndexedBundle bundle) {
+    return bundle.desiredState().lines().stream().map(StateLine::text).collect(Collectors.toSet());
   }
 
   private void compareClusterId(IndexedBundle before, IndexedBundle after) {
@@ -313,12 +312,12 @@ public final class Transitions {
     before.clusterIds().stream()
         .filter(was -> !now.isEmpty() && !now.contains(was.text()))
         .findFirst()
-        .ifPresent(was -> breaking.reportChange(
+        .ifPresent(was -> breaking.reportStoredValueChange(
             CLUSTER_ID_CHANGE,
             was.location(),
-            "the cluster id changes from %s to %s: Kafka rejects the disk of every pod"
+            "the cluster id changes from %s to %s. Kafka does not start on a disk that has another cluster id"
                 .formatted(was.text(), String.join(", ", now)),
-            "set clusterId: " + was.text()));
+            "if the cluster has run with the old id, set clusterId: " + was.text(), "cluster id"));
   }
 
   /**
@@ -331,8 +330,8 @@ public final class Transitions {
         breaking.reportChange(
             REFORMAT_LEFT_ON,
             was.location(),
-            "%s may still format an empty disk: the next lost disk goes unnoticed".formatted(pod),
-            "remove it from reformat once the pod is ready and its replicas are in sync");
+            "%s is still listed under reformat. If it loses its disk again, it formats a new disk without warning".formatted(pod),
+            "remove the pod from reformat once it is ready and its replicas are in sync");
       }
     });
     after.podsAllowedToReformat().forEach((pod, now) -> {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.transition;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -194,8 +195,27 @@ class TransitionsTest {
         findingsFor(output, change.compileRevert(), Set.of("KK9505")).get(0);
     assertEquals(TransitionRules.QUORUM_CHANGE, refused.rule());
     assertEquals(
-        "keep at least 3 controllers; to continue anyway: -Dkafka-k3s.accept=KK9504",
+        "keep at least 3 controllers. To continue anyway, add -Dkafka-k3s.accept=KK9504",
         refused.help());
+  }
+
+  /** After a reinstallation on existing volumes, kafka.yaml must adopt what the disks store. */
+  @ParameterizedTest
+  @CsvSource({
+    "cluster-id, KK9502",
+    "node-ids, KK9503",
+    "voter-ids, KK9503",
+    "log-dir, KK9506",
+    "owner-of-records, KK9506"
+  })
+  void acceptsValueThatDisksAlreadyStore(String name, String rule, @TempDir Path output)
+      throws IOException {
+    TransitionCase change = TransitionCase.of(name);
+    writeCommittedBundles(output, change);
+    List<Bundle> after = change.compileAfterChange();
+    String help = findingsFor(output, after, Set.of()).get(0).help();
+    assertTrue(help.endsWith("keep your change and add -Dkafka-k3s.accept=" + rule), help);
+    assertEquals(List.of(), findingsFor(output, after, Set.of(rule)));
   }
 
   /** Deleting a PVC would lose its records, and deleting a Secret in use would break pods. */

@@ -1,0 +1,20 @@
+package io.github.kafkak3s.compiler.cluster;
+
+/** The versions of the generated ValidatingAdmissionPolicy, oldest first. */
+public enum AdmissionPolicyVersion {
+  /** Has no finalizer, and is deleted together with the other manifests. */
+  FIRST,
+
+  /** Knows the cluster's pods, but neither their roles nor whether they are being drained. */
+  SECOND,
+
+  CURRENT;
+
+  /** Returns the version of a committed policy, given the text of its manifest. */
+  public static AdmissionPolicyVersion ofManifest(String text) {
+    if (!text.contains("\n  finalizers:\n")) {
+      return FIRST;
+    }
+    return text.contains("kafka-k3s/draining") ? CURRENT : SECOND;
+  }
+}
