@@ -42,8 +42,11 @@ public record NetworkPolicyEvaluator(ManifestModel bundle) {
     /** A source outside the namespace of the policy. */
     static final Peer OUTSIDE_NAMESPACE = new Peer(Optional.empty(), "", Optional.empty());
 
-    /** A pod on the host network of another Kubernetes node, which no selector matches. */
-    static final Peer HOST_NETWORK_POD = new Peer(Optional.empty(), "<host>", Optional.empty());
+    /**
+     * An address outside the pod network, which no selector matches: an external host, or a pod on
+     * the host network of another Kubernetes node.
+     */
+    static final Peer OUTSIDE_POD_NETWORK = new Peer(Optional.empty(), "<host>", Optional.empty());
 
     static Peer of(Workload workload) {
       return new Peer(Optional.of(workload), "", Optional.empty());
@@ -92,7 +95,44 @@ public record NetworkPolicyEvaluator(ManifestModel bundle) {
    * if any.
    */
   public Optional<PolicyDenial> findDenialForHostNetwork(Workload target, int port) {
-    return findDenialInDirection("ingress", target, "TCP", port, Peer.HOST_NETWORK_POD);
+    return findDenialInDirection("ingress", target, "TCP", port, Peer.OUTSIDE_POD_NETWORK);
+  }
+
+  /** Returns the policy that blocks a workload's connections to a port outside the pod network. */
+  public Optional<PolicyDenial> findExternalEgressDenial(Workload source, int port) {
+    return findDenialInDirection("egress", source, "TCP", port, Peer.OUTSIDE_POD_NETWORK);
+  }
+
+  /**
+   * Returns the policy that blocks a workload's connections to a namespace whose pods are unknown.
+   * Their labels and ports are unknown too, so any rule for that namespace counts as allowing them,
+   * except a rule that is limited to DNS.
+   */
+  public Optional<PolicyDenial> findEgressDenialToNamespace(Workload source, String namespace) {
+    List<NetworkPolicy> policies =
+        bundle.policiesOf(source).stream().filter(NetworkPolicy::limitsEgress).toList();
+    boolean mayAllow = policies.stream()
+        .anyMatch(policy -> policy.object().node().itemsAt("spec", "egress").stream()
+            .anyMatch(rule -> !isDnsRule(rule) && mayAllowNamespace(rule, policy, namespace)));
+    return policies.isEmpty() || mayAllow || hasThirdPartyPolicies()
+        ? Optional.empty()
+        : Optional.of(new PolicyDenial(policies.get(0), "egress"));
+  }
+
+  private static boolean isDnsRule(YamlNode rule) {
+    List<YamlNode> ports = rule.itemsAt("ports");
+    return !ports.isEmpty()
+        && ports.stream()
+            .allMatch(each ->
+                Ports.parsePort(each.textAt("port")) == DNS_PORT && each.at("endPort") == null);
+  }
+
+  private boolean mayAllowNamespace(YamlNode rule, NetworkPolicy policy, String namespace) {
+    List<YamlNode> peers = rule.itemsAt("to");
+    return peers.isEmpty()
+        || peers.stream()
+            .anyMatch(peer -> peer.at("ipBlock") != null
+                || maySelectNamespace(peer, policy.object().namespace(), namespace));
   }
 
   /** Returns the policy that blocks a workload's access to the cluster DNS, if any. */
@@ -182,7 +222,7 @@ public record NetworkPolicyEvaluator(ManifestModel bundle) {
     if (remotePeer.equals(Peer.OUTSIDE_NAMESPACE)) {
       return peer.at("namespaceSelector") != null;
     }
-    if (remotePeer.equals(Peer.HOST_NETWORK_POD)) {
+    if (remotePeer.equals(Peer.OUTSIDE_POD_NETWORK)) {
       return false;
     }
     if (remotePeer.excludedWorkload().isPresent()) {

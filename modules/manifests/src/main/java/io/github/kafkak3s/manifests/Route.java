@@ -1,5 +1,6 @@
 package io.github.kafkak3s.manifests;
 
+import java.util.stream.Stream;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -47,10 +48,12 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
    * A Service port that a route forwards to.
    *
    * @param namespace the Service's namespace
-   * @param service the Service's name
+   * @param service the Service's name; empty if the backend is not a Service
    * @param port the port's number or name
    * @param proxyPorts the external ports of the proxy that forward to this port; 0 represents an
    *     unknown port
+   * @param hostNames the SNI host names that select this target, which may begin with a wildcard;
+   *     empty if the route has none
    * @param location the source location where the route refers to the Service
    */
   public record Target(
@@ -58,8 +61,10 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
       String service,
       String port,
       List<Integer> proxyPorts,
+      List<String> hostNames,
       SourceLocation location) {
-    boolean refersTo(Service candidate, Service.Port servicePort) {
+    /** Returns whether this target is the given port of the given Service. */
+    public boolean refersTo(Service candidate, Service.Port servicePort) {
       return service.equals(candidate.name())
           && K8sObject.mayBeSameNamespace(namespace, candidate.object().namespace())
           && (port.equals(servicePort.name()) && !port.isEmpty()
@@ -91,15 +96,23 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
   public List<String> sniHostNames() {
     YamlNode node = object.node();
     List<String> names = new ArrayList<>(node.textsAt("spec", "hostnames"));
-    for (YamlNode route : node.itemsAt("spec", "routes")) {
-      for (String match : route.textAt("match").split("\\|\\|", -1)) {
-        names.add(match.strip().replaceFirst("^HostSNI\\(`(.*)`\\)$", "$1"));
-      }
-    }
+    node.itemsAt("spec", "routes").forEach(rule -> names.addAll(hostSniNames(rule)));
     if (isSslPassthrough(object) && node.at("spec", "defaultBackend") == null) {
       node.itemsAt("spec", "rules").forEach(rule -> names.add(rule.textAt("host")));
     }
     return names.stream().allMatch(name -> name.matches("[a-z0-9.-]+")) ? names : List.of();
+  }
+
+  /** Returns whether a host name matches a route's host, which may begin with {@code *.}. */
+  public static boolean matchesHost(String pattern, String host) {
+    return pattern.startsWith("*.") ? host.endsWith(pattern.substring(1)) : pattern.equals(host);
+  }
+
+  /** Returns the names in the match of a Traefik rule. Other matchers are returned unparsed. */
+  private static List<String> hostSniNames(YamlNode rule) {
+    return Stream.of(rule.textAt("match").split("\\|\\|", -1))
+        .map(match -> match.strip().replaceFirst("^HostSNI\\(`(.*)`\\)$", "$1"))
+        .toList();
   }
 
   private static boolean isPassthrough(K8sObject object) {
@@ -113,21 +126,14 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     for (YamlNode entryPoint : route.node().itemsAt("spec", "entryPoints")) {
       ports.add(traefikEntryPointPort(entryPoint.textAt(), set));
     }
-    for (YamlNode parent : route.node().itemsAt("spec", "parentRefs")) {
-      String section = parent.textAt("sectionName");
-      List<Integer> own = set
-          .find(
-              "Gateway",
-              firstNonEmpty(parent.textAt("namespace"), route.namespace()),
-              parent.textAt("name"))
-          .stream()
-          // Skip Traefik Gateways, because they list Traefik's container ports rather than the
-          // external ports of its Service.
-          .filter(gateway -> !gateway.node().textAt("spec", "gatewayClassName").contains("traefik"))
-          .flatMap(gateway -> gateway.node().itemsAt("spec", "listeners").stream())
-          .filter(listener -> section.isEmpty() || section.equals(listener.textAt("name")))
-          .map(listener -> Ports.parsePort(listener.textAt("port")))
-          .toList();
+    for (GatewayParent parent : GatewayParent.findAll(route, set)) {
+      // Skip Traefik Gateways, because they list Traefik's container ports rather than the external
+      // ports of its Service.
+      List<Integer> own = parent.isTraefik()
+          ? List.of()
+          : parent.listeners().stream()
+              .map(listener -> Ports.parsePort(listener.textAt("port")))
+              .toList();
       ports.addAll(own.isEmpty() ? List.of(0) : own);
     }
     return ports.isEmpty() ? List.of(isSslPassthrough(route) ? 443 : 0) : ports;
@@ -158,33 +164,44 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
   }
 
   private static List<Target> parseTargets(K8sObject object, List<Integer> proxyPorts) {
-    List<YamlNode> named = new ArrayList<>();
+    List<Target> targets = new ArrayList<>();
     for (String field : List.of("routes", "rules")) {
       for (YamlNode rule : object.node().itemsAt("spec", field)) {
-        named.addAll(rule.itemsAt("services"));
-        named.addAll(rule.itemsAt("backendRefs"));
-        named.add(rule.at("backend"));
-        for (YamlNode path : rule.itemsAt("http", "paths")) {
-          named.add(path.at("backend", "service"));
-        }
+        List<YamlNode> backends = new ArrayList<>(rule.itemsAt("services"));
+        backends.addAll(rule.itemsAt("backendRefs"));
+        backends.add(rule.at("backend"));
+        rule.itemsAt("http", "paths").forEach(path -> backends.add(path.at("backend", "service")));
+        List<String> hostNames = new ArrayList<>(object.node().textsAt("spec", "hostnames"));
+        hostNames.addAll(hostSniNames(rule));
+        hostNames.add(rule.textAt("host"));
+        hostNames.removeIf(name -> name.isEmpty() || name.equals("*"));
+        backends.stream()
+            .filter(Objects::nonNull)
+            .forEach(backend -> targets.add(parseTarget(object, backend, proxyPorts, hostNames)));
       }
     }
-    named.add(object.node().at("spec", "defaultBackend", "service"));
-    named.removeIf(Objects::isNull);
-    List<Target> targets = new ArrayList<>();
-    for (YamlNode each : named) {
-      targets.add(new Target(
-          firstNonEmpty(each.textAt("namespace"), object.namespace()),
-          firstNonEmpty(each.textAt("name"), each.textAt("serviceName")),
-          firstNonEmpty(
-              each.textAt("port"),
-              each.textAt("port", "number"),
-              each.textAt("port", "name"),
-              each.textAt("servicePort")),
-          proxyPorts,
-          each.location()));
+    YamlNode defaultBackend = object.node().at("spec", "defaultBackend", "service");
+    if (defaultBackend != null) {
+      targets.add(parseTarget(object, defaultBackend, proxyPorts, List.of()));
     }
     return List.copyOf(targets);
+  }
+
+  private static Target parseTarget(
+      K8sObject route, YamlNode backend, List<Integer> proxyPorts, List<String> hostNames) {
+    // A Gateway API backend of another kind is not a Service, whatever its name is.
+    boolean isService = backend.textAt("kind").matches("|Service");
+    return new Target(
+        firstNonEmpty(backend.textAt("namespace"), route.namespace()),
+        isService ? firstNonEmpty(backend.textAt("name"), backend.textAt("serviceName")) : "",
+        firstNonEmpty(
+            backend.textAt("port"),
+            backend.textAt("port", "number"),
+            backend.textAt("port", "name"),
+            backend.textAt("servicePort")),
+        proxyPorts,
+        List.copyOf(hostNames),
+        backend.location());
   }
 
   private static String firstNonEmpty(String... texts) {
@@ -204,7 +221,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
         Matcher to = NGINX_TCP_ENTRY.matcher(entry.value().textAt().trim());
         if (to.matches()) {
           targets.add(new Target(
-              to.group(1), to.group(2), to.group(3), List.of(opened), entry.keyLocation()));
+              to.group(1), to.group(2), to.group(3), List.of(opened), List.of(), entry.keyLocation()));
         }
       }
     }

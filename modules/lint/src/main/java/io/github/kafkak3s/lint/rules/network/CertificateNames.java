@@ -49,11 +49,11 @@ public final class CertificateNames implements LintRule {
                       ? Impact.CANNOT_REPLICATE
                       : Impact.CANNOT_SERVE)
               .consequence(
-                  "the TLS handshake fails: No subject alternative DNS name matching %s found"
+                  "the TLS handshake fails with \"No subject alternative DNS name matching %s found\""
                       .formatted(host))
               .help((HostSyntax.isIpAddress(host)
                       ? "add %s to spec.ipAddresses"
-                      : "add %s to spec.dnsNames, or a wildcard for its first label")
+                      : "add %s to spec.dnsNames, or add a wildcard name that matches it")
                   .formatted(host))
               .related(
                   node.declaredConfig().findOrDefault("advertised.listeners").isPresent()

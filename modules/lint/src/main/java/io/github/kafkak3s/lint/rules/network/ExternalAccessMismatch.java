@@ -29,6 +29,8 @@ import java.util.TreeSet;
  * request, clients connect to the advertised address.
  */
 public final class ExternalAccessMismatch implements LintRule {
+  static final String ROUTE_UNUSABLE_CONSEQUENCE = "no Kafka client can connect through this route";
+
   private static final String CLIENTS_CONNECT_CONSEQUENCE =
       "external clients connect to that address after the bootstrap request";
 
@@ -69,6 +71,25 @@ public final class ExternalAccessMismatch implements LintRule {
         }
       }
     }
+    checkGatewayRoutes(bundle, routes, reporter);
+    new RouteBackendCheck(bundle, routes, reporter).check();
+  }
+
+  private static void checkGatewayRoutes(
+      ManifestModel bundle, List<Route> routes, Reporter reporter) {
+    for (Route route : routes) {
+      if (route.object().kind().matches("TLSRoute|TCPRoute")) {
+        bundle.nodes().stream()
+            .flatMap(node -> findClientAccesses(bundle, List.of(route), node).stream())
+            .filter(access -> access.object().equals(route.object()))
+            .findFirst()
+            .ifPresent(access -> {
+              new GatewayRouteCheck(route, access.listener(), reporter).check();
+              TraefikHostCheck.checkHostsHaveDots(
+                  route.object(), "hostnames", route.sniHostNames(), reporter);
+            });
+      }
+    }
   }
 
   /**
@@ -106,7 +127,7 @@ public final class ExternalAccessMismatch implements LintRule {
     reporter
         .at(
             forwarded.firstBroker.advertisedListenersLocation(),
-            "the listener %s is advertised as localhost: only clients on a computer that forwards %s can connect"
+            "the listener %s is advertised as localhost, so clients can connect only from a computer that forwards %s"
                 .formatted(listener, formatPorts(forwarded.ports)))
         .severity(INFO)
         .help("for other computers, " + advertiseHelp(bundle, listener))
@@ -167,8 +188,8 @@ public final class ExternalAccessMismatch implements LintRule {
                     route.object().displayName(),
                     route.listener().name(),
                     node.workload().displayName()))
-        .consequence("no Kafka client can connect: the proxy rejects everything that is not HTTP")
-        .help("use a Service of type NodePort or LoadBalancer, or an IngressRouteTCP, for external "
+        .consequence("no Kafka client can connect, because the proxy accepts only HTTP")
+        .help("use a Service of type NodePort or LoadBalancer, an IngressRouteTCP or a TLSRoute for external "
             + "clients");
   }
 
@@ -203,11 +224,11 @@ public final class ExternalAccessMismatch implements LintRule {
               access.location(),
               "%s for the listener %s %s"
                   .formatted(access.object().displayName(), listener.name(), fault))
-          .consequence("no Kafka client can connect through this route")
+          .consequence(ROUTE_UNUSABLE_CONSEQUENCE)
           .help(
               listener.isEncrypted()
                   ? "set tls: {passthrough: true} in the route"
-                  : "use TLS on the listener and tls: {passthrough: true}; or match HostSNI(`*`) without tls, with one entry point for each broker");
+                  : "enable TLS on the listener, and set tls: {passthrough: true} in the route. Without TLS, match HostSNI(`*`) and give each broker its own entry point");
     }
   }
 
@@ -379,12 +400,12 @@ public final class ExternalAccessMismatch implements LintRule {
             || !bundle.dns().resolve(address.host(), "").refersTo(node.workload())
         : address.host().isEmpty() && !node.mayBeInterNodeListener(listener);
     String fault = address.host().isEmpty()
-        ? "advertised without a host, and so by the name of the pod"
+        ? "advertised without a host, so Kafka uses the pod's name"
         : "advertised as " + address.host() + ":" + address.port();
     boolean mayWork = HostSyntax.isLoopback(address.host());
     String consequence = mayWork
         ? CLIENTS_CONNECT_CONSEQUENCE
-            + ": it works only if their own machine forwards the port, as k3d and kind can"
+            + ". This works only if their own computer forwards the port, as k3d and kind can"
         : CLIENTS_CONNECT_CONSEQUENCE + ", and cannot resolve it";
     if (isUnadvertised(node, listener)) {
       fault = "not in advertised.listeners";
@@ -410,7 +431,7 @@ public final class ExternalAccessMismatch implements LintRule {
             isExposed
                 ? advertiseHelp(bundle, listener.name())
                 : bundle.context().isGenerated()
-                    ? "remove the Service or route: a listener's expose field in kafka.yaml generates a working one"
+                    ? "remove the Service or route, and set expose on a listener in kafka.yaml instead"
                     : "add a listener for external clients, advertise it by an address and port that"
                         + " they can connect to, and point the Service to it")
         .related(access.location(), "the external access")

@@ -95,7 +95,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
             "%s and %s of %s use the same port, %s"
                 .formatted(port.owner().displayName(), other, node.podName(), port.number()))
         .consequence("Kafka exits with \"Address already in use\"")
-        .help("set another port for one of them");
+        .help("change one of the two ports");
   }
 
   private void checkRoles() {
@@ -232,7 +232,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
           location,
           "%s, but the listeners of %s are %s"
               .formatted(setting, node.podName(), String.join(", ", usable)),
-          "set %s to one of them".formatted(INTER_BROKER_LISTENER_NAME));
+          "set %s to one of these listeners".formatted(INTER_BROKER_LISTENER_NAME));
     } else if (node.declaredConfig().findExplicit(ADVERTISED).isPresent()
         && !advertised.isEmpty()
         && !advertised.contains(name)) {
@@ -270,7 +270,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
                     listener.name(),
                     node.podName(),
                     String.join(", ", enabled.get())),
-            "set %s to one of them".formatted(option));
+            "set %s to one of these mechanisms".formatted(option));
       }
     }
   }

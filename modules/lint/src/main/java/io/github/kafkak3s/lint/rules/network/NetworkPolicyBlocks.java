@@ -43,7 +43,7 @@ public final class NetworkPolicyBlocks implements LintRule {
                 node.workload(),
                 needed.get(),
                 node.workload().replicas() > 1
-                    ? "the pods cannot resolve each other's names: no quorum forms"
+                    ? "the pods cannot resolve each other's names, so no quorum forms"
                     : "the broker cannot resolve its controller's name, and exits after a minute")
             .impact(Impact.CANNOT_RUN);
       }
@@ -56,6 +56,7 @@ public final class NetworkPolicyBlocks implements LintRule {
         checkClientTraffic(view, client, reporter);
       }
     }
+    new EgressCheck(view, reporter).check();
     for (ScrapedPort port : ScrapedPort.all(bundle)) {
       Optional<NetworkPolicyEvaluator.PolicyDenial> block =
           view.findDenialForOtherPods(port.workload(), port.number());
@@ -99,7 +100,7 @@ public final class NetworkPolicyBlocks implements LintRule {
         .consequence("Prometheus gets \"connection refused\" and shows the target as down")
         .help(
             isGenerated
-                ? "open it in kafka.yaml: set spec.metrics.jmxPort: %s".formatted(port.number())
+                ? "set spec.metrics.jmxPort: %s in kafka.yaml to open the port".formatted(port.number())
                 : "add an ingress rule or a NetworkPolicy that allows the namespace of "
                     + "Prometheus on this port")
         .related(port.location(), "the scrape configuration");
@@ -136,7 +137,7 @@ public final class NetworkPolicyBlocks implements LintRule {
           .at(
               policy.object(),
               policy.object().keyLocationOf("spec", "ingress"),
-              "%s blocks all clients from the listener %s of %s, port %s"
+              "%s blocks all clients from the listener %s of %s on port %s"
                   .formatted(
                       policy.object().displayName(),
                       closed.name(),
@@ -191,8 +192,7 @@ public final class NetworkPolicyBlocks implements LintRule {
                       "the listener %s on port %s".formatted(listener.name(), port),
                       listener.isController()
                           ? "no quorum forms, or brokers cannot register"
-                          : "followers cannot fetch: the ISR shrinks to the leader, and acks=all "
-                              + "fails")
+                          : "followers cannot fetch, so the ISR shrinks to the leader and writes with acks=all fail")
                   .impact(listener.isController() ? Impact.CANNOT_RUN : Impact.CANNOT_REPLICATE);
               break;
             }
@@ -221,7 +221,7 @@ public final class NetworkPolicyBlocks implements LintRule {
         .at(
             block.policy().object(),
             block.policy().object().keyLocationOf("spec", block.direction()),
-            "%s blocks the pods of %s from %s of %s"
+            "%s blocks the pods of %s from reaching %s of %s"
                 .formatted(
                     block.policy().object().displayName(),
                     source.object().displayName(),
@@ -242,7 +242,7 @@ public final class NetworkPolicyBlocks implements LintRule {
         .at(
             block.policy().object(),
             block.policy().object().keyLocationOf("spec", "egress"),
-            "%s blocks the pods of %s from the cluster DNS, which they need to resolve %s"
+            "%s blocks the pods of %s from reaching the cluster DNS, which they need to resolve %s"
                 .formatted(block.policy().object().displayName(), workload.displayName(), name))
         .affectsKafka()
         .consequence(consequence)

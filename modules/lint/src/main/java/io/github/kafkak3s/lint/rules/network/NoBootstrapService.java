@@ -29,7 +29,7 @@ public final class NoBootstrapService implements ClusterRule {
               first.object().location(),
               "the only Service for clients is the headless Service " + first.name())
           .consequence(
-              "for the quorum it has to publish pods that are not ready: clients bootstrap from "
+              "this Service must publish unready pods for the quorum, so clients also bootstrap from "
                   + "brokers that are still starting")
           .help("add a Service with a cluster IP for clients");
     }

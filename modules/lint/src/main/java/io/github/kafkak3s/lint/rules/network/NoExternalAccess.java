@@ -28,7 +28,7 @@ public final class NoExternalAccess implements LintRule {
             .at(
                 services.get(0).object().location(),
                 "no Service exposes the brokers outside the Kubernetes cluster")
-            .consequence("only pods can be clients")
+            .consequence("only clients that run in pods can connect")
             .help("add a Service of type NodePort or LoadBalancer if clients run outside the "
                 + "cluster");
       }

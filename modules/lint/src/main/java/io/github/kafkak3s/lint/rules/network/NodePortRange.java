@@ -138,7 +138,7 @@ public final class NodePortRange implements LintRule {
               "the node port %s of %s is already used by another Service port"
                   .formatted(number, portUse.service().object().displayName()))
           .consequence(
-              "the API server rejects the second Service: provided port is already allocated")
+              "the API server rejects the second Service with \"provided port is already allocated\"")
           .help("set a different nodePort for each port")
           .affectsKafka()
           .related(first.location(), "the first port");

@@ -37,14 +37,14 @@ public final class OrderedStart implements TemplateRule {
       reporter
           .at(
               object.keyLocationOf("spec", POD_MANAGEMENT_POLICY_FIELD),
-              ("podManagementPolicy of %s is OrderedReady, but its first pod is ready only with "
+              ("podManagementPolicy of %s is OrderedReady, but its first pod becomes ready only with a quorum of "
                       + "%s of %s voters")
                   .formatted(object.displayName(), majority, voters))
           .consequence(
-              "the cluster never starts: the first pod waits for a majority, and the second "
+              "the cluster never starts. The first pod waits for a majority, but the second "
                   + "pod is created only when the first is ready")
-          .help("set podManagementPolicy: Parallel; in a running cluster, delete the StatefulSet "
-              + "with --cascade=orphan first, since the field cannot be changed")
+          .help("set podManagementPolicy: Parallel. In a running cluster, first delete the StatefulSet "
+              + "with --cascade=orphan, because the field is immutable")
           .related(probe.get().location(), "this probe passes only with a quorum")
           .related(node.voters().get().property().definitionLocation(), "the voters");
     }

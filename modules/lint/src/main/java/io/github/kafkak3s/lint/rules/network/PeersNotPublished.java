@@ -23,7 +23,7 @@ public final class PeersNotPublished implements TemplateRule {
         .at(
             service.object(),
             service.object().keyLocationOf("spec"),
-            "Service %s publishes only ready pods, but the %s of %s %s it to become ready"
+            "Service %s publishes only ready pods, but the %s of %s %s this Service to become ready"
                 .formatted(
                     service.name(),
                     isAlone ? "pod" : "pods",
@@ -34,8 +34,8 @@ public final class PeersNotPublished implements TemplateRule {
             isAlone
                 ? "the broker connects to its controller by the address in the voter list, which "
                     + (service.isHeadless() ? "does not resolve" : "refuses connections")
-                    + " until the pod is ready: the pod never becomes ready"
-                : "the pods cannot resolve each other's names: no quorum forms, and no pod "
+                    + " until the pod is ready. The pod therefore never becomes ready"
+                : "the pods cannot resolve each other's names, so no quorum forms and no pod "
                     + "becomes ready")
         .help("set publishNotReadyAddresses: true"
             + (isAlone ? ", or write localhost for the voter's host" : ""));

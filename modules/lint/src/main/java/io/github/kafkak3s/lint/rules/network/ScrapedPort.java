@@ -125,7 +125,7 @@ record ScrapedPort(String scraper, SourceLocation location, Workload workload, i
     if (annotations.getOrDefault(ANNOTATION_PREFIX + "scrape", "").equals("true")) {
       String one = declaredPorts.size() == 1 ? declaredPorts.get(0) : "";
       String port = annotations.getOrDefault(ANNOTATION_PREFIX + "port", one);
-      String by = "Prometheus scrapes by the annotations of " + object.displayName();
+      String by = "Prometheus scrapes because of the annotations of " + object.displayName();
       addResolvedPort(by, object, workload, port, ports);
     }
   }

@@ -68,7 +68,7 @@ public final class ServiceLbPortClash implements LintRule {
                           service.object().displayName(),
                           port.port()))
               .consequence(
-                  "ServiceLB opens the port once on each node: the svclb pods of the second "
+                  "ServiceLB can open a port only once on each node, so the svclb pods of the second "
                       + "Service stay Pending, and the Service gets no address")
               .severity(isServiceLbConfirmed(bundle) ? ERROR : WARNING)
               .help("set a different port for each Service and advertise it, or use type NodePort")

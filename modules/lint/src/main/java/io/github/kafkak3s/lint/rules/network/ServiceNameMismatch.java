@@ -26,8 +26,8 @@ import java.util.Set;
 public final class ServiceNameMismatch implements LintRule {
   private static final String SERVICE_NAME_FIELD = "serviceName";
   private static final String SET_SERVICE_NAME_HELP =
-      "set serviceName to the headless Service that selects these pods; in a running cluster, delete"
-          + " the StatefulSet with --cascade=orphan first";
+      "set serviceName to the headless Service that selects these pods. In a running cluster, first delete"
+          + " the StatefulSet with --cascade=orphan";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -89,16 +89,16 @@ public final class ServiceNameMismatch implements LintRule {
         .host(host.host())
         .consequence(
             resolves
-                ? "Kubernetes creates pod DNS names only below headless Services; the CoreDNS of"
-                    + " K3s resolves them anyway, another DNS server may not"
+                ? "Kubernetes creates pod DNS names only for headless Services. The CoreDNS of"
+                    + " K3s resolves them anyway, but another DNS server may not"
                 : "the DNS name %s does not resolve".formatted(host.host()))
         .help(
             resolves
                 ? "set clusterIP: None in the Service " + name
-                    + ", and add another one for clients; delete an existing Service first, since the"
+                    + ", and add a second Service for clients. If the Service exists, delete it first, because the"
                     + " field is immutable"
                 : isRight && host.service().isEmpty()
-                    ? "replace it: pods have names only below serviceName, as in %s.%s"
+                    ? "use a pod name below serviceName instead, such as %s.%s"
                         .formatted(host.host().split("\\.")[0], name)
                     : SET_SERVICE_NAME_HELP);
     if (resolves) {

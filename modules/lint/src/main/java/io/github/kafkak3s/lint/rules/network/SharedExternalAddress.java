@@ -44,14 +44,13 @@ public final class SharedExternalAddress implements ClusterRule {
                 .formatted(one.podName(), other.podName(), address, listener.name()))
         .host(listener.advertisedAddress().orElseThrow().host())
         .consequence(
-            "a connection reaches either broker: requests fail with NOT_LEADER_OR_FOLLOWER if it "
-                + "is the wrong one")
-        .help("advertise a different address for each broker: the pod's full DNS name inside the "
-            + "cluster, its own port or host name outside");
+            "a connection can reach either broker, and requests to the wrong broker fail with NOT_LEADER_OR_FOLLOWER")
+        .help("advertise a different address for each broker. Use the pod's full DNS name for internal "
+            + "clients, and a separate port or host name for external clients");
     if (other.isInterBrokerListener(listener)) {
       report
           .impact(Impact.CANNOT_REPLICATE)
-          .consequence("followers and clients reach the wrong broker: replicas fall out of sync,"
+          .consequence("followers and clients reach the wrong broker, so replicas fall out of sync"
               + " and requests fail with NOT_LEADER_OR_FOLLOWER");
     }
     var first = one.advertisedListenersLocation();

@@ -81,7 +81,7 @@ public final class ShortCertificate implements LintRule {
                         ? remainingSeconds / 3600 + " hours"
                         : remainingSeconds / SECONDS_PER_DAY + " days"))
         .consequence(
-            "Kafka uses the certificate that it read at startup: once it has expired, brokers "
+            "Kafka uses the certificate that it read at startup. Once it has expired, brokers "
                 + "and controllers reject each other's connections, and no leader election "
                 + "succeeds")
         .help("set duration: 87600h0m0s and renewBefore: 43800h0m0s, or let a controller such as "

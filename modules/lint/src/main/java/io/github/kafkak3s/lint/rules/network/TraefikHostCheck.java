@@ -24,17 +24,7 @@ final class TraefikHostCheck {
         .filter(route -> route.object().equals(object))
         .flatMap(route -> route.sniHostNames().stream())
         .toList();
-    hosts.stream()
-        .filter(host -> !host.contains("."))
-        .findFirst()
-        .ifPresent(host -> reporter
-            .at(
-                object.keyLocationOf("spec", "routes"),
-                "Java clients send no server name (SNI) for the host %s, because it has no dot"
-                    .formatted(host))
-            .severity(Severity.WARNING)
-            .consequence(CONSEQUENCE)
-            .help("use a host with a domain, such as " + host + ".example.com"));
+    checkHostsHaveDots(object, "routes", hosts, reporter);
     List<String> entryPoints = object.node().textsAt("spec", "entryPoints");
     if (entryPoints.isEmpty() || entryPoints.contains("websecure")) {
       routes.stream()
@@ -42,6 +32,26 @@ final class TraefikHostCheck {
           .filter(TraefikHostCheck::isHttpsIngress)
           .forEach(ingress -> checkIngress(object, hosts, ingress, reporter));
     }
+  }
+
+  /**
+   * Reports a host name that Java clients do not send, which affects every proxy that routes by SNI.
+   *
+   * @param field the field of the route's spec that has the host names
+   */
+  static void checkHostsHaveDots(
+      K8sObject route, String field, List<String> hosts, Reporter reporter) {
+    hosts.stream()
+        .filter(host -> !host.contains("."))
+        .findFirst()
+        .ifPresent(host -> reporter
+            .at(
+                route.keyLocationOf("spec", field),
+                "Java clients send no server name (SNI) for the host %s, because it has no dot"
+                    .formatted(host))
+            .severity(Severity.WARNING)
+            .consequence("the proxy finds no route, and the client's TLS handshake fails")
+            .help("use a host with a domain, such as " + host + ".example.com"));
   }
 
   /**

@@ -46,7 +46,7 @@ enum UnsuitableIssuer {
             .at(
                 certificate,
                 certificate.keyLocationOf("spec", "issuerRef"),
-                "%s cannot sign %s: %s"
+                "%s cannot sign %s, because %s"
                     .formatted(issuer.get().displayName(), certificate.displayName(), each.reason))
             .severity(each == ACME || usesTlsBetweenNodes(node) ? Severity.ERROR : Severity.WARNING)
             .impact(each == ACME ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)
@@ -54,7 +54,7 @@ enum UnsuitableIssuer {
                 each == ACME
                     ? "the Secret %s is never created, and the pods that mount it stay in ContainerCreating"
                         .formatted(certificate.node().textAt("spec", "secretName"))
-                    : "after the renewal, TLS handshakes fail: unable to find valid certification path")
+                    : "after the renewal, TLS handshakes fail with \"unable to find valid certification path\"")
             .help("use an issuer of type ca, vault or venafi")
             .related(issuer.get().keyLocationOf("spec", each.type), "the issuer");
       }
