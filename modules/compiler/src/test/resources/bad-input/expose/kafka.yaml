@@ -12,3 +12,5 @@ spec:
     PLAIN: {port: 9105, for: clients, expose: {type: Traefik, host: kafka.example.com}}
     ADDRESS: {port: 9106, for: clients, expose: {type: Traefik, host: 192.0.2.1}}
     QUORUM: {port: 9107, for: controllers, expose: {type: LoadBalancer, host: k3s.lan}}
+    ROUTE: {port: 9108, for: clients, expose: {type: TLSRoute, host: kafka.example.com}}
+    NO_ROUTE: {port: 9109, for: clients, expose: {type: LoadBalancer, host: k3s.lan, gateway: {name: edge}}}

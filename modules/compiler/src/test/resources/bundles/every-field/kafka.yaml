@@ -61,11 +61,11 @@ spec:
     BATCH_JOBS: {port: 19094, for: clients}
     PARTNERS: {port: 19095, for: clients, expose: {type: NodePort, host: kafka.example.org, port: 31090}}
   namespace: {create: false}
-  networkPolicy: {clients: [{namespace: shop}, {namespace: billing}]}
+  networkPolicy: {clients: [{namespace: shop}, {namespace: billing, podLabels: {app: invoicer}}]}
   metrics:
     exporter: registry.example.org:5000/otel/collector:0.146.0@sha256:0b2b2b3e0c1d4f5a6978877665544332211ffeeddccbbaa99887766554433221
     jmxPort: 8080
-    clients: [{namespace: monitoring}, {namespace: shop}]
+    clients: [{namespace: monitoring, podLabels: {app: prometheus}}, {namespace: shop}]
     podMonitor: true
   podDisruptionBudget: 1
   validatingAdmissionPolicy: true

@@ -33,7 +33,8 @@ import java.util.TreeMap;
  * @param provisioner the manifest of the provisioner's Job or Deployment; empty if there is neither
  * @param backup the manifests for backup and restore by file name, with the generated-file header
  * @param configMaps all ConfigMap manifests of the bundle
- * @param admissionPolicy the version of the committed admission policy, or the current version if the bundle has no policy
+ * @param admissionPolicy the version of the committed admission policy, or the current version if
+ *     the bundle has no policy
  * @param quorum the KRaft quorum that the pods are configured with
  * @param acceptedRuleIds the breaking changes that users have accepted
  */
@@ -117,7 +118,8 @@ record CommittedStatefulSets(
         allConfigMaps,
         committed
             .readGeneratedFile(directory, cluster + "-validatingadmissionpolicy.yaml")
-            .map(AdmissionPolicyVersion::ofManifest).orElse(AdmissionPolicyVersion.CURRENT),
+            .map(AdmissionPolicyVersion::ofManifest)
+            .orElse(AdmissionPolicyVersion.CURRENT),
         isOther ? CommittedQuorumState.NONE : quorum,
         committed.acceptedRuleIds(file.directory(), directory));
   }
@@ -134,8 +136,8 @@ record CommittedStatefulSets(
     return texts.values().stream()
         .map(DefaultsAnnotation::parseDefaults)
         .min(OLDEST_FIRST)
-        .map(defaults -> withReleasedJars(
-            defaults.withQuorum(quorum).withAdmissionPolicy(admissionPolicy)));
+        .map(defaults ->
+            withReleasedJars(defaults.withQuorum(quorum).withAdmissionPolicy(admissionPolicy)));
   }
 
   private Defaults withReleasedJars(Defaults defaults) {

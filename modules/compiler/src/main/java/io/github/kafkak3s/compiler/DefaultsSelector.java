@@ -98,8 +98,7 @@ final class DefaultsSelector {
               defaults(now).withCurrentProvisioner(), "the current provisioner", now, committed)
           .orElse(now);
     }
-    if (cluster.hasAdmissionPolicy()
-        && upgradesAdmissionPolicy(now, level, committed)) {
+    if (cluster.hasAdmissionPolicy() && upgradesAdmissionPolicy(now, level, committed)) {
       now = tryRenderWith(
               defaults(now).withAdmissionPolicy(AdmissionPolicyVersion.CURRENT),
               "the current admission policy",

@@ -114,7 +114,7 @@ public record SourceMap(KafkaFile file) {
       case "NetworkPolicy" ->
         nearestKeyLocation("spec", belongsToExporter(value) ? "metrics" : "networkPolicy");
       case "Certificate" -> nearestKeyLocation("spec", "tls");
-      case "Service" -> nearestKeyLocation("spec", "listeners");
+      case "Service", "Gateway", "TLSRoute" -> nearestKeyLocation("spec", "listeners");
       case "Namespace" -> nearestKeyLocation("spec", "namespace");
       case "Job" -> topicsOrUsersLocation();
       default -> nearestKeyLocation("spec");

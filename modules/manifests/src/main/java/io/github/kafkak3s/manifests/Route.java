@@ -1,6 +1,5 @@
 package io.github.kafkak3s.manifests;
 
-import java.util.stream.Stream;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * An object that configures a proxy to forward external connections to Services: a Traefik route, a
@@ -221,7 +221,12 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
         Matcher to = NGINX_TCP_ENTRY.matcher(entry.value().textAt().trim());
         if (to.matches()) {
           targets.add(new Target(
-              to.group(1), to.group(2), to.group(3), List.of(opened), List.of(), entry.keyLocation()));
+              to.group(1),
+              to.group(2),
+              to.group(3),
+              List.of(opened),
+              List.of(),
+              entry.keyLocation()));
         }
       }
     }

@@ -46,8 +46,8 @@ class ExposedLocalhostTest {
       int replicas, String type, String host, int port, String forwarded, @TempDir Path directory)
       throws IOException {
     assertEquals(
-        List.of("info KK5017 the listener LAPTOP is advertised as localhost: only clients on a"
-            + " computer that forwards " + forwarded + " can connect; for other computers, "
+        List.of("info KK5017 the listener LAPTOP is advertised as localhost, so clients can connect"
+            + " only from a computer that forwards " + forwarded + "; for other computers, "
             + HELP),
         externalAccessFindings(directory, KAFKA_YAML.formatted(replicas, type, host, port)));
   }

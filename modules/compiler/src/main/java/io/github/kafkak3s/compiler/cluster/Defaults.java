@@ -16,7 +16,8 @@ import java.util.Set;
  * @param provisioner the version of the provisioner, which is upgraded when the provisioner's
  *     manifests change anyway
  * @param quorum the quorum of the running cluster
- * @param admissionPolicy the version of the admission policy, which is upgraded with the next drain or defaults version at the latest
+ * @param admissionPolicy the version of the admission policy, which is upgraded with the next drain
+ *     or defaults version at the latest
  * @param releasedJars the committed jars that the bundle keeps instead of the current jars
  */
 public record Defaults(
@@ -145,8 +146,7 @@ public record Defaults(
   }
 
   public Defaults withQuorum(CommittedQuorumState newQuorum) {
-    return new Defaults(
-        level, initialLevel, provisioner, newQuorum, admissionPolicy, releasedJars);
+    return new Defaults(level, initialLevel, provisioner, newQuorum, admissionPolicy, releasedJars);
   }
 
   /** Returns a copy that keeps the given jars and the given version of the provisioner. */

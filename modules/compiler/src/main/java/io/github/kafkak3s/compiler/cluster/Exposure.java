@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.cluster;
 
+import io.github.kafkak3s.compiler.spec.ExposeSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,8 +12,14 @@ import java.util.Optional;
  * @param port the bootstrap port
  * @param certificate the Secret with the certificate presented to clients; empty to use the
  *     cluster's certificate
+ * @param gateway the existing Gateway that TLSRoutes attach to; empty to generate a Gateway
  */
-public record Exposure(ExposureType type, String host, int port, Optional<String> certificate) {
+public record Exposure(
+    ExposureType type,
+    String host,
+    int port,
+    Optional<String> certificate,
+    Optional<ExposeSpec.Gateway> gateway) {
   /** Returns whether all brokers share one host and differ by port. */
   boolean brokersShareHost() {
     return type == ExposureType.NODE_PORT || type == ExposureType.SERVICE_LB;

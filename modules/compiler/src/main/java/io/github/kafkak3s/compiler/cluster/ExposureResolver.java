@@ -23,7 +23,8 @@ import java.util.TreeSet;
 
 /** Resolves the addresses and ports of external access. */
 record ExposureResolver(KafkaSpec spec, Findings findings) {
-  private static final int TRAEFIK_PORT = 443;
+  private static final int HTTPS_PORT = 443;
+
   /**
    * The start of the node port range. Kubernetes prefers ports from 30086 upwards for automatic
    * assignment (ServiceNodePortStaticSubrange).
@@ -41,6 +42,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
       case NODE_PORT -> ExposureType.NODE_PORT;
       case LOAD_BALANCER -> isServedByK3s() ? ExposureType.SERVICE_LB : ExposureType.LOAD_BALANCER;
       case TRAEFIK -> ExposureType.TRAEFIK;
+      case TLS_ROUTE -> ExposureType.TLS_ROUTE;
     };
     if (listener.value(ListenerSpec.FOR) != ListenerSpec.Purpose.CLIENTS) {
       findings.add(
@@ -53,8 +55,22 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
       findings.add(
           MISSING_FIELD,
           expose.get(ExposeSpec.TYPE).location(),
-          "type: Traefik needs TLS: Traefik routes by the host name in the TLS handshake (SNI)",
+          "type: Traefik needs TLS, because Traefik routes by the host name in the TLS handshake (SNI)",
           "add spec.tls, or write type: NodePort");
+    }
+    if (type == ExposureType.TLS_ROUTE && !isEncrypted) {
+      findings.add(
+          MISSING_FIELD,
+          expose.get(ExposeSpec.TYPE).location(),
+          "type: TLSRoute needs TLS, because the Gateway routes by the host name in the TLS handshake (SNI)",
+          "add spec.tls, or write type: NodePort");
+    }
+    if (type != ExposureType.TLS_ROUTE && expose.find(ExposeSpec.GATEWAY).isPresent()) {
+      findings.add(
+          WRONG_TYPE,
+          expose.get(ExposeSpec.GATEWAY).location(),
+          "gateway has no effect unless the type is TLSRoute",
+          "write type: TLSRoute, or remove gateway");
     }
     if (type == ExposureType.NODE_PORT && expose.find(ExposeSpec.PORT).isEmpty()) {
       findings.add(
@@ -66,18 +82,19 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
     int defaultPort = switch (type) {
       case NODE_PORT -> 0;
       case SERVICE_LB, LOAD_BALANCER -> listener.value(ListenerSpec.PORT);
-      case TRAEFIK -> TRAEFIK_PORT;
+      case TRAEFIK, TLS_ROUTE -> HTTPS_PORT;
     };
     Exposure exposure = new Exposure(
         type,
         expose.value(ExposeSpec.HOST),
         expose.optionalValue(ExposeSpec.PORT).orElse(defaultPort),
-        listener.optionalValue(ListenerSpec.TLS).flatMap(ListenerTls::secret).map(Located::value));
+        listener.optionalValue(ListenerSpec.TLS).flatMap(ListenerTls::secret).map(Located::value),
+        expose.optionalValue(ExposeSpec.GATEWAY));
     if (!exposure.brokersShareHost() && exposure.isHostIpAddress()) {
       findings.add(
           WRONG_TYPE,
           expose.get(ExposeSpec.HOST).location(),
-          "host must be a name, not the address %s: each broker gets a host name below it"
+          "host must be a DNS name instead of the address %s, because each broker gets a subdomain of it"
               .formatted(exposure.host()),
           "write a name such as kafka.example.com, with DNS entries for it and *.kafka.example.com");
     }
@@ -138,7 +155,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
           location,
           "this opens the ports %s, which overlap those of listener %s"
               .formatted(shown, String.join(", ", others)),
-          "write another port: each broker has a port of its own after the bootstrap port");
+          "choose another port, and leave room after the bootstrap port for one port per broker");
     }
   }
 }

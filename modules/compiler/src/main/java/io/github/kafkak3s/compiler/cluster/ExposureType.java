@@ -11,5 +11,7 @@ public enum ExposureType {
   /** A LoadBalancer Service with its own IP address. */
   LOAD_BALANCER,
   /** Traefik, which routes by the host name in the client's TLS handshake (SNI). */
-  TRAEFIK
+  TRAEFIK,
+  /** TLSRoutes of the Gateway API, which also route by SNI. */
+  TLS_ROUTE
 }

@@ -1,8 +1,6 @@
 package io.github.kafkak3s.compiler.cluster;
 
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
-import io.github.kafkak3s.compiler.spec.NetworkPolicySpec;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,11 +21,6 @@ public record Metrics(MetricsSpec spec) {
   /** Returns the port of the JMX exporter agent in the Kafka pods, if configured. */
   public Optional<Integer> jmxPort() {
     return spec.optionalValue(MetricsSpec.JMX_PORT);
-  }
-
-  /** Returns the namespaces that may read the metrics; empty for every namespace. */
-  public List<String> allowedNamespaces() {
-    return NetworkPolicySpec.Client.distinctNamespacesOf(spec.optionalValue(MetricsSpec.CLIENTS));
   }
 
   /** Returns whether Prometheus discovers the pods through a PodMonitor instead of annotations. */

@@ -1,15 +1,13 @@
 package io.github.kafkak3s.compiler.legacy;
 
-import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Restores an older {@link AdmissionPolicyVersion} of the ValidatingAdmissionPolicy.
- */
+/** Restores an older {@link AdmissionPolicyVersion} of the ValidatingAdmissionPolicy. */
 record LegacyAdmissionPolicy(Cluster cluster) implements Downgrade {
   /** The kinds that Argo CD prunes last under the first version. */
   static final Set<String> KINDS_PRUNED_LAST = Set.of(
@@ -24,7 +22,8 @@ record LegacyAdmissionPolicy(Cluster cluster) implements Downgrade {
     boolean isPolicy = object.getKind().equals(AdmissionPolicyRenderer.POLICY_KIND);
     boolean isFirst = cluster.defaults().admissionPolicy() == AdmissionPolicyVersion.FIRST;
     if (isPolicy) {
-      String template = Downgrade.readResource(isFirst ? "first-admission-policy.yaml" : "second-admission-policy.yaml");
+      String template = Downgrade.readResource(
+          isFirst ? "first-admission-policy.yaml" : "second-admission-policy.yaml");
       String spec = AdmissionPolicyRenderer.fillPlaceholders(template, cluster);
       Downgrade.setSpec(object, BeforeProgramConfigMaps.withoutNodeJarConfigMap(spec, cluster));
     }

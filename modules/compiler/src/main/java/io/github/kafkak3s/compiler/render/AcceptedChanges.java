@@ -31,8 +31,8 @@ public final class AcceptedChanges {
    * Matches the annotation line. A regular expression also works on files with merge conflict
    * markers, which a YAML parser rejects.
    */
-  private static final Pattern ANNOTATION_LINE =
-      Pattern.compile("(?m)^ {4}%1$s: \"?(%2$s(?: %2$s)*)\"?$".formatted(ANNOTATION_KEY, ENTRY_REGEX));
+  private static final Pattern ANNOTATION_LINE = Pattern.compile(
+      "(?m)^ {4}%1$s: \"?(%2$s(?: %2$s)*)\"?$".formatted(ANNOTATION_KEY, ENTRY_REGEX));
 
   private AcceptedChanges() {}
 
@@ -97,8 +97,8 @@ public final class AcceptedChanges {
     }
     List<String> undrained = before.undrainedBrokersRemovedBy(after);
     if (!undrained.isEmpty()) {
-      return Optional.of("remove %s, whose drain was never deployed"
-          .formatted(Texts.joinWithAnd(undrained)));
+      return Optional.of(
+          "remove %s, whose drain was never deployed".formatted(Texts.joinWithAnd(undrained)));
     }
     List<String> removed = before.protectedPodsRemovedBy(after);
     return removed.isEmpty() || accepted.contains(QUORUM_CHANGE.id())

@@ -13,11 +13,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * Renders an external listener's objects: a bootstrap Service, one Service per broker and, for
- * Traefik, a route.
+ * Renders an external listener's objects: a bootstrap Service, one Service per broker and, for a
+ * proxy, the routes to these Services.
  */
 final class ExternalAccessRenderer {
   private ExternalAccessRenderer() {}
@@ -55,22 +54,28 @@ final class ExternalAccessRenderer {
         spec.setType("LoadBalancer");
         port.setPort(externalPort);
       }
-      case TRAEFIK -> spec.setType("ClusterIP");
+      case TRAEFIK, TLS_ROUTE -> spec.setType("ClusterIP");
     }
     spec.setPorts(List.of(port));
     return ServiceRenderer.createService(cluster, objectNameFor(namePrefix, listener), spec);
   }
 
-  private static String objectNameFor(String namePrefix, Listener listener) {
+  static String objectNameFor(String namePrefix, Listener listener) {
     return namePrefix + "-" + listener.portName();
   }
 
-  /** Returns the Traefik TLS passthrough route, or empty for other exposure types. */
-  static Optional<GenericObject> renderTraefikRoute(Cluster cluster, Listener listener) {
+  /** Returns the objects that configure the proxy; none if clients connect to the Services. */
+  static List<GenericObject> renderRoutes(Cluster cluster, Listener listener) {
     Exposure exposure = listener.exposure().orElseThrow();
-    if (exposure.type() != ExposureType.TRAEFIK) {
-      return Optional.empty();
-    }
+    return switch (exposure.type()) {
+      case TRAEFIK -> List.of(renderTraefikRoute(cluster, listener, exposure));
+      case TLS_ROUTE -> new GatewayRenderer(cluster, listener, exposure).render();
+      case NODE_PORT, SERVICE_LB, LOAD_BALANCER -> List.of();
+    };
+  }
+
+  private static GenericObject renderTraefikRoute(
+      Cluster cluster, Listener listener, Exposure exposure) {
     List<Map<String, Object>> routes = new ArrayList<>();
     routes.add(
         renderHostSniRule(exposure.host(), ServiceRenderer.bootstrapName(cluster), listener));
@@ -81,11 +86,11 @@ final class ExternalAccessRenderer {
     spec.put("entryPoints", List.of("websecure"));
     spec.put("routes", routes);
     spec.put("tls", Map.of("passthrough", true));
-    return Optional.of(new GenericObject(
+    return new GenericObject(
         "traefik.io/v1alpha1",
         "IngressRouteTCP",
         Labels.createMetadata(cluster, objectNameFor(cluster.name(), listener)),
-        spec));
+        spec);
   }
 
   private static Map<String, Object> renderHostSniRule(

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
+import static io.github.kafkak3s.compiler.spec.NetworkPolicySpec.CLIENTS;
+
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -10,11 +12,17 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.MetricsSpec;
+import io.github.kafkak3s.compiler.spec.NetworkPolicySpec.Client;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Renders the NetworkPolicies. The Kafka policy opens the inter-broker and controller ports to
@@ -86,7 +94,7 @@ public final class NetworkPolicyRenderer {
 
   private static NetworkPolicyIngressRule metricsIngressRule(Metrics metrics, int port) {
     return new NetworkPolicyIngressRule(
-        peersForNamespaces(metrics.allowedNamespaces()), List.of(tcpPort(port)));
+        peersFor(metrics.spec().optionalValue(MetricsSpec.CLIENTS)), List.of(tcpPort(port)));
   }
 
   private static NetworkPolicyPeer podSelectorPeer(LabelSelector pods) {
@@ -96,7 +104,8 @@ public final class NetworkPolicyRenderer {
   }
 
   private static List<NetworkPolicyPeer> clientPeers(Cluster cluster, LabelSelector nodes) {
-    List<NetworkPolicyPeer> clients = peersForNamespaces(cluster.clientNamespaces());
+    List<NetworkPolicyPeer> clients =
+        peersFor(cluster.spec().value(KafkaSpec.NETWORK_POLICY).optionalValue(CLIENTS));
     if (!cluster.clientNamespaces().isEmpty()) {
       // Allow the Kafka pods too, because Kafka's command-line tools in those pods connect as
       // clients.
@@ -109,16 +118,22 @@ public final class NetworkPolicyRenderer {
   }
 
   /**
-   * Returns NetworkPolicy peers that match all pods in the given namespaces. If the list is empty,
-   * the resulting rule allows every source, including pods on the host network, which no selector
-   * can match.
+   * Returns NetworkPolicy peers that match the given clients. If the list is omitted, the resulting
+   * rule allows every source, including pods on the host network, which no selector can match.
    */
-  private static List<NetworkPolicyPeer> peersForNamespaces(List<String> namespaces) {
-    List<NetworkPolicyPeer> peers = new ArrayList<>();
-    for (String name : namespaces) {
-      peers.add(namespaceSelectorPeer(Map.of("kubernetes.io/metadata.name", name)));
+  private static List<NetworkPolicyPeer> peersFor(Optional<List<Located<Client>>> clients) {
+    Set<NetworkPolicyPeer> peers = new LinkedHashSet<>();
+    for (Client client : Located.withoutLocations(clients.orElse(List.of()))) {
+      NetworkPolicyPeer peer = namespaceSelectorPeer(
+          Map.of("kubernetes.io/metadata.name", client.value(Client.NAMESPACE)));
+      Map<String, String> labels = new LinkedHashMap<>();
+      client.value(Client.POD_LABELS).forEach((key, label) -> labels.put(key, label.value()));
+      if (!labels.isEmpty()) {
+        peer.setPodSelector(Labels.toLabelSelector(labels));
+      }
+      peers.add(peer);
     }
-    return peers;
+    return new ArrayList<>(peers);
   }
 
   public static NetworkPolicyPeer namespaceSelectorPeer(Map<String, String> labels) {

@@ -81,7 +81,7 @@ public final class Renderer {
     addObject(ServiceRenderer.renderBootstrap(cluster));
     for (Listener listener : cluster.listenersFor(Listener.Purpose.EXTERNAL)) {
       ExternalAccessRenderer.renderServices(cluster, listener).forEach(this::addObject);
-      ExternalAccessRenderer.renderTraefikRoute(cluster, listener).ifPresent(this::addObject);
+      ExternalAccessRenderer.renderRoutes(cluster, listener).forEach(this::addObject);
     }
     if (JarConfigMapRenderer.needsNodeJar(cluster)) {
       addJar(BundledProgram.NODE);

@@ -16,20 +16,26 @@ public final class ExposeSpec extends SpecSection<ExposeSpec> {
       "How clients reach the brokers. `NodePort` opens ports from 30000 upwards on every"
           + " Kubernetes node. `LoadBalancer` opens ports of your choice on every node through"
           + " K3s ServiceLB; with `target.loadBalancer: other`, it gives each broker its own"
-          + " address instead. `Traefik` uses one shared port and a separate host name for each"
-          + " broker, and requires `tls`.");
+          + " address instead. `Traefik` (an IngressRouteTCP) and `TLSRoute` (the Gateway API) use"
+          + " one shared port and a separate host name for each broker, and require `tls`.");
   public static final Field<ExposeSpec, String> HOST = SECTION_TYPE.required(
       "host",
       FieldTypes.HOST,
-      "The bootstrap host, as a DNS name or IP address. With `Traefik` or per-broker"
+      "The bootstrap host, as a DNS name or IP address. With `Traefik`, `TLSRoute` or per-broker"
           + " addresses, each broker advertises `<pod>.<host>`, such as"
           + " `kafka-0.kafka.example.com`.");
   public static final Field<ExposeSpec, Integer> PORT = SECTION_TYPE.optional(
       "port",
       ValueTypes.integer(1, 65535),
-      "443 for `Traefik`; the listener's port for `LoadBalancer`",
+      "443 for `Traefik` and `TLSRoute`; the listener's port for `LoadBalancer`",
       "The bootstrap port. Required for `NodePort`. If brokers share a host, each broker uses the"
           + " port `<port> + 1 + <node id>`.");
+  public static final Field<ExposeSpec, Gateway> GATEWAY = SECTION_TYPE.optional(
+      "gateway",
+      Gateway.SECTION_TYPE,
+      "a generated Gateway for the Traefik of K3s",
+      "For `TLSRoute`, the existing Gateway that the routes attach to. It needs a TLS listener with"
+          + " `mode: Passthrough` that allows routes from Kafka's namespace.");
 
   private ExposeSpec(ParsedEntries values) {
     super(values);
@@ -42,7 +48,28 @@ public final class ExposeSpec extends SpecSection<ExposeSpec> {
     /** Services of type LoadBalancer. */
     LOAD_BALANCER,
     /** The ingress proxy bundled with K3s. */
-    TRAEFIK
+    TRAEFIK,
+    /** TLSRoutes of the Gateway API. */
+    TLS_ROUTE
+  }
+
+  /** A reference to a Gateway of the Gateway API. */
+  public static final class Gateway extends SpecSection<Gateway> {
+    static final SectionType<Gateway> SECTION_TYPE = new SectionType<>("a Gateway", Gateway::new);
+
+    public static final Field<Gateway, String> NAME =
+        SECTION_TYPE.required("name", FieldTypes.DNS_NAME, "The name of the Gateway.");
+    public static final Field<Gateway, String> NAMESPACE = SECTION_TYPE.optional(
+        "namespace", FieldTypes.DNS_LABEL, "Kafka's namespace", "The namespace of the Gateway.");
+    public static final Field<Gateway, String> SECTION_NAME = SECTION_TYPE.optional(
+        "sectionName",
+        FieldTypes.DNS_NAME,
+        "every listener that accepts the routes",
+        "The name of the Gateway's listener.");
+
+    private Gateway(ParsedEntries values) {
+      super(values);
+    }
   }
 
   private static Map<String, Type> typesByYamlName() {
@@ -50,6 +77,7 @@ public final class ExposeSpec extends SpecSection<ExposeSpec> {
     words.put("NodePort", Type.NODE_PORT);
     words.put("LoadBalancer", Type.LOAD_BALANCER);
     words.put("Traefik", Type.TRAEFIK);
+    words.put("TLSRoute", Type.TLS_ROUTE);
     return words;
   }
 }

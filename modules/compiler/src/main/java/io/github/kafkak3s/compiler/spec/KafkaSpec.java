@@ -174,7 +174,7 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "networkPolicy",
       NetworkPolicySpec.SECTION_TYPE,
       "every namespace may connect to client listeners",
-      "The namespaces that may connect to the client listeners. The inter-broker and"
+      "The pods that may connect to the client listeners. The inter-broker and"
           + " controller listeners only accept the cluster's own pods.");
   public static final Field<KafkaSpec, MetricsSpec> METRICS = SECTION_TYPE.optional(
       "metrics",

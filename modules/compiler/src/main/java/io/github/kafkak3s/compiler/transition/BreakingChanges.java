@@ -1,11 +1,11 @@
 package io.github.kafkak3s.compiler.transition;
 
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
-import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.compiler.transition;
 
-import java.util.stream.Stream;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.DOWNGRADE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.OLD_CLIENTS_REJECTED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
@@ -20,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks how a change affects the data and availability of running brokers. */
 record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
@@ -63,7 +63,9 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
         .orElse(0);
   }
 
-  /** Warns if a new pod may share a Kubernetes node, but the running pods' anti-affinity forbids it. */
+  /**
+   * Warns if a new pod may share a Kubernetes node, but the running pods' anti-affinity forbids it.
+   */
   private void checkNewPodsExcludedByRunningPods() {
     List<String> excluded = after.nodes().values().stream()
         .filter(pod -> !before.nodes().containsKey(pod.podName()))
@@ -74,15 +76,17 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
         .map(KafkaNode::podName)
         .toList();
     if (!excluded.isEmpty()) {
-      breaking.addStep(ROLLING_RESTART,
+      breaking.addStep(
+          ROLLING_RESTART,
           ("before the push, make sure that a Kubernetes node is free for %s. The running pods have older defaults, so they do not share"
-              + " their nodes despite spread. If no node is free, undo this change, deploy a new value of restart, and then repeat the change")
+                  + " their nodes despite spread. If no node is free, undo this change, deploy a new value of restart, and then repeat the change")
               .formatted(joinAbbreviated(excluded)));
     }
   }
 
   private static Stream<PodPlacement.SeparationRule> requiredRulesOf(KafkaNode pod) {
-    return PodPlacement.separationRulesOf(pod.workload()).stream().filter(PodPlacement.SeparationRule::isRequired);
+    return PodPlacement.separationRulesOf(pod.workload()).stream()
+        .filter(PodPlacement.SeparationRule::isRequired);
   }
 
   /** Returns whether this is an upgrade to Kafka 4, which drops support for old clients. */

@@ -1,17 +1,17 @@
 package io.github.kafkak3s.compiler.transition;
 
-import io.github.kafkak3s.manifests.provisioner.StateFile;
-import io.github.kafkak3s.manifests.provisioner.StateLine;
-import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
-import io.github.kafkak3s.core.diagnostics.Texts;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.MIN_ISR_CHANGE_IGNORED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.NOT_RETROACTIVE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.REPLICATION_CHANGED;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.MetadataVersions;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
+import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -164,7 +164,11 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
    * scale-up.
    */
   private boolean isUpdatedByProvisioner(String topic, String option) {
-    return after.desiredState().find(Kind.REPLICATE, topic).filter(line -> line.settings().containsKey(option)).isPresent();
+    return after
+        .desiredState()
+        .find(Kind.REPLICATE, topic)
+        .filter(line -> line.settings().containsKey(option))
+        .isPresent();
   }
 
   private static String settingValue(IndexedBundle facts, String option) {
@@ -180,7 +184,8 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
    * only to new topics.
    */
   private void compareReplicationFactors() {
-    if (isUpdatedByProvisioner(StateFile.ALL_OTHER_TOPICS, StateLine.REPLICAS) && isChanged(DEFAULT_REPLICATION_FACTOR)) {
+    if (isUpdatedByProvisioner(StateFile.ALL_OTHER_TOPICS, StateLine.REPLICAS)
+        && isChanged(DEFAULT_REPLICATION_FACTOR)) {
       return;
     }
     List<String> kept = new ArrayList<>();

@@ -1,8 +1,7 @@
 package io.github.kafkak3s.compiler.transition;
 
-import io.github.kafkak3s.manifests.provisioner.StateFile;
-import io.github.kafkak3s.compiler.render.MembershipAnnotations;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
+import io.github.kafkak3s.compiler.render.MembershipAnnotations;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
@@ -31,6 +30,7 @@ import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.SecretSource;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import java.util.Collection;
 import java.util.Comparator;

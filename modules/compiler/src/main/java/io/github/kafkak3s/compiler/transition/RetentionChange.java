@@ -81,7 +81,8 @@ record RetentionChange(IndexedBundle before, IndexedBundle after, BreakingChange
     breaking.reportChange(
         RETENTION_LOWERED,
         location,
-        what + ". Soon after they restart, the brokers delete the records that exceed the new limit",
+        what
+            + ". Soon after they restart, the brokers delete the records that exceed the new limit",
         "to keep these records, set %s: %s in spec.config".formatted(option, was));
   }
 

@@ -1,9 +1,5 @@
 package io.github.kafkak3s.compiler.transition;
 
-import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.BROKER_REMOVED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
 
@@ -11,9 +7,13 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Checks that brokers are drained before they are removed, and tells the user which replicas a
@@ -104,12 +104,16 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     String spread =
         ". Set spread: preferred on both pools, unless each broker has its own Kubernetes node";
     if (!promoted.isEmpty()) {
-      steps.add(keep + "the broker role to " + BrokerTransitions.joinAbbreviated(promoted) + spread);
-    } else if (!before.nodes(Role.BROKER).keySet().containsAll(after.nodes(Role.BROKER).keySet())) {
+      steps.add(
+          keep + "the broker role to " + BrokerTransitions.joinAbbreviated(promoted) + spread);
+    } else if (!before
+        .nodes(Role.BROKER)
+        .keySet()
+        .containsAll(after.nodes(Role.BROKER).keySet())) {
       steps.add(keep + "the new brokers" + spread);
     }
-    steps.add(
-        (steps.isEmpty() ? keep : "Add ") + "drain: [%s] to spec".formatted(String.join(", ", leaving)));
+    steps.add((steps.isEmpty() ? keep : "Add ")
+        + "drain: [%s] to spec".formatted(String.join(", ", leaving)));
     steps.add("Once %s, remove the old brokers from nodePools and drain".formatted(EMPTY_STATUS));
     return IntStream.range(0, steps.size())
         .mapToObj(index -> "(%s) %s".formatted(index + 1, steps.get(index)))
@@ -118,7 +122,8 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
 
   private List<String> controllersThatBecomeBrokers() {
     return after.nodes(Role.BROKER).keySet().stream()
-        .filter(pod -> before.nodes().containsKey(pod) && !before.nodes().get(pod).isBroker())
+        .filter(
+            pod -> before.nodes().containsKey(pod) && !before.nodes().get(pod).isBroker())
         .toList();
   }
 
@@ -159,6 +164,7 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
   private static boolean hasStateLine(IndexedBundle bundle, Kind kind, String pod) {
     KafkaNode node = bundle.nodes().get(pod);
     return node != null
-        && node.nodeId().stream().anyMatch(id -> bundle.desiredState().has(kind, String.valueOf(id)));
+        && node.nodeId().stream()
+            .anyMatch(id -> bundle.desiredState().has(kind, String.valueOf(id)));
   }
 }

@@ -96,7 +96,8 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
             directories.get(i).location(),
             "the log directory of StatefulSet %s changes from %s to %s. A pod whose records are in the old directory exits when it restarts"
                 .formatted(name, directory, newDirectory),
-            "restore storage.logDir", "directory");
+            "restore storage.logDir",
+            "directory");
         return;
       }
     }
@@ -108,7 +109,8 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
           was.locationOf(RUN_AS_USER_PATH),
           "the user of StatefulSet %s changes from %s to %s. A pod whose files belong to the old user exits when it restarts"
               .formatted(name, user, newUser),
-          "restore runAsUser", "owner");
+          "restore runAsUser",
+          "owner");
     }
   }
 

@@ -1,8 +1,5 @@
 package io.github.kafkak3s.compiler.transition;
 
-import io.github.kafkak3s.manifests.provisioner.StateLine;
-import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
-import java.util.Comparator;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.PARTITIONS_DECREASED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.PARTITIONS_INCREASED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.REPLICATION_CHANGED;
@@ -11,7 +8,10 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.USER_DROPPED;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.Rule;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
+import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -72,14 +72,14 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
               .formatted(
                   kind.token(),
                   dropped.size() == 1 ? "" : "s",
-                  BrokerTransitions.joinAbbreviated(dropped.stream().map(StateLine::name).toList()),
+                  BrokerTransitions.joinAbbreviated(
+                      dropped.stream().map(StateLine::name).toList()),
                   consequence),
           help);
     }
   }
 
-  private void compareTopic(
-      String name, StateLine was, StateLine now, List<String> reordered) {
+  private void compareTopic(String name, StateLine was, StateLine now, List<String> reordered) {
     OptionalInt partitions = was.number(StateLine.PARTITIONS);
     OptionalInt fewer = now.number(StateLine.PARTITIONS);
     if (partitions.isPresent() && fewer.isPresent() && fewer.getAsInt() < partitions.getAsInt()) {

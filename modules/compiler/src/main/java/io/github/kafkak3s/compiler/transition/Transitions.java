@@ -1,6 +1,5 @@
 package io.github.kafkak3s.compiler.transition;
 
-import io.github.kafkak3s.manifests.provisioner.StateLine;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.BROKER_REMOVED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.CLUSTER_ID_CHANGE;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.NODE_ID_CHANGE;
@@ -18,6 +17,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -203,8 +203,7 @@ public final class Transitions {
           breaking.addStep(
               BROKER_REMOVED,
               MOVED_DIRECTORY_MESSAGE.formatted(
-                  committed.displayNameOf(directory),
-                  firstMoveInstruction(directory, after)),
+                  committed.displayNameOf(directory), firstMoveInstruction(directory, after)),
               EXPLAIN_ENVIRONMENTS_COMMAND);
           return compareClusterVersions(before, after);
         }
@@ -220,7 +219,9 @@ public final class Transitions {
   /** Returns the verbs of the first step, which also moves the public CA certificate, if any. */
   private String firstMoveInstruction(String formerDirectory, IndexedBundle after) {
     String name = after.namespacedClusterName().replaceFirst(".*/", "") + "-ca.crt";
-    return committed.hasFile(formerDirectory, name) ? "Move " + name + " to the new directory, delete" : "Delete";
+    return committed.hasFile(formerDirectory, name)
+        ? "Move " + name + " to the new directory, delete"
+        : "Delete";
   }
 
   /** Compares two versions of a bundle, and returns whether they describe the same cluster. */
@@ -253,7 +254,8 @@ public final class Transitions {
             was.get().location(),
             "the node.id of pod %s changes from %s to %s. Kafka does not start on a disk that has another node id"
                 .formatted(pod, was.get().text(), now.get().text()),
-            "restore firstNodeId of the pod's pool", "node id");
+            "restore firstNodeId of the pod's pool",
+            "node id");
       }
     });
     boolean cannotGrow = new QuorumTransitions(before, after, breaking).reportUnsafeChanges();
@@ -286,8 +288,8 @@ public final class Transitions {
    * prune. Such a Job may exist as long as any StatefulSet has a defaults version that used a Job.
    */
   private void checkLeftoverProvisioningJob(IndexedBundle before, IndexedBundle after) {
-    boolean isChanged = !before.desiredState().isEmpty()
-        && !stateLinesOf(before).equals(stateLinesOf(after));
+    boolean isChanged =
+        !before.desiredState().isEmpty() && !stateLinesOf(before).equals(stateLinesOf(after));
     boolean mayHaveJob = Stream.of(before, after)
             .flatMap(side -> side.objects().values().stream())
             .noneMatch(object -> object.hasKind("Job"))
@@ -317,7 +319,8 @@ public final class Transitions {
             was.location(),
             "the cluster id changes from %s to %s. Kafka does not start on a disk that has another cluster id"
                 .formatted(was.text(), String.join(", ", now)),
-            "if the cluster has run with the old id, set clusterId: " + was.text(), "cluster id"));
+            "if the cluster has run with the old id, set clusterId: " + was.text(),
+            "cluster id"));
   }
 
   /**
@@ -330,7 +333,8 @@ public final class Transitions {
         breaking.reportChange(
             REFORMAT_LEFT_ON,
             was.location(),
-            "%s is still listed under reformat. If it loses its disk again, it formats a new disk without warning".formatted(pod),
+            "%s is still listed under reformat. If it loses its disk again, it formats a new disk without warning"
+                .formatted(pod),
             "remove the pod from reformat once it is ready and its replicas are in sync");
       }
     });

@@ -145,7 +145,8 @@ class DrainedRemovalTest {
     assertEquals(isAllowed, errorsOfCheck(deployed, pushed).isEmpty(), name);
     assertEquals(
         isAllowed,
-        AcceptedChanges.rejectionReason(annotationsOf(deployed), annotationsOf(pushed)).isEmpty(),
+        AcceptedChanges.rejectionReason(annotationsOf(deployed), annotationsOf(pushed))
+            .isEmpty(),
         name);
     expectedDecisions.put(name, isAllowed);
     server.install(List.of(deployed));

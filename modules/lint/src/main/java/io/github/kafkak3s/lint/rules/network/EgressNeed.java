@@ -24,7 +24,8 @@ record EgressNeed(Workload source, Destination destination, String host, int por
   enum Destination {
     BACKUP_REPOSITORY("the backup repository", "every backup and restore fails"),
     API_SERVER("the Kubernetes API server", "no pod gets a change that needs a restart"),
-    OAUTH_PROVIDER("the OAuth provider", "the brokers cannot load the signing keys, and exit at startup"),
+    OAUTH_PROVIDER(
+        "the OAuth provider", "the brokers cannot load the signing keys, and exit at startup"),
     TIERED_STORAGE("the tiered storage", "the brokers upload no segments, so their disks fill up");
 
     private final String displayName;
@@ -52,8 +53,8 @@ record EgressNeed(Workload source, Destination destination, String host, int por
   private static final int API_SERVER_PORT = 6443;
 
   private static final Pattern REPOSITORY_LINE = Pattern.compile("(?m)^repository=(.+)$");
-  private static final Pattern URL =
-      Pattern.compile("(?:(https?)://)?(?:[^/@]*@)?([\\w.-]+|\\[[0-9a-fA-F:]+])(?::([0-9]+))?(?:/.*)?");
+  private static final Pattern URL = Pattern.compile(
+      "(?:(https?)://)?(?:[^/@]*@)?([\\w.-]+|\\[[0-9a-fA-F:]+])(?::([0-9]+))?(?:/.*)?");
 
   /** Returns the connections that the workloads of a bundle are known to need. */
   static List<EgressNeed> findAll(ManifestModel bundle) {
@@ -80,7 +81,10 @@ record EgressNeed(Workload source, Destination destination, String host, int por
     return ObjectReference.findAllIn(workload).stream()
         .filter(reference -> reference.kind().equals("ConfigMap"))
         .flatMap(reference ->
-            bundle.set().find("ConfigMap", workload.object().namespace(), reference.name()).stream())
+            bundle
+                .set()
+                .find("ConfigMap", workload.object().namespace(), reference.name())
+                .stream())
         .map(map -> REPOSITORY_LINE.matcher(map.node().textAt("data", "backup.properties")))
         .filter(Matcher::find)
         .map(line -> line.group(1).replace("\\", ""));

@@ -189,8 +189,9 @@ public final class ExternalAccessMismatch implements LintRule {
                     route.listener().name(),
                     node.workload().displayName()))
         .consequence("no Kafka client can connect, because the proxy accepts only HTTP")
-        .help("use a Service of type NodePort or LoadBalancer, an IngressRouteTCP or a TLSRoute for external "
-            + "clients");
+        .help(
+            "use a Service of type NodePort or LoadBalancer, an IngressRouteTCP or a TLSRoute for external "
+                + "clients");
   }
 
   /**

@@ -39,13 +39,12 @@ record GatewayRouteCheck(Route route, NodeListener kafkaListener, Reporter repor
           "set sectionName and port to those of a listener of the Gateway");
       return;
     }
-    List<YamlNode> accepting =
-        listeners.stream().filter(each -> findRejection(gateway, each).isEmpty()).toList();
+    List<YamlNode> accepting = listeners.stream()
+        .filter(each -> findRejection(gateway, each).isEmpty())
+        .toList();
     if (accepting.isEmpty()) {
-      YamlNode closest = listeners.stream()
-          .filter(this::hasProtocolOfRoute)
-          .findFirst()
-          .orElse(listeners.get(0));
+      YamlNode closest =
+          listeners.stream().filter(this::hasProtocolOfRoute).findFirst().orElse(listeners.get(0));
       Rejection rejection = findRejection(gateway, closest).orElseThrow();
       report(
           gateway,
@@ -92,7 +91,8 @@ record GatewayRouteCheck(Route route, NodeListener kafkaListener, Reporter repor
     if (!pattern.isEmpty()
         && !hosts.isEmpty()
         && hosts.stream()
-            .noneMatch(host -> Route.matchesHost(pattern, host) || Route.matchesHost(host, pattern))) {
+            .noneMatch(
+                host -> Route.matchesHost(pattern, host) || Route.matchesHost(host, pattern))) {
       return Optional.of(new Rejection(
           listener.locationOf("hostname"),
           "is limited to the host " + pattern,

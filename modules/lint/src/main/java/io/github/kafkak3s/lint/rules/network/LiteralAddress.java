@@ -80,7 +80,8 @@ public final class LiteralAddress implements LintRule {
         .consequence(
             "when that pod or node gets another address, clients and peers cannot connect until "
                 + "every configuration and certificate has changed")
-        .help("use a DNS name, such as <pod>.<service>.<namespace>.svc.cluster.local for pods, or a public "
-            + "name for external clients");
+        .help(
+            "use a DNS name, such as <pod>.<service>.<namespace>.svc.cluster.local for pods, or a public "
+                + "name for external clients");
   }
 }

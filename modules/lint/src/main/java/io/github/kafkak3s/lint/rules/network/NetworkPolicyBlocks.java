@@ -100,7 +100,8 @@ public final class NetworkPolicyBlocks implements LintRule {
         .consequence("Prometheus gets \"connection refused\" and shows the target as down")
         .help(
             isGenerated
-                ? "set spec.metrics.jmxPort: %s in kafka.yaml to open the port".formatted(port.number())
+                ? "set spec.metrics.jmxPort: %s in kafka.yaml to open the port"
+                    .formatted(port.number())
                 : "add an ingress rule or a NetworkPolicy that allows the namespace of "
                     + "Prometheus on this port")
         .related(port.location(), "the scrape configuration");

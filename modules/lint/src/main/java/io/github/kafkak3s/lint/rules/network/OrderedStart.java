@@ -43,8 +43,9 @@ public final class OrderedStart implements TemplateRule {
           .consequence(
               "the cluster never starts. The first pod waits for a majority, but the second "
                   + "pod is created only when the first is ready")
-          .help("set podManagementPolicy: Parallel. In a running cluster, first delete the StatefulSet "
-              + "with --cascade=orphan, because the field is immutable")
+          .help(
+              "set podManagementPolicy: Parallel. In a running cluster, first delete the StatefulSet "
+                  + "with --cascade=orphan, because the field is immutable")
           .related(probe.get().location(), "this probe passes only with a quorum")
           .related(node.voters().get().property().definitionLocation(), "the voters");
     }

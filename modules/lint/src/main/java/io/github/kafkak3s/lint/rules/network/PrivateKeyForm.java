@@ -39,8 +39,9 @@ public final class PrivateKeyForm implements LintRule {
                   "%s creates a PKCS#1 key, but Kafka in %s reads only PKCS#8 keys from PEM files"
                       .formatted(certificate.displayName(), node.workload().displayName()))
               .consequence("Kafka exits at startup with \"Private key could not be loaded\"")
-              .help("set spec.privateKey.encoding: PKCS8. Then delete the certificate's Secret to get a new key, unless "
-                  + "rotationPolicy is Always")
+              .help(
+                  "set spec.privateKey.encoding: PKCS8. Then delete the certificate's Secret to get a new key, unless "
+                      + "rotationPolicy is Always")
               .related(key.get().keyLocation(), "the option that reads it");
         }
       }

@@ -50,8 +50,9 @@ final class RootCaRenewalCheck {
               "the CA certificate of %s is valid for less than a year"
                   .formatted(root.displayName()))
           .impact(Impact.CANNOT_SERVE)
-          .consequence("the clients' copies of the CA certificate expire, and clients that use OpenSSL or Go can"
-              + " then no longer connect")
+          .consequence(
+              "the clients' copies of the CA certificate expire, and clients that use OpenSSL or Go can"
+                  + " then no longer connect")
           .help(help);
     }
   }

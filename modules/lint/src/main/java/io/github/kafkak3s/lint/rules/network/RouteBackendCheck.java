@@ -85,7 +85,8 @@ record RouteBackendCheck(ManifestModel bundle, List<Route> routes, Reporter repo
     ListenerAddress address = listener.advertisedAddress().orElseThrow();
     List<Backend> matching = findBackendsFor(address, backends);
     if (matching.isEmpty()
-        || matching.stream().anyMatch(each -> findError(cluster, broker, listener, each).isEmpty())) {
+        || matching.stream()
+            .anyMatch(each -> findError(cluster, broker, listener, each).isEmpty())) {
       return;
     }
     Backend backend = matching.get(0);
@@ -105,14 +106,16 @@ record RouteBackendCheck(ManifestModel bundle, List<Route> routes, Reporter repo
   /** Returns the backends that a proxy chooses for an address. The most specific host wins. */
   private static List<Backend> findBackendsFor(ListenerAddress address, List<Backend> backends) {
     Predicate<Route.Target> hasPort = target -> target.proxyPorts().contains(address.port());
-    Predicate<Route.Target> mayHavePort = hasPort.or(target -> target.proxyPorts().contains(0));
+    Predicate<Route.Target> mayHavePort =
+        hasPort.or(target -> target.proxyPorts().contains(0));
     List<Predicate<Route.Target>> mostSpecificFirst = List.of(
         mayHavePort.and(target -> target.hostNames().contains(address.host())),
         mayHavePort.and(target ->
             target.hostNames().stream().anyMatch(host -> Route.matchesHost(host, address.host()))),
         hasPort.and(target -> target.hostNames().isEmpty()));
     return mostSpecificFirst.stream()
-        .map(matches -> backends.stream().filter(each -> matches.test(each.target())).toList())
+        .map(matches ->
+            backends.stream().filter(each -> matches.test(each.target())).toList())
         .filter(matching -> !matching.isEmpty())
         .findFirst()
         .orElse(List.of());

@@ -95,7 +95,7 @@ public final class ServiceNameMismatch implements LintRule {
         .help(
             resolves
                 ? "set clusterIP: None in the Service " + name
-                    + ", and add a second Service for clients. If the Service exists, delete it first, because the"
+                    + ", and add another one for clients. If the Service exists, delete it first, because the"
                     + " field is immutable"
                 : isRight && host.service().isEmpty()
                     ? "use a pod name below serviceName instead, such as %s.%s"

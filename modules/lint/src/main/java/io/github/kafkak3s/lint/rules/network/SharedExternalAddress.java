@@ -45,8 +45,9 @@ public final class SharedExternalAddress implements ClusterRule {
         .host(listener.advertisedAddress().orElseThrow().host())
         .consequence(
             "a connection can reach either broker, and requests to the wrong broker fail with NOT_LEADER_OR_FOLLOWER")
-        .help("advertise a different address for each broker. Use the pod's full DNS name for internal "
-            + "clients, and a separate port or host name for external clients");
+        .help(
+            "advertise a different address for each broker. Use the pod's full DNS name for internal "
+                + "clients, and a separate port or host name for external clients");
     if (other.isInterBrokerListener(listener)) {
       report
           .impact(Impact.CANNOT_REPLICATE)

@@ -35,7 +35,8 @@ final class TraefikHostCheck {
   }
 
   /**
-   * Reports a host name that Java clients do not send, which affects every proxy that routes by SNI.
+   * Reports a host name that Java clients do not send, which affects every proxy that routes by
+   * SNI.
    *
    * @param field the field of the route's spec that has the host names
    */
