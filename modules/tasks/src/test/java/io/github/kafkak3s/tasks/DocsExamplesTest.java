@@ -121,6 +121,12 @@ class DocsExamplesTest {
     assertNoWarningsOrErrors(files);
   }
 
+  @Test
+  void productionExampleHasNoWarningsOrErrors() throws IOException {
+    assertNoWarningsOrErrors(
+        DocumentationExamples.readExampleFiles(ROOT.resolve("docs/production.md")));
+  }
+
   private void assertNoWarningsOrErrors(Map<String, String> files) throws IOException {
     CaseFiles.replaceContents(directory, files);
     Findings findings = new Findings();

@@ -58,8 +58,8 @@ class EnvironmentAdviceTest {
   @Test
   void advisesLowerReplicationOnlyInSingleBrokerEnvironment() {
     assertEquals(
-        "change environments.dev, since spec.topics.orders.replicationFactor also applies to prod:"
-            + " write replicationFactor: 1 or less",
+        "write replicationFactor: 1 or less (make the change in environments.dev only, because"
+ + " spec.topics.orders.replicationFactor also applies to prod)",
         helpTextOfRule(
             "KK0003",
             buildKafkaYaml(
@@ -76,7 +76,7 @@ class EnvironmentAdviceTest {
         "KK3006",
         buildKafkaYaml(
             "num.partitions: 3", "replicationFactor: 1", "nodePools: {kafka: {replicas: 1}}"));
-    assertTrue(help.startsWith("change environments.dev alone: set "), help);
+    assertTrue(help.endsWith("(make the change in environments.dev only)"), help);
   }
 
   @Test
@@ -102,7 +102,7 @@ class EnvironmentAdviceTest {
             "prod: {spec: {config: {default.replication.factor: 4}, nodePools:"
                 + " {kafka: {replicas: 5}}}}");
     String help = helpTextOfRule("KK3501", text);
-    assertTrue(help.startsWith("change environments.dev"), help);
+    assertTrue(help.contains("(make the change in environments.dev only"), help);
     assertEquals(text, new KafkaYamlFixer("kafka.yaml", linter()).fix(text).text());
   }
 }

@@ -162,7 +162,7 @@ final class PatchApplier {
         findings.add(
             PATCH_FAILED,
             operation.location(),
-            "%s on %s does not apply: %s"
+            "the %s operation cannot be applied to %s (%s)"
                 .formatted(
                     operation.kind().opName(),
                     formatTarget(patch.kind(), patch.name()),

@@ -152,23 +152,24 @@ final class ClusterSecrets {
    *
    * @param name a name from {@link #secretNamesExceptCa}
    * @param authority the CA that signs the Secret's certificates; empty if cert-manager issues them
-   * @param issuerCa the CA certificates of cert-manager's issuer as PEM, if they are known
+   * @param otherCas other CA certificates to trust, as PEM: those of cert-manager's issuer, or the
+   *     old CA during a rotation
    * @param providedPassword the user's password; empty to generate a random password
    */
   String generateManifest(
       String name,
       Optional<CertificateAuthority> authority,
-      Optional<String> issuerCa,
+      Optional<String> otherCas,
       Optional<String> providedPassword)
       throws GeneralSecurityException {
+    Optional<String> trusted = authority.isPresent()
+        ? Optional.of(otherCas.orElse("") + TlsIdentity.toPem(authority.get().certificate()))
+        : otherCas;
     if (name.equals(security.secretName())) {
-      return generateNodeSecret(authority.orElseThrow());
+      return generateNodeSecret(authority.orElseThrow(), trusted.orElseThrow());
     }
     Map<String, String> data = new LinkedHashMap<>();
     Map<String, String> client = baseClientProperties();
-    Optional<String> trusted = authority.isPresent()
-        ? Optional.of(TlsIdentity.toPem(authority.get().certificate()))
-        : issuerCa;
     if (trusted.isPresent()) {
       data.put(CA_CERTIFICATE_ENTRY, trusted.get());
       client.put("ssl.truststore.certificates", trusted.get());
@@ -255,12 +256,12 @@ final class ClusterSecrets {
         });
   }
 
-  private String generateNodeSecret(CertificateAuthority authority)
+  private String generateNodeSecret(CertificateAuthority authority, String trustedCas)
       throws GeneralSecurityException {
     TlsIdentity identity = authority.issue(
         toX500Subject(cluster.name()), cluster.hostNames(), cluster.certificateIpAddresses());
     Map<String, String> data = certificateAndKeyEntries(identity);
-    data.put(CA_CERTIFICATE_ENTRY, TlsIdentity.toPem(authority.certificate()));
+    data.put(CA_CERTIFICATE_ENTRY, trustedCas);
     return renderSecret(security.secretName(), TLS_SECRET_TYPE, data);
   }
 

@@ -46,7 +46,8 @@ record IssuerCaFile(PrivateDirectory directory) {
     }
   }
 
-  private static Optional<String> normalizePem(String text) {
+  /** Returns the certificates in a text as PEM, without any other content; empty if it has none. */
+  static Optional<String> normalizePem(String text) {
     try {
       List<X509Certificate> certificates = TlsIdentity.parseCertificates(text);
       StringBuilder pem = new StringBuilder();

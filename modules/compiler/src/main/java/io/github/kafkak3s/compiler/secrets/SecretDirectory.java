@@ -6,6 +6,7 @@ import io.github.kafkak3s.core.certificates.PrivateDirectory;
 import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -25,6 +26,9 @@ public final class SecretDirectory {
    * The output file of {@link #fetchCommand}, deleted once it is split into one file per Secret.
    */
   private static final String FETCHED_SECRETS_FILE = "from_cluster.yaml";
+
+  /** An optional file with the previous CA, which new Secrets also trust during a CA rotation. */
+  private static final String OLD_CA_FILE = "old-ca.crt";
 
   private final Path path;
   private final ClusterSecrets secrets;
@@ -136,6 +140,7 @@ public final class SecretDirectory {
     importFetched(directory);
     Optional<String> issuerCa =
         secrets.needsGeneratedCa() ? Optional.empty() : new IssuerCaFile(directory).readPem();
+    Optional<String> otherCas = secrets.needsGeneratedCa() ? readOldCa() : issuerCa;
     List<String> missing = new ArrayList<>();
     List<String> kept = new ArrayList<>();
     for (String name : secrets.secretNamesExceptCa()) {
@@ -169,10 +174,10 @@ public final class SecretDirectory {
         directory.replace(
             name + SUFFIX,
             secrets.generateManifest(
-                name, authority, issuerCa, parsePassword(readSecretFile(name))));
+                name, authority, otherCas, parsePassword(readSecretFile(name))));
       } else {
         directory.create(
-            name + SUFFIX, secrets.generateManifest(name, authority, issuerCa, Optional.empty()));
+            name + SUFFIX, secrets.generateManifest(name, authority, otherCas, Optional.empty()));
       }
     }
     writeNamespaceCopies(directory, missing);
@@ -186,6 +191,18 @@ public final class SecretDirectory {
         !secrets.needsGeneratedCa()
             && issuerCa.isEmpty()
             && !secrets.secretNamesExceptCa().isEmpty());
+  }
+
+  private Optional<String> readOldCa() throws IOException {
+    Path file = path.resolve(OLD_CA_FILE);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        IssuerCaFile.normalizePem(Files.readString(file, StandardCharsets.ISO_8859_1))
+            .orElseThrow(() -> new IOException(OLD_CA_FILE
+                + " does not contain PEM certificates. Fetch it again, or delete it if you are not"
+                + " rotating the CA")));
   }
 
   /**

@@ -81,7 +81,7 @@ class PatchApplierTest {
     assertEquals("KK0011", finding.rule().id());
     assertEquals("/spec/patches/0/patch/1", finding.location().pointer());
     assertEquals(
-        "test on Service/kafka does not apply: the test fails: /spec/type is \"ClusterIP\", not \"NodePort\"",
+        "the test operation cannot be applied to Service/kafka (the test fails: /spec/type is \"ClusterIP\", not \"NodePort\")",
         finding.message());
     assertNull(Trees.valueAt(treeOfFile(objects, "kafka-service.yaml"), "spec", "x"));
   }

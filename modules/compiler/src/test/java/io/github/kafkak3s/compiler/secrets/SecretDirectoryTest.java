@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.core.certificates.CertificateAuthority;
+import io.github.kafkak3s.core.certificates.TlsIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -79,6 +81,32 @@ class SecretDirectoryTest {
     for (String file : readAllFiles().keySet()) {
       assertEquals("rw-------", permissions(directory().resolve(file)), file);
     }
+  }
+
+  @Test
+  void newSecretsAlsoTrustOldCaDuringRotation() throws Exception {
+    String oldCa = TlsIdentity.toPem(CertificateAuthority.createForCluster("old").certificate());
+    Files.writeString(Files.createDirectories(directory()).resolve("old-ca.crt"), oldCa);
+    Cluster cluster = SecuredCluster.withUsers("shop");
+    generateSecrets(cluster);
+    String both = oldCa + Files.readString(committedCaPath());
+    assertEquals(both, readSecretValue("orders-tls", "ca.crt"));
+    assertEquals(both, readSecretValue("orders-user-shop", "ca.crt"));
+    assertEquals(
+        both.strip(),
+        SecretManifest.readClientProperties(readAllFiles().get("orders-user-shop.yaml"))
+            .getProperty("ssl.truststore.certificates")
+            .strip());
+    assertEquals(List.of(), generateSecrets(cluster).secretsWithOtherCa());
+  }
+
+  @Test
+  void createsNoCaIfOldCaFileIsEmpty() throws Exception {
+    Files.writeString(Files.createDirectories(directory()).resolve("old-ca.crt"), "");
+    IOException failure =
+        assertThrows(IOException.class, () -> generateSecrets(SecuredCluster.withUsers("shop")));
+    assertTrue(failure.getMessage().startsWith("old-ca.crt does not contain"), failure::toString);
+    assertFalse(Files.exists(committedCaPath()));
   }
 
   private static String permissions(Path path) throws IOException {

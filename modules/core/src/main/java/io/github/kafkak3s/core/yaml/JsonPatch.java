@@ -83,8 +83,7 @@ public final class JsonPatch {
     String text = operation.textAt(member);
     JsonPointer pointer = JsonPointer.parse(text)
         .orElseThrow(() ->
-            new Failure(("the %s \"%s\" is not a JSON pointer: each step starts with /, and ~ is"
-                    + " written ~0, / inside a name ~1")
+            new Failure(("the %s \"%s\" is not a JSON pointer. Start each step with /, and within a name write ~0 for ~ and ~1 for /")
                 .formatted(member, truncate(text))));
     if (pointer.tokens().size() > YamlLimits.KAFKA_YAML.depth()) {
       throw new Failure("nested deeper than " + YamlLimits.KAFKA_YAML.depth() + " levels");

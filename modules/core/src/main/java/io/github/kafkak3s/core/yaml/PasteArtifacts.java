@@ -44,8 +44,8 @@ final class PasteArtifacts {
         return syntaxFinding(
             new SourceLocation(
                 errorLocation.file(), line, 1 + content.codePointCount(0, template.start(1)), ""),
-            "{{ … }} is a Helm template, and nothing here renders it",
-            "write the value itself, or render the chart first: helm template");
+            "{{ … }} is Helm template syntax, but templates are not rendered in this file",
+            "write the value itself, or render the chart first with helm template");
       }
       Matcher variable = VARIABLE.matcher(content);
       while (line == errorLocation.line() && variable.find()) {
@@ -53,8 +53,8 @@ final class PasteArtifacts {
         if (column == errorLocation.column() || column + 1 == errorLocation.column()) {
           return syntaxFinding(
               new SourceLocation(errorLocation.file(), line, column, ""),
-              variable.group() + " is a variable, and nothing here expands it",
-              "write the value itself; if the string must contain it, put it in quotes");
+              variable.group() + " is a variable, but variables are not expanded in this file",
+              "write the value itself. To keep the text literally, put it in quotes");
         }
       }
       Matcher odd = NON_ASCII_SPACE.matcher(content);

@@ -38,6 +38,15 @@ import org.yaml.snakeyaml.reader.StreamReader;
  */
 public final class YamlReader {
   private static final String TAG_PREFIX = "tag:yaml.org,2002:";
+
+  /** Plain descriptions of SnakeYAML's most common errors, by a part of its message. */
+  private static final List<Map.Entry<String, String>> PLAIN_PROBLEMS = List.of(
+      Map.entry("expected ',' or", "a comma or a closing bracket is missing before this position"),
+      Map.entry("(TAB)", "YAML does not allow a tab as indentation"),
+      Map.entry("but found '<block mapping start>'", "this line is indented incorrectly"),
+      Map.entry("but found '<scalar>'", "there is unexpected text after the end of a value"),
+      Map.entry("found unexpected end of stream", "the file ends inside a quoted string"),
+      Map.entry("but found '<stream end>'", "the file ends where a value is expected"));
   private static final String MERGE_KEY = "<<";
   private static final Set<String> COLLECTION_TAGS =
       Set.of("!", TAG_PREFIX + "map", TAG_PREFIX + "seq");
@@ -175,7 +184,7 @@ public final class YamlReader {
       // escape causes a NumberFormatException.
       return syntaxFinding(
           location(file, reached),
-          "a number after this place is out of range: an escape \\U, perhaps",
+          "a \\U escape after this position is not a valid Unicode character",
           "");
     }
     return syntaxFinding(
@@ -258,7 +267,7 @@ public final class YamlReader {
     deepest = Math.max(deepest, depth + levels);
     if (depth + levels > limits.depth()) {
       throw new SyntaxError(
-          location(file, mark), "nested deeper than " + limits.depth() + " levels", "");
+          location(file, mark), "the document is nested deeper than " + limits.depth() + " levels", "");
     }
   }
 
@@ -267,7 +276,7 @@ public final class YamlReader {
     if (nodes > limits.nodes()) {
       throw new SyntaxError(
           location(file, mark),
-          "more than " + limits.nodes() + " values, aliases counted as often as they are used",
+          "the file has more than " + limits.nodes() + " values when its aliases are expanded",
           "split the file, or use fewer aliases");
     }
   }
@@ -364,9 +373,9 @@ public final class YamlReader {
         SyntaxError fault = new SyntaxError(
             location(file, keyMark),
             "the key \"" + Texts.shortenForDisplay(key.text())
-                + "\" is duplicated in one map: it is already on line "
+                + "\" is duplicated. It already appears on line "
                 + first.key().line(),
-            "remove one of them: other readers silently keep only the last");
+            "remove one of them, because other tools silently keep only the last");
         findings.add(
             duplicateKey.orElseThrow(() -> fault), fault.location, fault.getMessage(), fault.help);
         own.put(key.text(), new YamlMap.Entry(key, value));
@@ -391,7 +400,7 @@ public final class YamlReader {
       if (!(source instanceof YamlMap map)) {
         throw new SyntaxError(
             source.location(),
-            "<< merges a map or a list of maps, not " + source.describeKind(),
+            "the merge key << needs a map or a list of maps, not " + source.describeKind(),
             "");
       }
       merged.add(map);
@@ -402,7 +411,7 @@ public final class YamlReader {
     return new SyntaxError(
         location(file, mark),
         "the tag " + Texts.shortenForDisplay(tag.replace(TAG_PREFIX, "!!")) + " is not supported",
-        "remove it: the type of every value is known without tags");
+        "remove the tag");
   }
 
   private static SourceLocation location(String file, Mark mark) {
@@ -414,6 +423,11 @@ public final class YamlReader {
   private static String describeParseError(MarkedYAMLException e) {
     String problem =
         e.getProblem() == null ? "this is not YAML" : e.getProblem().strip();
+    for (Map.Entry<String, String> known : PLAIN_PROBLEMS) {
+      if (problem.contains(known.getKey())) {
+        return known.getValue();
+      }
+    }
     String context = e.getContext() == null ? "" : " " + e.getContext().strip();
     // Replace control characters, because the parser's message can quote them from the input.
     return (problem + context).replaceAll("\\s+", " ").replaceAll("\\p{Cc}", "\uFFFD");
@@ -433,7 +447,7 @@ public final class YamlReader {
     if (problem.startsWith("expected ',' or")) {
       int opened = e.getContextMark().getLine();
       return opened < e.getProblemMark().getLine()
-          ? "close the bracket of line " + (opened + 1)
+          ? "close the bracket that opens on line " + (opened + 1)
           : "separate entries with a comma and a space, and put text with brackets in quotes";
     }
     if (problem.contains("TAB")) {
@@ -445,7 +459,7 @@ public final class YamlReader {
     if (problem.contains("but found '<block mapping start>'")) {
       return "align this line with the other fields of its map";
     }
-    return problem.contains("but found '<scalar>'") ? "double a quote inside quotes: 'it''s'" : "";
+    return problem.contains("but found '<scalar>'") ? "to write a quote inside single quotes, double it, as in 'it''s'" : "";
   }
 
   private static int[] codePoints(String text) {

@@ -151,19 +151,19 @@ class YamlReaderTest {
       delimiter = '|',
       value = {
         "a: b: c                    | 1:5 | mapping values are not allowed here",
-        "a: 'b                      | 1:6 | found unexpected end of stream while scanning a quoted scalar",
-        "a: [b                      | 1:6 | expected ',' or ']', but got <stream end> while parsing a flow sequence",
-        "a:\\n\\tb: c                | 2:1 | found character '\\t(TAB)' that cannot start any token",
-        "-\\ta: b                    | 1:2 | found character '\\t(TAB)' that cannot start any token",
+        "a: 'b                      | 1:6 | the file ends inside a quoted string",
+        "a: [b                      | 1:6 | a comma or a closing bracket is missing",
+        "a:\\n\\tb: c                | 2:1 | YAML does not allow a tab as indentation",
+        "-\\ta: b                    | 1:2 | YAML does not allow a tab as indentation",
         "a: >\\n  \\tb\\n  c           | 1:4 | the first line of this text starts with a tab",
         "a:\u00a0b\\nc: d              | 1:3 | the space here is U+00A0, which YAML reads as a letter",
-        "a: {{ .Values.b }}          | 1:4 | {{ … }} is a Helm template, and nothing here renders it",
-        "{{- if .Values.b }}\\na: b  | 1:1 | {{ … }} is a Helm template, and nothing here renders it",
+        "a: {{ .Values.b }}          | 1:4 | {{ … }} is Helm template syntax",
+        "{{- if .Values.b }}\\na: b  | 1:1 | {{ … }} is Helm template syntax",
         "```yaml\\na: b\\n```          | 1:1 | ``` is Markdown, not YAML",
         "a: b\\n```                  | 2:1 | ``` is Markdown, not YAML",
-        "a: 1\\nb: 2\\na: 3          | 3:1 | the key \"a\" is duplicated in one map: it is already on line 1",
-        "a: 1\\n\"a\": 3             | 2:1 | the key \"a\" is duplicated in one map: it is already on line 1",
-        "{a: {b: 1, c: 2, b: 3}}    | 1:18 | the key \"b\" is duplicated in one map: it is already on line 1",
+        "a: 1\\nb: 2\\na: 3          | 3:1 | the key \"a\" is duplicated. It already appears on line 1",
+        "a: 1\\n\"a\": 3             | 2:1 | the key \"a\" is duplicated. It already appears on line 1",
+        "{a: {b: 1, c: 2, b: 3}}    | 1:18 | the key \"b\" is duplicated. It already appears on line 1",
         "a: *b                      | 1:4 | the alias *b refers to no anchor above it",
         "a: &b {c: *b}              | 1:11 | the alias *b is inside the value that it refers to",
         "a: &b [*b]                 | 1:8 | the alias *b is inside the value that it refers to",
@@ -171,10 +171,10 @@ class YamlReaderTest {
         "a: !x b                    | 1:4 | the tag !x is not supported",
         "a: !!set {b}               | 1:4 | the tag !!set is not supported",
         "? [a]\\n: b                 | 1:3 | a key must be text, not a map or a list",
-        "<<: a                      | 1:5 | << merges a map or a list of maps, not text",
-        "<<: [{a: 1}, b]            | 1:14 | << merges a map or a list of maps, not text",
+        "<<: a                      | 1:5 | the merge key << needs a map or a list of maps, not text",
+        "<<: [{a: 1}, b]            | 1:14 | the merge key << needs a map or a list of maps, not text",
         "a: 1\\n---\\nb: 2           | 3:1 | a second document starts here, but this file must hold exactly one",
-        "a: \"\\\\UFFFFFFFF\"          | 1:2 | a number after this place is out of range",
+        "a: \"\\\\UFFFFFFFF\"          | 1:2 | a \\U escape after this position",
         "a: \"\\\\U00110000\"          | 1:7 | found unknown escape character 00110000",
         "a: \"\\\\ud800\"              | 1:4 | an escape in this text is half a surrogate pair",
         "a: \"\\\\ud83dx\\\\ude00\"      | 1:4 | an escape in this text is half a surrogate pair",
@@ -271,18 +271,18 @@ class YamlReaderTest {
   void limitsNestingIncludingAliases() {
     for (String open : List.of("[", "{a: ", "- ", "? ", "[{a: ")) {
       Finding finding = onlyError(open.repeat(10_000));
-      assertTrue(finding.message().startsWith("nested deeper than 64 levels"), finding.message());
+      assertTrue(finding.message().startsWith("the document is nested deeper than 64 levels"), finding.message());
     }
     StringBuilder chain = new StringBuilder("- &a0 [x]\n");
     for (int i = 1; i < 100; i++) {
       chain.append("- &a").append(i).append(" [*a").append(i - 1).append("]\n");
     }
-    assertError("f:64:9", "nested deeper than 64 levels", chain.toString());
+    assertError("f:64:9", "the document is nested deeper than 64 levels", chain.toString());
     String deepest = "[".repeat(64) + "]".repeat(64);
     assertEquals(Optional.empty(), findParseError(deepest));
     assertEquals(
         Optional.empty(), findParseError("[&a " + "[".repeat(63) + "]".repeat(63) + ", *a]"));
-    assertError("f:1:134", "nested deeper", "[&a " + "[".repeat(63) + "]".repeat(63) + ", [*a]]");
+    assertError("f:1:134", "the document is nested deeper", "[&a " + "[".repeat(63) + "]".repeat(63) + ", [*a]]");
   }
 
   @Test
