@@ -29,7 +29,8 @@ spec:
     stock: {partitions: 1, replicationFactor: 1, config: {cleanup.policy: compact}}
     audit:
       replicationFactor: 1
-      # Left out: partitions: many (KK0003: "many" is not an integer from 1 to 10000)
+      # Left out: partitions: many (KK0003: spec.topics.audit.partitions must be an integer from 1
+      # to 10000, but it is "many")
   # It is unknown how clients authenticated: here every client may do everything. To prevent it,
   # write tls, authentication and users.
 # Replaced by this file: Deployment broker.

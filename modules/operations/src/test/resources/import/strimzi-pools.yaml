@@ -44,8 +44,8 @@ spec:
     # Left out: audit.target (KK0008: there is a secret in its value)
     # Left out: log.retention.hour: 72 (KK3008: Kafka 4.2.0 does not know the option
     # log.retention.hour)
-    # Left out: message.max.bytes: 10MB (KK3009: message.max.bytes: "10MB" is not a whole number
-    # (INT); Kafka would not start)
+    # Left out: message.max.bytes: 10MB (KK3009: Kafka would not start with this value of
+    # message.max.bytes: "10MB" is not a whole number (INT))
     # Left out: unclean.leader.election.enable: true (KK3014: a replica that is out of sync may
     # become leader)
   topics:
@@ -54,8 +54,8 @@ spec:
       replicationFactor: 3
       config:
         cleanup.policy: compact
-        # Left out: min.insync.replicas: 3 (KK3501: "orders.placed" has 3 replicas and
-        # min.insync.replicas=3: any restart of a broker blocks writes with acks=all)
+        # Left out: min.insync.replicas: 3 (KK3501: topic "orders.placed" has 3 replicas and
+        # min.insync.replicas=3, so any restart of a broker blocks writes with acks=all)
 # Replaced by this file: Kafka orders, KafkaNodePool controller, KafkaNodePool broker, KafkaUser
 # shop, KafkaTopic orders-placed.
 # Not carried over from Kafka orders: kafkaExporter.

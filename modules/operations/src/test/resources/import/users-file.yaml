@@ -27,8 +27,7 @@ spec:
     admin: {superUser: true}
     shop: {}
     Billing.EU: {}
-    # Left out: CN=broker,O=Shop (KK0006: "CN=broker,O=Shop" is not a user name (letters, digits,
-    # '.', '_', '-' and '@', at most 63 characters))
+    # Left out: CN=broker,O=Shop (KK0006: "CN=broker,O=Shop" is not valid as a user name)
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

@@ -244,7 +244,7 @@ class YamlReaderTest {
           .append(items)
           .append("]\n");
     }
-    assertError("f:6:15", "more than 200000 values", bomb.toString());
+    assertError("f:6:15", "the file has more than 200000 values", bomb.toString());
 
     StringBuilder merges = new StringBuilder("m0: &m0 {a: 1}\n");
     for (int i = 1; i < 60; i++) {
@@ -252,11 +252,11 @@ class YamlReaderTest {
       merges.append("m" + i + ": &m" + i + " {<<: *m" + (i - 1) + own + "}\n");
     }
     Finding finding = onlyError(merges.toString());
-    assertTrue(finding.message().startsWith("more than 200000 values"), finding.message());
+    assertTrue(finding.message().startsWith("the file has more than 200000 values"), finding.message());
 
-    assertError("f:200000:3", "more than 200000 values", "- a\n".repeat(300_000));
+    assertError("f:200000:3", "the file has more than 200000 values", "- a\n".repeat(300_000));
     finding = onlyError("{" + generateMapEntries(100_001) + "}");
-    assertTrue(finding.message().startsWith("more than 200000 values"), finding.message());
+    assertTrue(finding.message().startsWith("the file has more than 200000 values"), finding.message());
   }
 
   private static String generateMapEntries(int count) {
