@@ -25,7 +25,8 @@ class CaRotationE2E {
   void replacesCaAndKeepsPasswordsWithoutRestartingKafka() throws IOException {
     Runbook page = Runbook.of("docs/rotating-the-ca.md");
     testCluster.runScenario("first apply before a CA rotation", ExpectedRestarts.none(), () -> {
-      testCluster.writeKafkaYaml("""
+      testCluster.writeKafkaYaml(
+          """
           version: %s
           nodePools:
             kafka: {replicas: 1, %s}

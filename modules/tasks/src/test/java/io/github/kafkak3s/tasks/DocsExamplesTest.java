@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that {@code generate} accepts every full or partial kafka.yaml example in the docs. */
 class DocsExamplesTest {
-  private static final Path ROOT = Path.of("..");
+  private static final Path ROOT = CaseFiles.repositoryRoot();
   private static final Pattern EXAMPLE = Pattern.compile(
       "^```yaml\n((?:apiVersion: kafka-k3s|metadata: \\{|spec:|  [a-z]).*?)^```",
       Pattern.DOTALL | Pattern.MULTILINE);

@@ -59,7 +59,7 @@ class EnvironmentAdviceTest {
   void advisesLowerReplicationOnlyInSingleBrokerEnvironment() {
     assertEquals(
         "write replicationFactor: 1 or less (make the change in environments.dev only, because"
- + " spec.topics.orders.replicationFactor also applies to prod)",
+            + " spec.topics.orders.replicationFactor also applies to prod)",
         helpTextOfRule(
             "KK0003",
             buildKafkaYaml(

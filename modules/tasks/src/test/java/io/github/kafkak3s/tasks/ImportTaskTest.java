@@ -265,7 +265,9 @@ class ImportTaskTest {
     TaskFailureException fault =
         assertThrows(TaskFailureException.class, () -> task.generateKafkaYaml(file, null));
     assertTrue(
-        fault.getMessage().contains("all.yaml:4:1: error KK1008 not-a-manifest: found character"),
+        fault
+            .getMessage()
+            .contains("all.yaml:4:1: error KK1008 not-a-manifest: YAML does not allow a tab"),
         fault.getMessage());
   }
 

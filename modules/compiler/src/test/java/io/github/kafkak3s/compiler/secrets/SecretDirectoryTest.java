@@ -85,7 +85,8 @@ class SecretDirectoryTest {
 
   @Test
   void newSecretsAlsoTrustOldCaDuringRotation() throws Exception {
-    String oldCa = TlsIdentity.toPem(CertificateAuthority.createForCluster("old").certificate());
+    String oldCa =
+        TlsIdentity.toPem(CertificateAuthority.createForCluster("old").certificate());
     Files.writeString(Files.createDirectories(directory()).resolve("old-ca.crt"), oldCa);
     Cluster cluster = SecuredCluster.withUsers("shop");
     generateSecrets(cluster);

@@ -82,8 +82,8 @@ public final class JsonPatch {
   private static JsonPointer parsePointer(YamlNode operation, String member) throws Failure {
     String text = operation.textAt(member);
     JsonPointer pointer = JsonPointer.parse(text)
-        .orElseThrow(() ->
-            new Failure(("the %s \"%s\" is not a JSON pointer. Start each step with /, and within a name write ~0 for ~ and ~1 for /")
+        .orElseThrow(() -> new Failure(
+            ("the %s \"%s\" is not a JSON pointer. Start each step with /, and within a name write ~0 for ~ and ~1 for /")
                 .formatted(member, truncate(text))));
     if (pointer.tokens().size() > YamlLimits.KAFKA_YAML.depth()) {
       throw new Failure("nested deeper than " + YamlLimits.KAFKA_YAML.depth() + " levels");

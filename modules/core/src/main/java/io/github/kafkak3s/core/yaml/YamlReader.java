@@ -47,6 +47,7 @@ public final class YamlReader {
       Map.entry("but found '<scalar>'", "there is unexpected text after the end of a value"),
       Map.entry("found unexpected end of stream", "the file ends inside a quoted string"),
       Map.entry("but found '<stream end>'", "the file ends where a value is expected"));
+
   private static final String MERGE_KEY = "<<";
   private static final Set<String> COLLECTION_TAGS =
       Set.of("!", TAG_PREFIX + "map", TAG_PREFIX + "seq");
@@ -267,7 +268,9 @@ public final class YamlReader {
     deepest = Math.max(deepest, depth + levels);
     if (depth + levels > limits.depth()) {
       throw new SyntaxError(
-          location(file, mark), "the document is nested deeper than " + limits.depth() + " levels", "");
+          location(file, mark),
+          "the document is nested deeper than " + limits.depth() + " levels",
+          "");
     }
   }
 
@@ -459,7 +462,9 @@ public final class YamlReader {
     if (problem.contains("but found '<block mapping start>'")) {
       return "align this line with the other fields of its map";
     }
-    return problem.contains("but found '<scalar>'") ? "to write a quote inside single quotes, double it, as in 'it''s'" : "";
+    return problem.contains("but found '<scalar>'")
+        ? "to write a quote inside single quotes, double it, as in 'it''s'"
+        : "";
   }
 
   private static int[] codePoints(String text) {

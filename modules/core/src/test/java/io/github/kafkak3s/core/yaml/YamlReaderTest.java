@@ -252,11 +252,13 @@ class YamlReaderTest {
       merges.append("m" + i + ": &m" + i + " {<<: *m" + (i - 1) + own + "}\n");
     }
     Finding finding = onlyError(merges.toString());
-    assertTrue(finding.message().startsWith("the file has more than 200000 values"), finding.message());
+    assertTrue(
+        finding.message().startsWith("the file has more than 200000 values"), finding.message());
 
     assertError("f:200000:3", "the file has more than 200000 values", "- a\n".repeat(300_000));
     finding = onlyError("{" + generateMapEntries(100_001) + "}");
-    assertTrue(finding.message().startsWith("the file has more than 200000 values"), finding.message());
+    assertTrue(
+        finding.message().startsWith("the file has more than 200000 values"), finding.message());
   }
 
   private static String generateMapEntries(int count) {
@@ -271,7 +273,9 @@ class YamlReaderTest {
   void limitsNestingIncludingAliases() {
     for (String open : List.of("[", "{a: ", "- ", "? ", "[{a: ")) {
       Finding finding = onlyError(open.repeat(10_000));
-      assertTrue(finding.message().startsWith("the document is nested deeper than 64 levels"), finding.message());
+      assertTrue(
+          finding.message().startsWith("the document is nested deeper than 64 levels"),
+          finding.message());
     }
     StringBuilder chain = new StringBuilder("- &a0 [x]\n");
     for (int i = 1; i < 100; i++) {
@@ -282,7 +286,10 @@ class YamlReaderTest {
     assertEquals(Optional.empty(), findParseError(deepest));
     assertEquals(
         Optional.empty(), findParseError("[&a " + "[".repeat(63) + "]".repeat(63) + ", *a]"));
-    assertError("f:1:134", "the document is nested deeper", "[&a " + "[".repeat(63) + "]".repeat(63) + ", [*a]]");
+    assertError(
+        "f:1:134",
+        "the document is nested deeper",
+        "[&a " + "[".repeat(63) + "]".repeat(63) + ", [*a]]");
   }
 
   @Test
