@@ -42,6 +42,13 @@ public final class SecretsMojo extends AbstractClusterMojo {
   @Parameter(property = "kafka-k3s.newSecrets", defaultValue = "false")
   private boolean newSecrets;
 
+  /**
+   * Creates a backup password, even if the backup objects are already committed. Use it only if no
+   * backup has ever been made, because a new password does not open an existing repository.
+   */
+  @Parameter(property = "kafka-k3s.newBackupPassword", defaultValue = "false")
+  private boolean newBackupPassword;
+
   /** Skips this goal. */
   @Parameter(property = "kafka-k3s.secrets.skip", defaultValue = "false")
   private boolean skipSecrets;
@@ -52,6 +59,6 @@ public final class SecretsMojo extends AbstractClusterMojo {
         "secrets",
         skipSecrets,
         outputDirectory,
-        new SecretsTask(module().log(), secretsDirectory, newSecrets)::run);
+        new SecretsTask(module().log(), secretsDirectory, newSecrets, newBackupPassword)::run);
   }
 }

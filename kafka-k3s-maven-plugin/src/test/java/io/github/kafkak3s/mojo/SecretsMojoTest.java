@@ -1,6 +1,8 @@
 package io.github.kafkak3s.mojo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.mockito.ArgumentMatchers.startsWith;
@@ -11,8 +13,10 @@ import static org.mockito.Mockito.verifyNoMoreInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.File;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 import javax.inject.Inject;
 import org.apache.maven.api.plugin.testing.Basedir;
@@ -30,6 +34,15 @@ import org.junit.jupiter.api.io.TempDir;
 @MojoTest
 @Basedir("src/test/resources/goals")
 class SecretsMojoTest {
+  private static final String ENVIRONMENTS = """
+      environments:
+        production: {}
+        staging: {metadata: {namespace: staging}}
+        test:
+          metadata: {namespace: test}
+          spec: {backup: {repository: "s3:https://s3.example.com/test"}}
+      """;
+
   @Inject
   private Log log;
 
@@ -142,6 +155,89 @@ class SecretsMojoTest {
             + " kafka-k3s.secretsDirectory to another directory",
         assertThrows(MojoFailureException.class, secrets::execute).getMessage());
     assertEquals(1, bundle.toFile().list().length);
+  }
+
+  @Test
+  @InjectMojo(goal = "secrets", pom = "pom.xml")
+  void createsNoBackupPasswordOnceBackupsAreCommitted(SecretsMojo secrets) throws Exception {
+    configureBackups(secrets, "");
+    Path password = temporary.resolve("orders/orders-backup-password.yaml");
+    git("init");
+    writeBackupObjects("orders");
+    secrets.execute();
+    Files.delete(password);
+    git("add", "deploy");
+    secrets.execute();
+    Files.delete(password);
+
+    git("-c", "user.name=Test", "-c", "user.email=test@example.com", "commit", "-m", "Back up");
+    MojoExtension.setVariableValueToObject(secrets, "newSecrets", true);
+    secrets.execute();
+    assertFalse(Files.exists(password));
+    verify(log).warn(startsWith("No backup password was created, because the repository"));
+
+    MojoExtension.setVariableValueToObject(secrets, "newBackupPassword", true);
+    secrets.execute();
+    assertTrue(Files.exists(password));
+  }
+
+  @Test
+  @InjectMojo(goal = "secrets", pom = "pom.xml")
+  void givesOnePasswordToEnvironmentsThatShareRepository(SecretsMojo secrets) throws Exception {
+    configureBackups(secrets, ENVIRONMENTS);
+    secrets.execute();
+    assertEquals(passwordLine("production"), passwordLine("staging"));
+    assertNotEquals(passwordLine("production"), passwordLine("test"));
+    verify(log).warn(startsWith("staging shares its backup repository with production, so they"));
+  }
+
+  @Test
+  @InjectMojo(goal = "secrets", pom = "pom.xml")
+  void createsNoPasswordForRepositoryOfAnotherEnvironment(SecretsMojo secrets) throws Exception {
+    configureBackups(secrets, ENVIRONMENTS);
+    writeBackupObjects("production");
+    git("init");
+    git("add", "deploy");
+    git("-c", "user.name=Test", "-c", "user.email=test@example.com", "commit", "-m", "Back up");
+    MojoExtension.setVariableValueToObject(secrets, "environment", "staging");
+    secrets.execute();
+    assertFalse(Files.exists(temporary.resolve("staging/orders-backup-password.yaml")));
+  }
+
+  private void configureBackups(SecretsMojo secrets, String environments) throws Exception {
+    configureSecretsDirectory(secrets);
+    Path file = Files.writeString(temporary.resolve("kafka.yaml"), """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: orders, namespace: orders}
+        spec:
+          version: 4.3.1
+          nodePools: {orders: {replicas: 1, storage: {size: 9Gi}}}
+          backup: {repository: "s3:https://s3.example.com/backups"}
+        """ + environments);
+    MojoExtension.setVariableValueToObject(secrets, "file", file.toFile());
+  }
+
+  private void writeBackupObjects(String directory) throws Exception {
+    Path bundle = Files.createDirectories(temporary.resolve("deploy").resolve(directory));
+    Files.writeString(bundle.resolve("orders-backup-program-configmap.yaml"), "kind: ConfigMap");
+  }
+
+  private String passwordLine(String environment) throws Exception {
+    return Files.readAllLines(temporary.resolve(environment + "/orders-backup-password.yaml"))
+        .stream()
+        .filter(line -> line.contains("RESTIC_PASSWORD"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void git(String... arguments) throws Exception {
+    ProcessBuilder git = new ProcessBuilder("git", "-c", "commit.gpgSign=false");
+    git.command().addAll(List.of(arguments));
+    Process process =
+        git.directory(temporary.toFile()).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), output);
   }
 
   @Test

@@ -3,55 +3,123 @@ package io.github.kafkak3s.tasks;
 import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.secrets.BackupPasswordSecret;
+import io.github.kafkak3s.compiler.spec.BackupRepository;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
+import io.github.kafkak3s.core.certificates.Passwords;
 import io.github.kafkak3s.core.yaml.YamlSource;
+import io.github.kafkak3s.operations.git.CommittedFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
-/** Creates the password of the backup repository, as one step of the {@code secrets} goal. */
-record BackupPasswordStep(BuildModule module, Cluster cluster, File secretsDirectory) {
-  void run(List<String> failures) {
-    Path directory = LocalSecrets.resolveSecretsPath(module, cluster, secretsDirectory);
-    String shown = module.paths().displayPath(directory);
+/**
+ * Creates the password of the backup repository, as one step of the {@code secrets} goal. It
+ * creates no new password for a repository that may have backups, because that password would not
+ * open them, and could be mistaken for the original.
+ *
+ * @param clusters all clusters in kafka.yaml that have {@code backup}
+ * @param isRepositoryNew whether the user declared that no backup has been made yet
+ */
+record BackupPasswordStep(
+    CompileStep step, List<Cluster> clusters, File secretsDirectory, boolean isRepositoryNew) {
+  void run(Cluster cluster, List<String> failures) {
+    Path directory = secretOf(cluster).directory();
+    String shown = step.paths().displayPath(directory);
     if (Files.exists(directory.resolve("kustomization.yaml"))) {
       failures.add("The backup password was not written to " + shown + ", which has manifests for"
-          + " Git: set kafka-k3s.secretsDirectory to another directory");
+          + " Git. Set kafka-k3s.secretsDirectory to another directory");
       return;
     }
     try {
-      createPasswordIfMissing(directory, cluster.backup().orElseThrow());
+      createPasswordIfMissing(cluster);
     } catch (IOException e) {
       failures.add(
           "Cannot write the backup password to " + shown + ": " + YamlSource.describeError(e));
     }
+    backupOf(cluster)
+        .spec()
+        .optionalValue(BackupSpec.SECRET)
+        .ifPresent(name -> step.log()
+            .info("Create the Secret " + name + " yourself, with the storage"
+                + " credentials: see mvn kafka-k3s:explain -Dpage=backup"));
   }
 
-  private void createPasswordIfMissing(Path directory, Backup backup) throws IOException {
-    TaskLog log = module.log();
-    BackupPasswordSecret password = new BackupPasswordSecret(cluster, directory);
+  private void createPasswordIfMissing(Cluster cluster) throws IOException {
+    TaskLog log = step.log();
+    BackupPasswordSecret secret = secretOf(cluster);
     String file = BuildModule.quoteIfNeeded(
-        module.paths().displayPath(directory.resolve(password.fileName())));
-    if (password.exists()) {
+        step.paths().displayPath(secret.directory().resolve(secret.fileName())));
+    String useCopy = " If the cluster has no Secret " + secret.secretName()
+        + ", create it from your copy: kubectl create -f " + secret.fileName();
+    List<Cluster> others = clusters.stream()
+        .filter(other -> !other.directory().equals(cluster.directory()))
+        .filter(other -> shareRepository(cluster, other))
+        .toList();
+    Optional<String> shared = findPassword(others);
+    String sharing = cluster.directory() + " shares its backup repository with "
+        + String.join(", ", others.stream().map(Cluster::directory).toList());
+    if (secret.exists()) {
       log.info("Kept the backup password in " + file);
-    } else if (backup.restore().isPresent()) {
-      log.warn("No backup password was created, because the restore needs the original one. If the"
-          + " cluster has no Secret " + password.secretName()
-          + ", create it from your copy: kubectl create -f " + password.fileName());
+      if (shared.isPresent() && !secret.read().orElse(shared.get()).equals(shared.get())) {
+        log.warn(sharing + ", but has another password. Only the password of the first backup"
+            + " opens the repository. Use that password everywhere, or separate repositories");
+      }
+    } else if (backupOf(cluster).restore().isPresent()) {
+      log.warn("No backup password was created, because the restore needs the original." + useCopy);
+    } else if (shared.isPresent()) {
+      secret.create(shared.get());
+      log.info("Wrote the shared backup password. To create its Secret: kubectl create -f " + file);
+      log.warn(sharing + ", so they have one password, and can read and delete each other's"
+          + " backups. To prevent that, set backup.repository in each environment");
+    } else if (!isRepositoryNew
+        && (mayBeDeployed(cluster) || others.stream().anyMatch(this::mayBeDeployed))) {
+      log.warn("No backup password was created, because the repository of " + cluster.directory()
+          + " may already have backups, which only the original password opens." + useCopy);
+      log.info("Only if no backup has ever been made: "
+          + step.module().rerunCommand("secrets", "newBackupPassword"));
     } else {
-      password.create();
+      secret.create(Passwords.random());
       log.info("Wrote a new backup password. To create its Secret: kubectl create -f " + file);
       log.warn("Keep a copy of " + file + " outside the cluster, such as in a password manager."
           + " Without it no backup can be restored, and mvn clean deletes it here");
-      log.info("If kubectl answers AlreadyExists, the cluster already has its password: delete the"
+      log.info("If kubectl answers AlreadyExists, the cluster already has its password. Delete the"
           + " new file, and keep your earlier copy");
     }
-    backup
-        .spec()
-        .optionalValue(BackupSpec.SECRET)
-        .ifPresent(name -> log.info("Create the Secret " + name + " yourself, with the storage"
-            + " credentials: see mvn kafka-k3s:explain -Dpage=backup"));
+  }
+
+  private Optional<String> findPassword(List<Cluster> others) throws IOException {
+    for (Cluster other : others) {
+      Optional<String> password = secretOf(other).read();
+      if (password.isPresent()) {
+        return password;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether the cluster's backup objects may have been applied by a commit. */
+  private boolean mayBeDeployed(Cluster cluster) {
+    return CommittedFiles.mayContain(step.outputDirectory()
+        .resolve(cluster.directory())
+        .resolve(cluster.name() + "-backup-program-configmap.yaml"));
+  }
+
+  private static boolean shareRepository(Cluster one, Cluster other) {
+    BackupRepository repository = backupOf(one).repository();
+    return repository.equals(backupOf(other).repository())
+        && (!(repository instanceof BackupRepository.Pvc)
+            || one.namespace().equals(other.namespace()));
+  }
+
+  private BackupPasswordSecret secretOf(Cluster cluster) {
+    return new BackupPasswordSecret(
+        cluster, LocalSecrets.resolveSecretsPath(step.module(), cluster, secretsDirectory));
+  }
+
+  private static Backup backupOf(Cluster cluster) {
+    return cluster.backup().orElseThrow();
   }
 }

@@ -4,6 +4,8 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.secrets.SecretDirectory;
 import io.github.kafkak3s.compiler.secrets.UserCertificates;
+import io.github.kafkak3s.compiler.spec.KafkaFileReader;
+import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.File;
@@ -20,8 +22,9 @@ import java.util.function.UnaryOperator;
  *
  * @param secretsDirectory the directory to write to, or null for the default
  * @param newSecrets whether to create a new CA although the cluster already has one
+ * @param newBackupPassword whether to create a backup password although backups may exist
  */
-public record SecretsTask(TaskLog log, File secretsDirectory, boolean newSecrets) {
+public record SecretsTask(TaskLog log, File secretsDirectory, boolean newSecrets, boolean newBackupPassword) {
   private static final String NO_USERS_MESSAGE =
       " needs no Secret from this goal: it has no users, and cert-manager issues its certificate";
 
@@ -31,18 +34,26 @@ public record SecretsTask(TaskLog log, File secretsDirectory, boolean newSecrets
       return;
     }
     List<String> failures = new ArrayList<>();
+    // Include the environments that are not selected, because they may share a repository.
+    List<Cluster> withBackups = KafkaFileReader.read(step.fileName(), compilation.get().text(), new Findings())
+        .orElseThrow()
+        .stream()
+        .flatMap(file -> LocalSecrets.resolveCluster(file).stream())
+        .filter(cluster -> cluster.backup().isPresent())
+        .toList();
+    BackupPasswordStep passwords =
+        new BackupPasswordStep(step, withBackups, secretsDirectory, newBackupPassword);
     for (Bundle bundle : compilation.get().bundles()) {
       Optional<LocalSecrets> files =
           LocalSecrets.of(step, compilation.get(), bundle, secretsDirectory);
-      Optional<Cluster> withBackup = LocalSecrets.resolveCluster(
-              compilation.get().files().get(bundle.directory()))
-          .filter(cluster -> cluster.backup().isPresent());
+      Optional<Cluster> withBackup = withBackups.stream()
+          .filter(cluster -> cluster.directory().equals(bundle.directory()))
+          .findFirst();
       if (files.isEmpty() && withBackup.isEmpty()) {
         log.info(bundle.directory() + " needs no Secret: kafka.yaml has no tls");
       }
       files.ifPresent(each -> writeClusterSecrets(each, failures));
-      withBackup.ifPresent(cluster ->
-          new BackupPasswordStep(step.module(), cluster, secretsDirectory).run(failures));
+      withBackup.ifPresent(cluster -> passwords.run(cluster, failures));
     }
     if (!failures.isEmpty()) {
       throw new TaskFailureException(String.join("\n", failures));
