@@ -13,7 +13,7 @@ spec:
     excluded.archive: {config: {remote.storage.enable: true, local.retention.ms: 3600000}}
     orders: {state: absent}
   backup:
-    repository: rest:https://kafka:example@backups.example.com/kafka
+    repository: rest:https://backups.example.com/kafka
     exclude: [excluded.*]
     resources: {requests: {memory: 2Gi}}
   restore: {before: 2026-12-24T09:00:00Z, topics: {orders: {}}}

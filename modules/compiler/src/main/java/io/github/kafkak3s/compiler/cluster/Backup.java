@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.cluster;
 
+import io.github.kafkak3s.compiler.spec.BackupRepository;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
@@ -15,9 +16,24 @@ import java.util.TreeMap;
 /** The backup settings of a cluster whose kafka.yaml has {@code backup}. */
 public record Backup(KafkaFile file) {
   private static final int ID_LENGTH = 12;
+  private static final int MIN_HEAP_MEBIBYTES = 64;
 
   public BackupSpec spec() {
     return file.spec().value(KafkaSpec.BACKUP);
+  }
+
+  public BackupRepository repository() {
+    return spec().value(BackupSpec.REPOSITORY);
+  }
+
+  /** Returns whether the cluster makes backups, instead of only restoring from the repository. */
+  public boolean isScheduled() {
+    return spec().interval().isPresent();
+  }
+
+  /** Returns whether a new, empty cluster restores the latest backup without a commit. */
+  public boolean restoresAutomatically() {
+    return isScheduled() && spec().value(BackupSpec.WHEN_LOST) == BackupSpec.WhenLost.RESTORE;
   }
 
   public Optional<RestoreSpec> restore() {
@@ -47,7 +63,7 @@ public record Backup(KafkaFile file) {
   public Optional<String> restoreId() {
     return restore()
         .map(restore -> new Checksum()
-            .add(sourceClusterTag() + " " + restore.cutoffTime() + " "
+            .add(sourceClusterTag() + " " + restore.value(RestoreSpec.BEFORE) + " "
                 + restore.restoredNamesByTopic())
             .toHexAndReset()
             .substring(0, ID_LENGTH));
@@ -72,6 +88,12 @@ public record Backup(KafkaFile file) {
     return mergeWithDefaults(
         Pool.helperLimits(pools, "1", "1Gi"),
         spec().value(BackupSpec.RESOURCES).value(BackupSpec.Resources.LIMITS));
+  }
+
+  /** Returns the heap of {@code backup.jar}. The rest of the memory limit is left for restic. */
+  public long heapMebibytes(List<Pool> pools) {
+    long limit = Quantity.of(resourceLimits(pools).get("memory")).mebibytes();
+    return Math.max(MIN_HEAP_MEBIBYTES, limit / 4);
   }
 
   private static Map<String, String> mergeWithDefaults(

@@ -2,15 +2,17 @@ package io.github.kafkak3s.compiler.cluster;
 
 import static io.github.kafkak3s.core.diagnostics.InputRules.INVALID_NAME;
 import static io.github.kafkak3s.core.diagnostics.InputRules.MISSING_FIELD;
-import static io.github.kafkak3s.core.diagnostics.InputRules.PLAIN_SECRET;
 import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 
+import io.github.kafkak3s.compiler.spec.BackupRepository;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
-import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
+import java.util.Set;
 
 /** Validates {@code backup} and {@code restore} against the rest of the cluster. */
 record BackupChecks(Cluster cluster, Findings findings) {
@@ -20,10 +22,13 @@ record BackupChecks(Cluster cluster, Findings findings) {
    */
   private static final int MAX_CRON_JOB_NAME_LENGTH = 52;
 
+  private static final Set<String> RELEASES_THAT_CANNOT_RESTORE = Set.of("3.9.0", "3.9.1");
+
   void check() {
     if (cluster.backup().isPresent()) {
       Backup backup = cluster.backup().get();
-      checkRepository(backup.spec().get(BackupSpec.REPOSITORY));
+      checkUsersOfDirectory(backup);
+      checkRestoreIsPossible(backup);
       checkResources(backup);
       cluster.pools().forEach(this::checkPool);
       cluster.topics().forEach(topic -> checkTopic(topic, backup));
@@ -36,13 +41,47 @@ record BackupChecks(Cluster cluster, Findings findings) {
     }
   }
 
-  private void checkRepository(Located<String> repository) {
-    if (repository.value().matches("[a-z0-9]+:(?:[a-z]+://)?[^/]*@.*")) {
+  /** Rejects pools with different user ids, because only its owner can read a restic file. */
+  private void checkUsersOfDirectory(Backup backup) {
+    long users = cluster.pools().stream()
+        .filter(pool -> pool.has(Role.BROKER))
+        .mapToLong(pool -> pool.spec()
+            .optionalValue(PoolSpec.RUN_AS_USER)
+            .map(Integer::longValue)
+            .orElse(cluster.image().kind().userId()))
+        .distinct()
+        .count();
+    if (users > 1 && !(backup.repository() instanceof BackupRepository.Remote)) {
       findings.add(
-          PLAIN_SECRET,
-          repository.location(),
-          "the repository URL contains credentials, which would be committed to Git",
-          "remove them from the URL, and put them into the Secret of backup.secret");
+          WRONG_TYPE,
+          backup.spec().get(BackupSpec.REPOSITORY).location(),
+          "the brokers run as different users, so they could not read each other's files in this"
+              + " directory",
+          "use an S3 server or restic's rest-server instead");
+    }
+  }
+
+  private void checkRestoreIsPossible(Backup backup) {
+    if (backup.restoresAutomatically() && !cluster.spec().value(KafkaSpec.BOOTSTRAP)) {
+      findings.add(
+          WRONG_TYPE,
+          backup.spec().get(BackupSpec.WHEN_LOST).location(),
+          "a lost cluster cannot restore itself, because bootstrap: false forbids it to start from"
+              + " empty disks",
+          cluster.release().isAtLeast(Threshold.GUARDED_FORMAT)
+              ? "set whenLost: wait, or remove bootstrap: false"
+              : "set whenLost: wait, or upgrade to Kafka 4.1 and then remove bootstrap: false");
+    }
+    if ((backup.restoresAutomatically() || backup.restore().isPresent())
+        && !cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP)
+        && RELEASES_THAT_CANNOT_RESTORE.contains(cluster.release().version())) {
+      findings.add(
+          WRONG_TYPE,
+          cluster.spec().get(KafkaSpec.VERSION).location(),
+          ("Kafka %s can drop the last batch of a restored compacted topic, after which its readers"
+                  + " never reach the end (KAFKA-17076)")
+              .formatted(cluster.release().version()),
+          "set version: 3.9.2 or later. It restores the backups of earlier versions too");
     }
   }
 
@@ -76,7 +115,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           INVALID_NAME,
           pool.spec().location(),
-          "the CronJob would be named \"%s\", %s characters; %s are allowed"
+          "the CronJob would be named \"%s\", which has %s characters, but the limit is %s"
               .formatted(name, name.length(), MAX_CRON_JOB_NAME_LENGTH),
           "choose a shorter name; names are never truncated");
     }
@@ -93,7 +132,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
 
   private void checkTopic(Topic topic, Backup backup) {
     if (TieredTopicChecks.isTiered(topic.config())
-        && backup.spec().interval().isPresent()
+        && backup.isScheduled()
         && !backup.spec().excludes(topic.name())) {
       findings.add(
           WRONG_TYPE,

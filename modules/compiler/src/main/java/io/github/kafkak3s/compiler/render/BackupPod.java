@@ -12,6 +12,7 @@ import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.Storage;
+import io.github.kafkak3s.compiler.spec.BackupRepository;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
@@ -35,6 +36,9 @@ final class BackupPod {
    */
   private static final String CREDENTIALS_PATH = "/etc/kafka-k3s-storage";
 
+  /** The mount path of the NFS share or PVC that holds the repository. */
+  private static final String REPOSITORY_PATH = "/var/lib/kafka-k3s-repository";
+
   private final Cluster cluster;
   private final Backup backup;
   private final String command;
@@ -44,7 +48,7 @@ final class BackupPod {
   private final List<VolumeMount> mounts = new ArrayList<>();
 
   /**
-   * Creates a builder for a backup, prune or restore pod.
+   * Creates a builder for a pod that runs one command.
    *
    * @param command the command for {@code backup.jar}, which is also used as the container name
    * @param settings the name of the ConfigMap that holds the {@link BackupSettingsRenderer}
@@ -70,6 +74,38 @@ final class BackupPod {
         .ifPresent(secret -> addReadOnlyVolume(
             Volumes.createVolume("credentials", "secret", Map.of("secretName", secret)),
             CREDENTIALS_PATH));
+    mountRepository();
+  }
+
+  /** Returns the repository as restic addresses it inside the pod. */
+  static String resticRepository(BackupRepository repository) {
+    if (repository instanceof BackupRepository.Remote remote) {
+      return remote.url();
+    }
+    return REPOSITORY_PATH + (repository instanceof BackupRepository.Pvc pvc ? pvc.path() : "");
+  }
+
+  private void mountRepository() {
+    if (backup.repository() instanceof BackupRepository.Remote) {
+      return;
+    }
+    // Only its owner can read a restic file, so every pod runs as the brokers' user.
+    runAsUserOf(poolOf(cluster.brokers().get(0)));
+    if (backup.repository() instanceof BackupRepository.Nfs nfs) {
+      // A PersistentVolume would stay Released after the namespace is lost, and block the restore.
+      Map<String, Object> source = Json.object("server", nfs.server(), "path", nfs.path());
+      addVolume(Volumes.createVolume("repository", "nfs", source), REPOSITORY_PATH);
+    } else if (backup.repository() instanceof BackupRepository.Pvc pvc) {
+      Map<String, Object> source = Map.of("claimName", pvc.claimName());
+      addVolume(
+          Volumes.createVolume("repository", "persistentVolumeClaim", source), REPOSITORY_PATH);
+    }
+  }
+
+  /** Returns a pod that accesses Kafka and the repository, and mounts no broker volumes. */
+  PodSpec buildKafkaClient() {
+    mountCertificate();
+    return buildWithoutBrokerVolumes();
   }
 
   /** Returns a pod that accesses only the restic repository and mounts no broker volumes. */
@@ -80,10 +116,9 @@ final class BackupPod {
   }
 
   /** Returns a pod that runs on the Kubernetes node of a broker, and shares its volumes. */
-  PodSpec buildColocatedWithBroker(Pool pool, ClusterNode broker) {
-    pool.spec()
-        .optionalValue(PoolSpec.RUN_AS_USER)
-        .ifPresent(user -> pod.setSecurityContext(PodTemplateRenderer.podSecurityContext(user)));
+  PodSpec buildColocatedWithBroker(ClusterNode broker) {
+    Pool pool = poolOf(broker);
+    runAsUserOf(pool);
     pod.setAdditionalProperty(
         SchedulingRenderer.TOLERATIONS, SchedulingRenderer.tolerationsOf(pool));
     // Pod affinity to the broker also prevents this pod from binding a new volume to a Kubernetes
@@ -98,10 +133,7 @@ final class BackupPod {
         Map.of(
             "podAffinity",
             Map.of("requiredDuringSchedulingIgnoredDuringExecution", List.of(sameNode))));
-    cluster
-        .security()
-        .ifPresent(security ->
-            addReadOnlyVolume(Volumes.tlsSecretVolume(security), SecurityOptions.TLS_PATH));
+    mountCertificate();
     arguments.add(broker.podName());
     List<String> claims = pool.storage().pvcTemplateNames();
     List<String> logDirectories = pool.storage().logDirectories(Integer.toString(broker.id()));
@@ -113,6 +145,26 @@ final class BackupPod {
       arguments.add(Storage.mountPath(claim) + "=" + logDirectories.get(disk));
     }
     return build();
+  }
+
+  private void runAsUserOf(Pool pool) {
+    pool.spec()
+        .optionalValue(PoolSpec.RUN_AS_USER)
+        .ifPresent(user -> pod.setSecurityContext(PodTemplateRenderer.podSecurityContext(user)));
+  }
+
+  private void mountCertificate() {
+    cluster
+        .security()
+        .ifPresent(security ->
+            addReadOnlyVolume(Volumes.tlsSecretVolume(security), SecurityOptions.TLS_PATH));
+  }
+
+  private Pool poolOf(ClusterNode broker) {
+    return cluster.pools().stream()
+        .filter(pool -> pool.nodes().contains(broker))
+        .findFirst()
+        .orElseThrow();
   }
 
   private PodSpec build() {
@@ -132,7 +184,7 @@ final class BackupPod {
     container.setCommand(List.of(
         Containers.ENV_BINARY,
         "LOG_DIR=" + MountPaths.TMP,
-        "KAFKA_HEAP_OPTS=-Xms32m -Xmx256m",
+        "KAFKA_HEAP_OPTS=-Xms32m -Xmx" + backup.heapMebibytes(cluster.pools()) + "m",
         "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
         "CLASSPATH=" + MountPaths.PROVISIONER_JAR_DIRECTORY + "/"
             + BundledProgram.BACKUP.fileName(),

@@ -7,7 +7,7 @@ import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
-import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
 import io.github.kafkak3s.core.yaml.Json;
@@ -18,8 +18,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Renders the objects for backup and restore: a backup CronJob for each broker, a CronJob that
- * prunes the repository, the alerting rules and the restore Job.
+ * Renders the objects for backup and restore: a backup CronJob for each broker, CronJobs that prune
+ * and verify the repository, the Job that looks for the backups of a lost cluster, the Jobs that
+ * restore, and the alerting rules.
  *
  * <p>Jobs that mount a broker's PVC are deleted soon after they finish, because even a finished pod
  * blocks the deletion of its PVC.
@@ -27,6 +28,7 @@ import java.util.function.Function;
 record BackupRenderer(Cluster cluster, Backup backup) {
   private static final int BACKUP_TTL_SECONDS = 60;
   private static final int RESTORE_TTL_SECONDS = 300;
+  private static final int CHECK_RETRIES = 1_000_000;
 
   /**
    * The deadline of a backup Job. It limits how long the hard links of a stuck backup can keep
@@ -47,13 +49,23 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   void render(Consumer<HasMetadata> add, Function<HasMetadata, String> addWithHashedName) {
     BackupSettingsRenderer settings = new BackupSettingsRenderer(cluster, backup);
     add.accept(JarConfigMapRenderer.render(cluster, BundledProgram.BACKUP));
-    if (backup.spec().interval().isPresent()) {
-      Duration interval = backup.spec().interval().get();
+    if (backup.isScheduled()) {
+      Duration interval = backup.spec().interval().orElseThrow();
       HasMetadata configMap = settings.renderBackupConfigMap();
       String name = configMap.getMetadata().getName();
       add.accept(configMap);
       cluster.brokers().forEach(broker -> add.accept(renderBackupCronJob(broker, interval, name)));
-      add.accept(renderPruneCronJob(name));
+      // Suspend pruning during a restore, so that the backups that it needs do not expire.
+      add.accept(renderNightlyCronJob("prune", "47 3", backup.restore().isPresent(), name));
+      if (!cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP)) {
+        add.accept(renderNightlyCronJob("verify", "37 5", false, name));
+        if (!isClusterStopped()) {
+          var unused = addWithHashedName.apply(renderCheckJob(name));
+        }
+      }
+      if (backup.restoresAutomatically()) {
+        add.accept(renderRecoverCronJob(name));
+      }
       if (cluster
           .metrics()
           .filter(each -> each.spec().value(MetricsSpec.ALERTS))
@@ -69,20 +81,17 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   }
 
   /**
-   * Renders a broker's backup CronJob. The brokers' schedules are staggered, so that by the time a
-   * broker is backed up, other brokers have already uploaded most of the same data.
+   * Renders a broker's backup CronJob. All brokers have the same schedule, so that their backups
+   * form one restore point.
    */
   private HasMetadata renderBackupCronJob(ClusterNode broker, Duration interval, String settings) {
-    long minutes = interval.toMinutes();
-    long offset =
-        minutes * cluster.brokers().indexOf(broker) / cluster.brokers().size();
-    String schedule = minutes < 60
-        ? "%s-59/%s * * * *".formatted(offset, minutes)
-        : "%s %s-23/%s * * *".formatted(offset % 60, offset / 60, minutes / 60);
-    PodSpec pod = new BackupPod(cluster, backup, "backup", settings)
-        .buildColocatedWithBroker(poolOf(broker), broker);
+    String schedule = interval.toHours() == 0
+        ? "0-59/%s * * * *".formatted(interval.toMinutes())
+        : "0 0-23/%s * * *".formatted(interval.toHours());
+    PodSpec pod =
+        new BackupPod(cluster, backup, "backup", settings).buildColocatedWithBroker(broker);
     // Restart the container on failure, so that it removes the hard links that a killed container
-    // left behind.
+    // left behind. The program retries by itself, and a restarted container keeps the first error.
     pod.setRestartPolicy("OnFailure");
     Map<String, Object> job = renderJobSpec(pod, 2);
     job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
@@ -94,24 +103,57 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   }
 
   /**
-   * Renders the CronJob that prunes old backups. It is suspended during a restore, so that the
-   * first backups of a new cluster do not expire the backups that the restore needs.
+   * Renders a CronJob that maintains the repository.
+   *
+   * @param time the minute and the hour, in UTC
    */
-  private HasMetadata renderPruneCronJob(String settings) {
-    PodSpec pod = new BackupPod(cluster, backup, "prune", settings).buildWithoutBrokerVolumes();
+  private HasMetadata renderNightlyCronJob(
+      String command, String time, boolean isSuspended, String settings) {
+    PodSpec pod = new BackupPod(cluster, backup, command, settings).buildWithoutBrokerVolumes();
     pod.setRestartPolicy("Never");
     Map<String, Object> job = renderJobSpec(pod, 1);
     job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
-    boolean isSuspended = isClusterStopped() || backup.restore().isPresent();
-    return renderCronJob(cluster.name() + "-prune", "47 3 * * *", isSuspended, job);
+    return renderCronJob(
+        cluster.name() + "-" + command, time + " * * *", isSuspended || isClusterStopped(), job);
+  }
+
+  /**
+   * Renders the Job that looks for the backups of a lost cluster. A new cluster gets no topics or
+   * users before that, so the Job never gives up. It has no TTL, because Argo CD and Flux would
+   * recreate it.
+   */
+  private HasMetadata renderCheckJob(String settings) {
+    PodSpec pod = new BackupPod(cluster, backup, "check", settings).buildKafkaClient();
+    pod.setRestartPolicy("OnFailure");
+    ObjectMeta metadata = Labels.createMetadata(cluster, cluster.name() + "-check");
+    // The Job's name includes a hash of this annotation, so the Job runs again when its result may
+    // differ.
+    String inputs = BackupPod.resticRepository(backup.repository()) + " " + backup.clusterTag()
+        + backup.spec().optionalValue(BackupSpec.START_OVER).map(time -> " " + time).orElse("");
+    metadata.getAnnotations().put("kafka-k3s/checks", inputs);
+    return new GenericObject("batch/v1", "Job", metadata, renderJobSpec(pod, CHECK_RETRIES));
+  }
+
+  /**
+   * Renders the CronJob that restores the latest backup into an empty cluster, and does nothing in
+   * any other cluster. A single Job would miss volumes that are lost later, and its finished pod
+   * would block the deletion of the broker's PVC.
+   */
+  private HasMetadata renderRecoverCronJob(String settings) {
+    Map<String, Object> job = renderJobSpec(renderRestorePod("recover", settings), 0);
+    job.put("ttlSecondsAfterFinished", BACKUP_TTL_SECONDS);
+    return renderCronJob(cluster.name() + "-recover", "2-59/5 * * * *", isClusterStopped(), job);
+  }
+
+  private PodSpec renderRestorePod(String command, String settings) {
+    PodSpec pod = new BackupPod(cluster, backup, command, settings)
+        .buildColocatedWithBroker(cluster.brokers().get(0));
+    pod.setRestartPolicy("Never");
+    return pod;
   }
 
   private HasMetadata renderRestoreJob(String settings) {
-    ClusterNode broker = cluster.brokers().get(0);
-    PodSpec pod = new BackupPod(cluster, backup, "restore", settings)
-        .buildColocatedWithBroker(poolOf(broker), broker);
-    pod.setRestartPolicy("Never");
-    Map<String, Object> job = renderJobSpec(pod, 6);
+    Map<String, Object> job = renderJobSpec(renderRestorePod("restore", settings), 6);
     job.put(
         "podFailurePolicy",
         PodFailurePolicy.failOnExitCode("restore", PERMANENT_FAILURE_EXIT_CODE));
@@ -136,7 +178,8 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         "schedule",
         schedule,
         "timeZone",
-        "Etc/UTC",
+        // Unlike Etc/UTC, this name works on a K3s server without a time zone database.
+        "UTC",
         "suspend",
         isSuspended,
         "concurrencyPolicy",
@@ -154,6 +197,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         .toList();
     String rules = MonitoringRenderer.fillPlaceholders(
             MonitoringRenderer.readTemplate("backup-alerts.yaml"), cluster)
+        .replace("@verify@", cluster.name() + "-verify")
         .replace("@namespace@", cluster.namespace())
         .replace("@backups@", String.join("|", cronJobs))
         .replace("@prune@", cluster.name() + "-prune")
@@ -163,13 +207,6 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         "PrometheusRule",
         Labels.createMetadata(cluster, cluster.name() + "-backup"),
         GenericObject.parseSpec(rules));
-  }
-
-  private Pool poolOf(ClusterNode broker) {
-    return cluster.pools().stream()
-        .filter(pool -> pool.nodes().contains(broker))
-        .findFirst()
-        .orElseThrow();
   }
 
   private boolean isClusterStopped() {

@@ -3,20 +3,29 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.ReplicaMoves;
 import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.RebalanceSpec;
 import io.github.kafkak3s.compiler.spec.RestoreSpec;
+import io.github.kafkak3s.compiler.spec.RestoreWaiver;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Renders the input files of {@code backup.jar}, which are read by the {@code Settings} class in
  * that jar.
  */
 record BackupSettingsRenderer(Cluster cluster, Backup backup) {
+  /** Renders the settings of every command except {@code restore}. */
   ConfigMap renderBackupConfigMap() {
+    BackupSpec spec = backup.spec();
     Map<String, String> settings = commonSettings(backup.clusterTag());
     settings.put("firstBroker", cluster.brokers().get(0).podName());
     cluster.brokers().forEach(broker -> settings.put("broker/" + broker.podName(), "true"));
@@ -26,39 +35,67 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
         .isPresent()) {
       settings.put("awaitRestore", backup.restoreId().orElseThrow());
     }
-    settings.put("keepHours", Long.toString(backup.spec().retention().toHours()));
-    Located.withoutLocations(backup.spec().value(BackupSpec.EXCLUDE))
+    settings.put("keepHours", Long.toString(spec.value(BackupSpec.KEEP).toHours()));
+    Located.withoutLocations(spec.value(BackupSpec.EXCLUDE))
         .forEach(pattern -> settings.put("exclude/" + pattern, "true"));
+    spec.optionalValue(BackupSpec.VERIFY_WITHIN)
+        .ifPresent(time -> settings.put("verifyDays", Long.toString(time.toDays())));
+    spec.optionalValue(BackupSpec.START_OVER)
+        .ifPresent(time -> settings.put("startOver", time.toString()));
+    // The program does not read this key. It makes the field a change of the backup objects, which
+    // moves a committed bundle from a released backup.jar to the current one.
+    spec.optionalValue(BackupSpec.WHEN_LOST)
+        .ifPresent(action -> settings.put("whenLost", action.name().toLowerCase(Locale.ROOT)));
+    if (backup.restoresAutomatically()) {
+      addRestoreTargets(cluster.topics(), settings);
+    }
     return renderConfigMap(cluster.name() + "-backup", settings);
   }
 
   ConfigMap renderRestoreConfigMap(RestoreSpec restore) {
     Map<String, String> settings = commonSettings(backup.sourceClusterTag());
-    settings.put("brokers", Integer.toString(cluster.brokers().size()));
     settings.put("restore/id", backup.restoreId().orElseThrow());
-    settings.put("restore/before", restore.cutoffTime().toString());
-    settings.put(
-        "restore/allowPartial", restore.value(RestoreSpec.ALLOW_PARTIAL).toString());
+    settings.put("restore/before", restore.value(RestoreSpec.BEFORE).toString());
+    Set<RestoreWaiver> waivers = restore.value(RestoreSpec.ALLOW_PARTIAL);
+    boolean waivesAll = waivers.size() == RestoreWaiver.values().length;
+    settings.put("restore/allowPartial", Boolean.toString(waivesAll));
+    if (!waivesAll) {
+      waivers.forEach(waiver -> settings.put("restore/allow/" + waiver.yamlValue(), "true"));
+    }
     Map<String, String> newNames = restore.restoredNamesByTopic();
     newNames.forEach((name, newName) -> settings.put("restore/topic/" + name, newName));
-    for (Topic topic : cluster.topics()) {
-      if (newNames.isEmpty() || newNames.containsValue(topic.name())) {
-        String prefix = "declared/" + topic.name() + "/";
-        settings.put(prefix + "state", topic.isAbsent() ? "absent" : "present");
-        topic
-            .replicationFactor()
-            .ifPresent(count -> settings.put(prefix + "replicas", count.toString()));
-        topic.config().forEach((name, value) -> settings.put(prefix + "config/" + name, value));
-      }
-    }
+    addRestoreTargets(
+        cluster.topics().stream()
+            .filter(topic -> newNames.isEmpty() || newNames.containsValue(topic.name()))
+            .toList(),
+        settings);
     return renderConfigMap(cluster.name() + "-restore", settings);
+  }
+
+  /** Adds the declared state of the topics to restore, and the limits on placing their replicas. */
+  private void addRestoreTargets(List<Topic> topics, Map<String, String> settings) {
+    for (Topic topic : topics) {
+      String prefix = "declared/" + topic.name() + "/";
+      settings.put(prefix + "state", topic.isAbsent() ? "absent" : "present");
+      topic
+          .replicationFactor()
+          .ifPresent(count -> settings.put(prefix + "replicas", count.toString()));
+      topic.config().forEach((name, value) -> settings.put(prefix + "config/" + name, value));
+    }
+    ReplicaMoves.of(cluster).drainingNodeIds().forEach(id -> settings.put("drain/" + id, "true"));
+    cluster
+        .spec()
+        .optionalValue(KafkaSpec.REBALANCE)
+        .flatMap(rebalance -> rebalance.optionalValue(RebalanceSpec.THROTTLE))
+        .ifPresent(rate -> settings.put("throttle", Long.toString(rate.amount().longValue())));
   }
 
   private Map<String, String> commonSettings(String clusterTag) {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("restic", BackupPod.RESTIC_PATH);
-    settings.put("repository", backup.spec().value(BackupSpec.REPOSITORY));
+    settings.put("repository", BackupPod.resticRepository(backup.repository()));
     settings.put("cluster", clusterTag);
+    settings.put("brokers", Integer.toString(cluster.brokers().size()));
     return settings;
   }
 

@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.spec.BackupRepository;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -13,16 +14,17 @@ import java.util.Map;
  * namespace; in a shared namespace it could block other pods at their next start.
  */
 final class NamespaceRenderer {
+  private static final String POD_SECURITY_PREFIX = "pod-security.kubernetes.io/";
+
   private NamespaceRenderer() {}
 
   static Namespace render(Cluster cluster) {
-
     Map<String, String> labels = new LinkedHashMap<>(Labels.NAMESPACE_LABELS);
-    for (String mode : new String[] {"enforce", "audit", "warn"}) {
-      if (!mode.equals("enforce") || isDedicatedToKafka(cluster)) {
-        labels.put("pod-security.kubernetes.io/" + mode, "restricted");
-      }
+    if (isDedicatedToKafka(cluster)) {
+      labels.put(POD_SECURITY_PREFIX + "enforce", mountsNfs(cluster) ? "baseline" : "restricted");
     }
+    labels.put(POD_SECURITY_PREFIX + "audit", "restricted");
+    labels.put(POD_SECURITY_PREFIX + "warn", "restricted");
     ObjectMeta metadata = new ObjectMeta();
     metadata.setName(cluster.namespace());
     metadata.setLabels(Labels.withUserEntries(labels, cluster.labels()));
@@ -39,6 +41,14 @@ final class NamespaceRenderer {
     annotations.put("argocd.argoproj.io/sync-options", "Prune=false,Delete=false");
     annotations.put("kustomize.toolkit.fluxcd.io/prune", "disabled");
     return annotations;
+  }
+
+  /** Returns whether a pod has an NFS volume, which the {@code restricted} level forbids. */
+  private static boolean mountsNfs(Cluster cluster) {
+    return cluster
+        .backup()
+        .filter(backup -> backup.repository() instanceof BackupRepository.Nfs)
+        .isPresent();
   }
 
   /**

@@ -2,43 +2,67 @@ package io.github.kafkak3s.compiler.spec;
 
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The {@code backup} section: scheduled backups to a restic repository. */
 public final class BackupSpec extends SpecSection<BackupSpec> {
-  private static final String NEVER = "never";
+  /** The reaction of a new, empty cluster to the backups of its predecessor. */
+  public enum WhenLost {
+    WAIT,
+    RESTORE
+  }
+
   private static final String DEFAULT_IMAGE = "docker.io/restic/restic:0.18.1";
 
   static final SectionType<BackupSpec> SECTION_TYPE = new SectionType<>("backups", BackupSpec::new);
 
-  public static final Field<BackupSpec, String> REPOSITORY = SECTION_TYPE.required(
+  public static final Field<BackupSpec, BackupRepository> REPOSITORY = SECTION_TYPE.required(
       "repository",
-      ValueTypes.text(
-          "a restic repository such as s3:https://s3.example.com/bucket/kafka",
-          "(?:s3|b2|azure|gs|swift|rest):[!-~]+"),
-      "The restic repository, which the first backup creates. Keep it outside the cluster's"
-          + " failure domain.");
+      new BackupRepositoryType(),
+      "The restic repository, which the first backup creates: `s3:`, `b2:`, `azure:`, `gs:`,"
+          + " `swift:` or `rest:` as in restic, `nfs:<server>:/<path>`, or `pvc:<claim>/<path>`."
+          + " Keep it outside the cluster's failure domain.");
   public static final Field<BackupSpec, String> SECRET = SECTION_TYPE.optional(
       "secret",
       FieldTypes.DNS_NAME,
       "none",
       "The name of a Secret with the environment variables that restic needs to access the"
           + " storage, such as `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`.");
-  public static final Field<BackupSpec, String> EVERY = SECTION_TYPE.optional(
+  public static final Field<BackupSpec, Optional<Duration>> EVERY = SECTION_TYPE.optional(
       "every",
-      ValueTypes.oneOf("5m", "10m", "15m", "30m", "1h", "2h", "3h", "6h", "12h", "24h", NEVER),
+      TimeTypes.intervalOrNever("5m", "10m", "15m", "30m", "1h", "2h", "3h", "6h", "12h", "24h"),
+      Optional.of(Duration.ofHours(1)),
       "1h",
-      "1h",
-      "How often each broker is backed up. Use `never` if the cluster only restores from the"
+      "How often the brokers are backed up. Use `never` if the cluster only restores from the"
           + " repository.");
-  public static final Field<BackupSpec, String> KEEP = SECTION_TYPE.optional(
+  public static final Field<BackupSpec, Duration> KEEP = SECTION_TYPE.optional(
       "keep",
-      ValueTypes.text("a number of days such as 14d", "[1-9][0-9]{0,3}d"),
-      "14d",
+      TimeTypes.WHOLE_DAYS,
+      Duration.ofDays(14),
       "14d",
       "How long backups are kept, counted back from the newest backup.");
+  public static final Field<BackupSpec, Duration> VERIFY_WITHIN = SECTION_TYPE.optional(
+      "verifyWithin",
+      TimeTypes.WHOLE_DAYS,
+      "7d",
+      "The time in which the nightly verification reads all data in the repository once.");
+  public static final Field<BackupSpec, WhenLost> WHEN_LOST = SECTION_TYPE.optional(
+      "whenLost",
+      ValueTypes.choice(WhenLost.values()),
+      WhenLost.WAIT,
+      "wait",
+      "What a new, empty cluster does if it finds the backups of its predecessor. With `restore`,"
+          + " it restores the latest backup by itself. With `wait`, it creates no topics or users"
+          + " until you set `restore` or `backup.startOver`.");
+  public static final Field<BackupSpec, Instant> START_OVER = SECTION_TYPE.optional(
+      "startOver",
+      TimeTypes.TIMESTAMP,
+      "none",
+      "Lets a new cluster start empty, although there are backups up to this time. Later backups"
+          + " still protect the cluster, so the field can stay.");
   public static final Field<BackupSpec, List<Located<String>>> EXCLUDE = SECTION_TYPE.optional(
       "exclude",
       ValueTypes.listOf(ValueTypes.text(
@@ -70,13 +94,7 @@ public final class BackupSpec extends SpecSection<BackupSpec> {
 
   /** Returns the interval between backups; empty if none are scheduled. */
   public Optional<Duration> interval() {
-    return Optional.of(value(EVERY))
-        .filter(every -> !every.equals(NEVER))
-        .map(every -> Duration.parse("PT" + every));
-  }
-
-  public Duration retention() {
-    return Duration.parse("P" + value(KEEP));
+    return value(EVERY);
   }
 
   public boolean excludes(String topic) {

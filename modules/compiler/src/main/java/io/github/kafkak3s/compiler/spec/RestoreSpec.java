@@ -2,12 +2,9 @@ package io.github.kafkak3s.compiler.spec;
 
 import static io.github.kafkak3s.core.diagnostics.InputRules.INVALID_NAME;
 import static io.github.kafkak3s.core.diagnostics.InputRules.MISSING_FIELD;
-import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -19,11 +16,9 @@ public final class RestoreSpec extends SpecSection<RestoreSpec> {
   static final SectionType<RestoreSpec> SECTION_TYPE =
       new SectionType<>("a restore", RestoreSpec::new);
 
-  public static final Field<RestoreSpec, String> BEFORE = SECTION_TYPE.required(
+  public static final Field<RestoreSpec, Instant> BEFORE = SECTION_TYPE.required(
       "before",
-      ValueTypes.text(
-          "a timestamp with a time zone, such as 2026-12-24T09:00:00Z",
-          "[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}(?::[0-9]{2})?(?:Z|[-+][0-9]{2}:[0-9]{2})"),
+      TimeTypes.TIMESTAMP,
       "The newest backups taken before this time are restored. Choose a time before the data was"
           + " lost.");
   public static final Field<RestoreSpec, Map<String, Located<Target>>> TOPICS =
@@ -32,27 +27,26 @@ public final class RestoreSpec extends SpecSection<RestoreSpec> {
           ValueTypes.mapOf(TopicSpec.NAME, Target.SECTION_TYPE),
           Map.of(),
           "all topics in the backup",
-          "The topics to restore, keyed by their names in the backup, such as `{orders: {}}`.");
+          "The topics to restore, keyed by their names in the backup, such as `[orders]` or"
+              + " `{orders: {as: orders.copy}}`.");
   public static final Field<RestoreSpec, String> FROM = SECTION_TYPE.optional(
       "from",
       ValueTypes.text(
           "namespace/name or namespace/name/environment", "[-a-z0-9]+/[-a-z0-9]+(?:/[-a-z0-9]+)?"),
       "this cluster",
       "The cluster that wrote the backups.");
-  public static final Field<RestoreSpec, Boolean> ALLOW_PARTIAL = SECTION_TYPE.optional(
+  public static final Field<RestoreSpec, Set<RestoreWaiver>> ALLOW_PARTIAL = SECTION_TYPE.optional(
       "allowPartial",
-      ValueTypes.bool(),
-      false,
+      RestoreWaiver.SET_TYPE,
+      Set.of(),
       "false",
-      "Whether to restore a topic even if its retention settings would immediately delete some of"
-          + " the records, or if some of its partitions have no backup or only an outdated one.");
+      "The losses to accept. `missingPartitions` restores a topic without the partitions or ranges"
+          + " that have no intact backup. `outdatedBackups` uses backups that are much older than"
+          + " `before`. `expiredRecords` lets retention delete old records at once. `true` accepts"
+          + " all three.");
 
   private RestoreSpec(ParsedEntries values) {
     super(values);
-  }
-
-  public Instant cutoffTime() {
-    return OffsetDateTime.parse(value(BEFORE)).toInstant();
   }
 
   /**
@@ -68,15 +62,6 @@ public final class RestoreSpec extends SpecSection<RestoreSpec> {
 
   @Override
   void checkFieldConflicts(Findings findings) {
-    try {
-      OffsetDateTime.parse(value(BEFORE));
-    } catch (DateTimeParseException e) {
-      findings.add(
-          WRONG_TYPE,
-          get(BEFORE).location(),
-          value(BEFORE) + " is not a valid time",
-          "write year-month-day and a 24-hour time, as in 2026-12-24T09:00:00Z");
-    }
     if (find(TOPICS).isPresent() && value(TOPICS).isEmpty()) {
       findings.add(
           MISSING_FIELD,

@@ -23,9 +23,25 @@ groups:
         expr: >-
           time() - max by (namespace, cronjob) (
           kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob="@prune@"}
-          or kube_cronjob_created{namespace="@namespace@", cronjob="@prune@"}) > 259200
+          or kube_cronjob_created{namespace="@namespace@", cronjob="@prune@"}) > 129600
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "The backup repository of Kafka @cluster@ has not been pruned and checked for three days"
-          description: Read the log of the last Job of @prune@. The CronJob is suspended while kafka.yaml has restore.
+          summary: "The backup repository of Kafka @cluster@ has not been pruned for 36 hours"
+          description: Pruning fails or hangs, or kafka.yaml still has restore. mvn kafka-k3s:status shows the cause.
+      - alert: KafkaBackupNotVerified
+        # The last scheduled run has ended without success, or no run has succeeded for two days.
+        expr: >-
+          (max by (namespace, cronjob) (kube_cronjob_status_last_schedule_time{namespace="@namespace@", cronjob="@verify@"})
+          > max by (namespace, cronjob) (
+          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob="@verify@"}
+          or kube_cronjob_created{namespace="@namespace@", cronjob="@verify@"})
+          and on (namespace, cronjob) kube_cronjob_status_active == 0)
+          or time() - max by (namespace, cronjob) (
+          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob="@verify@"}
+          or kube_cronjob_created{namespace="@namespace@", cronjob="@verify@"}) > 172800
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "The verification of the backups of Kafka @cluster@ has failed or does not run"
+          description: The repository may be damaged. mvn kafka-k3s:status shows the cause.
