@@ -1,10 +1,13 @@
 package io.github.kafkak3s.operations.status;
 
-import io.github.kafkak3s.core.kafka.PropertiesText;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.kubectl.Background;
+import io.github.kafkak3s.operations.status.ContainerState.Termination;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,82 +15,130 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * A committed backup CronJob or restore Job, with the report that its last run wrote to the
- * broker's volume. The report outlives the Job's pod, which has usually been deleted already.
+ * A committed Job or CronJob that runs {@code backup.jar}, with the report of its last run. A
+ * command that mounts a broker's volume leaves the report there, because its pod is deleted soon.
+ * The other commands leave it in their pod's termination message.
  *
- * @param command {@code backup} or {@code restore}
- * @param reportQuery the fields of the report; empty if there is no report or the broker is down
+ * @param command {@code backup}, {@code restore}, {@code recover}, {@code check}, {@code prune} or
+ *     {@code verify}
+ * @param broker the pod whose volumes the command mounts, or an empty string
+ * @param pods the live pods, including those of Jobs that were started by hand
  */
 record BackupJob(
-    K8sObject object, String command, CompletableFuture<Map<String, String>> reportQuery) {
+    K8sObject object,
+    String command,
+    String broker,
+    List<PodState> pods,
+    CompletableFuture<BackupReport> reportQuery) {
   static final String LABEL = "kafka-k3s/backup";
 
-  /**
-   * Finds the backup CronJobs and restore Jobs in the committed manifests, and starts fetching
-   * their reports in the background.
-   */
+  /** Finds the jobs in the committed manifests, and starts fetching their reports. */
   static List<BackupJob> findAll(StatusContext context) {
     return context.committed().bundle().workloads().stream()
         .filter(workload -> workload.podLabels(0).containsKey(LABEL))
-        .flatMap(workload -> of(workload, context).stream())
+        .map(workload -> of(workload, context))
         .toList();
   }
 
   /**
-   * Creates a backup job from a workload's container arguments: the command, the settings, the
-   * broker's pod name and the broker's disks.
+   * Creates a job from a workload's container arguments: the command, the settings, the broker's
+   * pod name and the broker's disks.
    */
-  private static Optional<BackupJob> of(Workload workload, StatusContext context) {
-    List<String> arguments = workload.podSpec().itemsAt("containers", "0", "args").stream()
-        .map(argument -> argument.textAt())
+  private static BackupJob of(Workload workload, StatusContext context) {
+    String command = argument(workload.podSpec(), 0);
+    String broker = argument(workload.podSpec(), 2);
+    List<PodState> pods = context.live().pods().stream()
+        .filter(pod -> isRunOf(workload, pod))
         .toList();
-    if (arguments.size() < 4) {
-      return Optional.empty();
+    String file = argument(workload.podSpec(), 3).split("=", 2)[0] + "/kafka-k3s-backup/"
+        + (command.equals("backup") ? "backup" : "restore") + ".report";
+    CompletableFuture<BackupReport> report = broker.isEmpty()
+        ? CompletableFuture.completedFuture(lastTerminationReport(pods))
+        : Background.run(() ->
+            BackupReport.parse(context.queries().backupReport(broker, file).text()));
+    return new BackupJob(workload.object(), command, broker, pods, report);
+  }
+
+  private static boolean isRunOf(Workload workload, PodState pod) {
+    if (workload.object().hasKind("Job")) {
+      return pod.isOwnedBy(workload.object());
     }
-    String command = arguments.get(0);
-    String volume = arguments.get(3).split("=", 2)[0];
-    String file = volume + "/kafka-k3s-backup/" + command + ".report";
-    return Optional.of(new BackupJob(
-        workload.object(),
-        command,
-        Background.run(() -> PropertiesText.parse(
-                context.queries().backupReport(arguments.get(2), file).text())
-            .toMap())));
+    YamlNode spec = pod.object().node().at("spec");
+    return spec != null
+        && Stream.of(LABEL, KafkaCluster.CLUSTER_NAME_LABEL)
+            .allMatch(label -> workload
+                .podLabels(0)
+                .getOrDefault(label, "")
+                .equals(pod.object().labels().get(label)))
+        && Stream.of(0, 2).allMatch(i -> argument(spec, i).equals(argument(workload.podSpec(), i)));
   }
 
-  boolean isRestore() {
-    return command.equals("restore");
+  private static String argument(YamlNode podSpec, int index) {
+    return podSpec.textAt("containers", "0", "args", Integer.toString(index));
   }
 
-  /** Returns a field of the report, or an empty string. */
-  String reportField(String field) {
-    return reportQuery.join().getOrDefault(field, "");
+  private static BackupReport lastTerminationReport(List<PodState> pods) {
+    return pods.stream()
+        .flatMap(pod -> pod.containers().stream())
+        .filter(container -> !container.isInit())
+        .flatMap(each -> each.currentTermination().or(each::lastTermination).stream())
+        .max(Comparator.comparing(end -> end.finishedAt().orElse(Instant.MIN)))
+        .map(BackupJob::toReport)
+        .orElse(BackupReport.NONE);
   }
 
-  /**
-   * Returns the state of the last run, or an empty string if the report belongs to a different
-   * restore.
-   */
-  String lastRunState() {
-    String id = object.annotations().getOrDefault("kafka-k3s/restore-id", "");
-    return reportField("restoreId").equals(id) ? reportField("state") : "";
+  private static BackupReport toReport(Termination end) {
+    BackupReport report = BackupReport.parse(end.message());
+    if (report.hasFailed() || report.hasSucceeded() || !end.isFailure()) {
+      return report;
+    }
+    // The process was killed or is of an earlier release, so the message is the end of its log.
+    return new BackupReport(Map.of(
+        "state",
+        "failed",
+        "message",
+        "%s, exit code %s\n%s".formatted(end.reason(), end.exitCode(), end.message()),
+        "time",
+        end.finishedAt().map(Instant::toString).orElse("")));
   }
 
-  /** Returns the restore points of the whole cluster, as of this broker's last backup. */
-  Stream<Instant> restorePoints() {
-    return Stream.of(reportField("restorePoints").split(" ", -1))
-        .flatMap(each -> Timestamps.parse(each).stream());
+  String name() {
+    return object.name();
   }
 
-  /** Returns why a pod of this Job cannot start, such as a missing Secret or image. */
-  Stream<String> podStartErrors(LiveObjects live) {
-    return live.pods().stream()
-        .filter(pod -> pod.object().labels().containsKey(LABEL))
-        .filter(pod -> pod.name().startsWith(object.name() + "-") && pod.phase().equals("Pending"))
+  /** Returns the report of the last run; without fields if there is none or the broker is down. */
+  BackupReport report() {
+    return reportQuery.join();
+  }
+
+  /** Returns why a pod of this job cannot start, such as a missing Secret or image. */
+  List<String> podStartErrors(LiveObjects live) {
+    Stream<String> ofPods = pods.stream()
+        .filter(pod -> pod.phase().equals("Pending"))
         .flatMap(pod -> Stream.concat(
             pod.containers().stream().map(ContainerState::waitingMessage),
             live.findLatestEvent(pod.object(), "FailedScheduling", "FailedMount").stream()
-                .map(Event::message)))
-        .filter(message -> !message.isBlank());
+                .map(Event::message)));
+    Stream<String> ofJobs = live.ofKind("Job").stream()
+        .filter(job -> job.name().equals(name()) || job.name().startsWith(name() + "-"))
+        .filter(job -> live.podsOf(job).isEmpty() && !PodState.isConditionTrue(job, "Complete"))
+        .flatMap(job -> live.findLatestEvent(job, "FailedCreate").stream())
+        .map(Event::message);
+    return Stream.concat(ofPods, ofJobs).filter(message -> !message.isBlank()).toList();
+  }
+
+  /** Returns the command that starts a run of this CronJob now. */
+  String startCommand(StatusContext context) {
+    // Finished Jobs without a volume are kept, so the name must differ from earlier manual runs.
+    String suffix = broker.isEmpty() ? Long.toString(context.time().getEpochSecond(), 36) : "now";
+    return context.kubectlCommand("create job --from=cronjob/%1$s %1$s-%2$s".formatted(name(), suffix));
+  }
+
+  /** Returns the command that runs this Job again. Argo CD and Flux recreate a deleted Job. */
+  String rerunCommand(StatusContext context) {
+    String delete = context.kubectlCommand("delete job --ignore-not-found " + name());
+    return context.gitOpsOwner().isPresent()
+        ? delete
+        : delete + "; " + context.applyCommand();
   }
 }

@@ -3,17 +3,39 @@ package io.github.kafkak3s.operations.status;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the backup and restore output of {@code status}. The simulated cluster has backups every
- * two hours and a restore, and the simulated time is 18:45.
+ * two hours and a restore, unless a test uses another bundle. The simulated time is 18:45.
  */
 class BackupsTest {
   private static final String SUCCESSFUL_RESTORE_REPORT =
       "restoreId=ebb577a9b54c\\nstate=succeeded";
+
+  private static final String TABLE = "time=2026-12-20T18:40:00Z\\nrestoredTo=2026-12-20T18:00:00Z"
+      + "\\ntable/orders/outcome=%s\\ntable/orders/backupRecords=3000"
+      + "\\ntable/orders/servedRecords=%s\\ntable/orders/backupTime=2026-12-20T18:00:00Z";
+
+  private static final String PREDECESSOR = "time=2026-12-20T18:36:00Z\\nverdict=predecessor"
+      + "\\nlastRestorePoint=2026-12-20T17:00:04Z\\ntopics=3";
+
+  private static final String NO_TOPICS = "partitions: The cluster has no topics.\n";
+
+  @TempDir
+  private Path project;
 
   @Test
   void showsAgeAndRestorePointsOfTheNewestReport() throws Exception {
@@ -83,12 +105,229 @@ class BackupsTest {
           kafka-0.backup.report: restorePoints=2026-12-20T18:00:00Z
           kafka-0.restore.report: "%s"
         """.formatted(SUCCESSFUL_RESTORE_REPORT));
-    assertContains("The restore is complete, but still declared", output);
-    assertContains("restore: {before: <time before the deletion>, topics: {orders: {}}}", output);
+    assertContains("The restore has ended, but is still declared", output);
+    assertContains("restore: {before: <time before the deletion>, topics: [orders]}", output);
+  }
+
+  @Test
+  void callsRestoreCompleteAfterComparison() throws Exception {
+    String output = statusOutput(restoreReport(TABLE.formatted("restored", 3000)));
+    assertContains("restore: to 2026-12-20T18:00:00Z, compared at 2026-12-20 18:40:00Z", output);
+    assertContains("orders  restored  3000               3000            40 min", output);
+    assertContains("The restore is complete", output);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kept, 0, 3000", "restored, 0, 3000", "restored, 2990, 10"})
+  void warnsIfRestoreLacksRecords(String outcome, int served, int missing) throws Exception {
+    String output = statusOutput(restoreReport(TABLE.formatted(outcome, served)));
+    assertContains(missing + " records of the backup are missing from topic orders", output);
+    assertFalse(output.contains("is complete"), output);
+  }
+
+  @Test
+  void advisesOnlyDeletingTheFailedJobUnderArgoCd() throws Exception {
+    String output = statusOutput("""
+        changes: {Job/*: {metadata: {annotations: {argocd.argoproj.io/tracking-id: "kafka:x"}}}}
+        reports: {kafka-0.restore.report: "restoreId=ebb577a9b54c\\nstate=failed"}
+        """);
+    assertContains("delete job --ignore-not-found kafka-restore-", output);
+    assertFalse(output.contains("kubectl apply"), output);
+  }
+
+  @Test
+  void doesNotAdviseRerunForDamagedBackup() throws Exception {
+    String output = statusOutput("""
+        reports: {kafka-0.restore.report: "restoreId=ebb577a9b54c\\nstate=failed\\nkind=damage"}
+        """);
+    assertContains("restore.allowPartial", output);
+    assertFalse(output.contains("delete job"), output);
+  }
+
+  @Test
+  void doesNotGuessStateOfRestoreWhileItsBrokerIsDown() throws Exception {
+    String output = statusOutput("unscheduled: 0/3 nodes are available");
+    assertContains("The state of the restore is unknown while kafka-0 is not running", output);
+  }
+
+  @Test
+  void namesLastRestorePointOfPredecessor() throws Exception {
+    CommittedManifests committed = compileWithBackup("");
+    String output =
+        statusOutput(committed, NO_TOPICS + finishedPod(committed, "check", 0, PREDECESSOR));
+    assertContains("error: This cluster is empty, and the repository has the backups", output);
+    assertContains("set restore: {before: 2026-12-20T17:00:04Z}", output);
+    assertContains("set backup.startOver: 2026-12-20T17:00:04Z", output);
+    assertFalse(output.contains("creates it empty"), output);
+  }
+
+  @Test
+  void findsPredecessorInBackupReportIfOnlyTheDisksWereLost() throws Exception {
+    String report = "reports: {kafka-1.backup.report: \"state=failed\\nkind=predecessor\\n%s\"}";
+    String output = statusOutput(compileWithBackup(""), NO_TOPICS + report.formatted(PREDECESSOR));
+    assertContains("the last good restore point is 2026-12-20T17:00:04Z", output);
+    assertFalse(output.contains("has failed"), output);
+  }
+
+  @Test
+  void ignoresCheckThatIsOlderThanTheDisks() throws Exception {
+    CommittedManifests committed = compileWithBackup("");
+    String output = statusOutput(
+        committed,
+        NO_TOPICS + finishedPod(committed, "check", 0, "time=2026-12-01T00:00:00Z\\nverdict=own")
+            + "  PersistentVolumeClaim/*: {metadata: {creationTimestamp: '2026-12-20T18:30:00Z'}}");
+    assertContains("run the check: kubectl -n kafka delete job --ignore-not-found", output);
+    assertFalse(output.contains("creates it empty"), output);
+  }
+
+  @Test
+  void forgetsPredecessorAfterLaterBackup() throws Exception {
+    CommittedManifests committed = compileWithBackup("");
+    String output = statusOutput(committed, finishedPod(committed, "check", 0, PREDECESSOR) + """
+        reports:
+          kafka-0.backup.report: "state=succeeded\\ntime=2026-12-20T18:44:00Z\\nrestorePoints=2026-12-20T18:44:00Z"
+        """);
+    assertFalse(output.contains("lost cluster"), output);
+  }
+
+  @Test
+  void reportsWhyNewClusterWaitsForRepository() throws Exception {
+    CommittedManifests committed = compileWithBackup("");
+    String pod = finishedPod(committed, "check", 2, "state=failed\\nmessage=Wrong password");
+    String output = statusOutput(committed, NO_TOPICS + pod);
+    assertContains("error: No topics or users are created until the repository", output);
+    assertContains("seen: Wrong password", output);
+    String withData = statusOutput(committed, pod);
+    assertContains("cannot open the backup repository", withData);
+    assertFalse(withData.contains("No topics or users"), withData);
+  }
+
+  @Test
+  void followsAutomaticRestore() throws Exception {
+    CommittedManifests committed = compileWithBackup(", whenLost: restore");
+    String check = finishedPod(committed, "check", 0, PREDECESSOR);
+    assertContains(
+        "restores the latest backup by itself", statusOutput(committed, NO_TOPICS + check));
+
+    String report = check + "reports: {kafka-0.restore.report: \"restoreId=automatic\\n%s\"}";
+    String running = statusOutput(committed, NO_TOPICS + report.formatted("state=running"));
+    assertContains("The restore is running", running);
+
+    String done = "state=succeeded\\nverdict=own\\n" + TABLE.formatted("restored", 3000);
+    String output = statusOutput(committed, report.formatted(done));
+    assertContains("automatic restore: to 2026-12-20T18:00:00Z", output);
+    assertFalse(output.contains("lost cluster"), output);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "verify | state=failed\\nkind=damage\\nmessage=pack 1f2e | error: The backup repository is damaged",
+        "verify | state=failed\\nkind=repository\\nmessage=pack 1f2e | warning: kafka-verify has failed",
+        "prune | state=failed\\nkind=locked\\nmessage=pack 1f2e | warning: kafka-prune has failed",
+        "prune | killed at pack 1f2e | warning: kafka-prune has failed",
+      })
+  void reportsFailedNightlyJobUntilItSucceeds(String command, String report, String expected)
+      throws Exception {
+    CommittedManifests committed = compileWithBackup("");
+    String pod = finishedPod(committed, command, 2, report);
+    String output = statusOutput(committed, pod);
+    assertContains(expected, output);
+    assertContains("pack 1f2e", output);
+    String success = "  CronJob/*: {status: {lastSuccessfulTime: '2026-12-20T18:44:00Z'}}";
+    assertFalse(statusOutput(committed, pod + success).contains(expected));
+  }
+
+  @Test
+  void reportsPruningThatHangsOrDoesNotRun() throws Exception {
+    CommittedManifests committed = compileWithBackup("");
+    String hanging = jobPod(committed, "prune", "running: {startedAt: '2026-12-20T03:47:00Z'}");
+    assertContains("kafka-prune has been running since", statusOutput(committed, hanging));
+    assertContains("kafka-prune is overdue", statusOutput(committed, """
+        changes: {CronJob/kafka-prune: {status: {lastSuccessfulTime: "2026-12-18T03:48:00Z"}}}
+        """));
+  }
+
+  @Test
+  void showsWarningsOfLastBackup() throws Exception {
+    String output = statusOutput(
+        "reports: {kafka-2.backup.report: \"state=succeeded\\nwarnings=orders was re-created\"}");
+    assertContains("warning: The last backup has warnings\n  seen: orders was re-created", output);
+  }
+
+  @Test
+  void reportsBackupPodThatHoldsVolumeOnDeadNode() throws Exception {
+    CommittedManifests committed = compileWithBackup("");
+    String output = statusOutput(
+        committed,
+        jobPod(committed, "backup", "running: {startedAt: '2026-12-20T18:00:00Z'}")
+            .replace("labels:", "deletionTimestamp: '2026-12-20T18:10:00Z', labels:"));
+    assertContains("keeps the volume of kafka-0 attached to node-1", output);
+  }
+
+  @Test
+  void doesNotClaimThatLostNamespaceHasNoBackups() throws Exception {
+    String output = statusOutput(
+        compileWithBackup(""), "changes: {CronJob/*: null, StatefulSet/*: null, Pod/*: null}");
+    assertFalse(output.contains("none yet"), output);
+  }
+
+  private static String restoreReport(String fields) {
+    return "reports: {kafka-0.restore.report: \"%s\\n%s\"}"
+        .formatted(SUCCESSFUL_RESTORE_REPORT, fields);
+  }
+
+  private static String finishedPod(
+      CommittedManifests committed, String command, int exitCode, String report) {
+    String message = exitCode == 0 ? "state=succeeded\\n" + report : report;
+    return jobPod(
+        committed,
+        command,
+        "terminated: {exitCode: %s, finishedAt: '2026-12-20T18:36:00Z', message: \"%s\"}"
+            .formatted(exitCode, message));
+  }
+
+  /** Returns the {@code changes} that add a pod of the Job or CronJob with the given command. */
+  private static String jobPod(CommittedManifests committed, String command, String state) {
+    String job = committed.bundle().set().ofKind("Job").get(0).name();
+    return """
+        changes:
+          Pod/run:
+            kind: Pod
+            metadata: {name: run, ownerReferences: [{kind: Job, name: %s}],
+                       labels: {kafka-k3s/backup: "true", kafka-k3s/cluster: kafka}}
+            spec: {nodeName: node-1, containers: [{args: [%s, /settings, "%s"]}]}
+            status: {containerStatuses: [{name: main, state: {%s}}]}
+        """.formatted(
+        command.equals("check") ? job : "manual",
+        command,
+        command.equals("backup") ? "kafka-0" : "",
+        state);
+  }
+
+  private CommittedManifests compileWithBackup(String fields) throws IOException {
+    Path file = Files.writeString(project.resolve("kafka.yaml"), """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka, namespace: kafka}
+        spec:
+          version: 4.3.1
+          nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}
+          topics: {t: {partitions: 1}}
+          backup: {repository: "s3:https://s3.example.com/backups"%s}
+        """.formatted(fields));
+    Path deploy = project.resolve("deploy");
+    Compilation compilation = KafkaCompiler.compile(project, file, new Findings()).orElseThrow();
+    CaseFiles.replaceContents(deploy.resolve("kafka"), compilation.bundles().get(0).files());
+    return CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
   }
 
   private static String statusOutput(String state) throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("with-backup");
+    return statusOutput(StatesTest.loadCommittedManifests("with-backup"), state);
+  }
+
+  private static String statusOutput(CommittedManifests committed, String state) throws Exception {
     List<String> lines = new ArrayList<>();
     Status status = Status.queryAndDiagnose(
         committed, new SimulatedKubernetes(committed, YamlNodes.parse(state)), lines::add);
