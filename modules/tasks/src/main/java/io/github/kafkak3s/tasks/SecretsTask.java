@@ -24,7 +24,8 @@ import java.util.function.UnaryOperator;
  * @param newSecrets whether to create a new CA although the cluster already has one
  * @param newBackupPassword whether to create a backup password although backups may exist
  */
-public record SecretsTask(TaskLog log, File secretsDirectory, boolean newSecrets, boolean newBackupPassword) {
+public record SecretsTask(
+    TaskLog log, File secretsDirectory, boolean newSecrets, boolean newBackupPassword) {
   private static final String NO_USERS_MESSAGE =
       " needs no Secret from this goal: it has no users, and cert-manager issues its certificate";
 
@@ -35,12 +36,13 @@ public record SecretsTask(TaskLog log, File secretsDirectory, boolean newSecrets
     }
     List<String> failures = new ArrayList<>();
     // Include the environments that are not selected, because they may share a repository.
-    List<Cluster> withBackups = KafkaFileReader.read(step.fileName(), compilation.get().text(), new Findings())
-        .orElseThrow()
-        .stream()
-        .flatMap(file -> LocalSecrets.resolveCluster(file).stream())
-        .filter(cluster -> cluster.backup().isPresent())
-        .toList();
+    List<Cluster> withBackups =
+        KafkaFileReader.read(step.fileName(), compilation.get().text(), new Findings())
+            .orElseThrow()
+            .stream()
+            .flatMap(file -> LocalSecrets.resolveCluster(file).stream())
+            .filter(cluster -> cluster.backup().isPresent())
+            .toList();
     BackupPasswordStep passwords =
         new BackupPasswordStep(step, withBackups, secretsDirectory, newBackupPassword);
     for (Bundle bundle : compilation.get().bundles()) {

@@ -33,8 +33,8 @@ final class RegistryNotes {
         .metrics()
         .map(Metrics::spec)
         .filter(spec -> spec.find(MetricsSpec.EXPORTER).isEmpty())
-        .ifPresent(spec -> notes.add(
-            describe("the exporter", "metrics.exporter", spec.value(MetricsSpec.EXPORTER), mirror)));
+        .ifPresent(spec -> notes.add(describe(
+            "the exporter", "metrics.exporter", spec.value(MetricsSpec.EXPORTER), mirror)));
     return notes;
   }
 

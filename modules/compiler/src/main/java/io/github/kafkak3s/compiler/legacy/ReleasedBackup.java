@@ -30,7 +30,8 @@ record ReleasedBackup(Cluster cluster) implements Downgrade {
     if (object instanceof ConfigMap map && map.getData().containsKey(SETTINGS_KEY)) {
       String newKeys = isRestore ? "drain/[0-9]+|throttle" : "brokers";
       map.getData()
-          .compute(SETTINGS_KEY, (key, text) -> text.replaceAll("(?m)^(?:" + newKeys + ")=.*\n", ""));
+          .compute(
+              SETTINGS_KEY, (key, text) -> text.replaceAll("(?m)^(?:" + newKeys + ")=.*\n", ""));
     } else if (object instanceof GenericObject generic) {
       Map<String, Object> spec = generic.getSpec();
       if (generic.getKind().equals("CronJob")) {
@@ -62,8 +63,7 @@ record ReleasedBackup(Cluster cluster) implements Downgrade {
   }
 
   private static void fixHeap(Object template) {
-    Container container =
-        ((PodTemplateSpec) template).getSpec().getContainers().get(0);
+    Container container = ((PodTemplateSpec) template).getSpec().getContainers().get(0);
     container.setCommand(container.getCommand().stream()
         .map(argument -> argument.replaceFirst("-Xmx[0-9]+m$", "-Xmx256m"))
         .toList());

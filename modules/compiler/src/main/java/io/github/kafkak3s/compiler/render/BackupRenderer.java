@@ -129,7 +129,11 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     // The Job's name includes a hash of this annotation, so the Job runs again when its result may
     // differ.
     String inputs = BackupPod.resticRepository(backup.repository()) + " " + backup.clusterTag()
-        + backup.spec().optionalValue(BackupSpec.START_OVER).map(time -> " " + time).orElse("");
+        + backup
+            .spec()
+            .optionalValue(BackupSpec.START_OVER)
+            .map(time -> " " + time)
+            .orElse("");
     metadata.getAnnotations().put("kafka-k3s/checks", inputs);
     return new GenericObject("batch/v1", "Job", metadata, renderJobSpec(pod, CHECK_RETRIES));
   }

@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -47,9 +46,8 @@ record BackupJob(
   private static BackupJob of(Workload workload, StatusContext context) {
     String command = argument(workload.podSpec(), 0);
     String broker = argument(workload.podSpec(), 2);
-    List<PodState> pods = context.live().pods().stream()
-        .filter(pod -> isRunOf(workload, pod))
-        .toList();
+    List<PodState> pods =
+        context.live().pods().stream().filter(pod -> isRunOf(workload, pod)).toList();
     String file = argument(workload.podSpec(), 3).split("=", 2)[0] + "/kafka-k3s-backup/"
         + (command.equals("backup") ? "backup" : "restore") + ".report";
     CompletableFuture<BackupReport> report = broker.isEmpty()
@@ -131,14 +129,13 @@ record BackupJob(
   String startCommand(StatusContext context) {
     // Finished Jobs without a volume are kept, so the name must differ from earlier manual runs.
     String suffix = broker.isEmpty() ? Long.toString(context.time().getEpochSecond(), 36) : "now";
-    return context.kubectlCommand("create job --from=cronjob/%1$s %1$s-%2$s".formatted(name(), suffix));
+    return context.kubectlCommand(
+        "create job --from=cronjob/%1$s %1$s-%2$s".formatted(name(), suffix));
   }
 
   /** Returns the command that runs this Job again. Argo CD and Flux recreate a deleted Job. */
   String rerunCommand(StatusContext context) {
     String delete = context.kubectlCommand("delete job --ignore-not-found " + name());
-    return context.gitOpsOwner().isPresent()
-        ? delete
-        : delete + "; " + context.applyCommand();
+    return context.gitOpsOwner().isPresent() ? delete : delete + "; " + context.applyCommand();
   }
 }

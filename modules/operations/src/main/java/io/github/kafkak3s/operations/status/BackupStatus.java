@@ -82,9 +82,9 @@ final class BackupStatus {
         .filter(job -> !job.broker().isEmpty())
         .flatMap(job -> job.pods().stream()
             .filter(context::isTerminationOverdue)
-            .map(pod -> Problem.warning(("%s does not terminate, and keeps the volume of %s"
-                        + " attached to %s")
-                    .formatted(pod.name(), job.broker(), pod.nodeName()))
+            .map(pod -> Problem.warning(
+                    ("%s does not terminate, and keeps the volume of %s" + " attached to %s")
+                        .formatted(pod.name(), job.broker(), pod.nodeName()))
                 .withHelp("only if " + pod.nodeName() + " is powered off, release the volume: "
                     + context.kubectlCommand("delete pod " + pod.name() + " --force"))))
         .toList();

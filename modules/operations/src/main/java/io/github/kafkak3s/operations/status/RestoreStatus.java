@@ -28,11 +28,14 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
 
   private static Optional<RestoreStatus> findByCommand(
       StatusContext context, List<BackupJob> jobs, String command) {
-    return jobs.stream().filter(job -> job.command().equals(command)).findFirst().map(job -> {
-      String id = job.object().annotations().getOrDefault("kafka-k3s/restore-id", "automatic");
-      boolean isOwn = job.report().field("restoreId").equals(id);
-      return new RestoreStatus(context, job, isOwn ? job.report() : BackupReport.NONE);
-    });
+    return jobs.stream()
+        .filter(job -> job.command().equals(command))
+        .findFirst()
+        .map(job -> {
+          String id = job.object().annotations().getOrDefault("kafka-k3s/restore-id", "automatic");
+          boolean isOwn = job.report().field("restoreId").equals(id);
+          return new RestoreStatus(context, job, isOwn ? job.report() : BackupReport.NONE);
+        });
   }
 
   boolean isAutomatic() {
@@ -111,9 +114,8 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
               + BackupStatus.EXPLAIN_COMMAND));
     }
     if (isAutomatic()) {
-      return Optional.of(
-              Problem.warning("The cluster has restored itself, with warnings")
-                  .withEvidence(report.warnings()))
+      return Optional.of(Problem.warning("The cluster has restored itself, with warnings")
+              .withEvidence(report.warnings()))
           .filter(problem -> !problem.evidence().isEmpty());
     }
     // A restore of an earlier release makes no comparison.
@@ -137,10 +139,8 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
   private String helpForFailure() {
     // A rerun cannot cure these failures, because they lie in the backup.
     if (report.hasFailed() && List.of("damage", "incomplete").contains(report.kind())) {
-      String time = report
-          .instant("lastRestorePoint")
-          .map(Object::toString)
-          .orElse("<time of the loss>");
+      String time =
+          report.instant("lastRestorePoint").map(Object::toString).orElse("<time of the loss>");
       return (isAutomatic() ? "add restore: {before: " + time + "}. Then " : "")
           + "accept the loss with restore.allowPartial, or set an earlier restore.before"
           + CommittedManifests.APPLY_EDIT_ADVICE;
@@ -151,7 +151,9 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
   }
 
   private Problem diagnoseMissingReport() {
-    if (context.kafkaPods(pod -> pod.name().equals(job.broker()) && pod.isServing()).isEmpty()) {
+    if (context
+        .kafkaPods(pod -> pod.name().equals(job.broker()) && pod.isServing())
+        .isEmpty()) {
       return Problem.warning("The state of the restore is unknown while " + job.broker()
           + " is not running, because the restore uses its volume");
     }

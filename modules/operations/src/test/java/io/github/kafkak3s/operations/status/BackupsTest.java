@@ -300,10 +300,10 @@ class BackupsTest {
             spec: {nodeName: node-1, containers: [{args: [%s, /settings, "%s"]}]}
             status: {containerStatuses: [{name: main, state: {%s}}]}
         """.formatted(
-        command.equals("check") ? job : "manual",
-        command,
-        command.equals("backup") ? "kafka-0" : "",
-        state);
+            command.equals("check") ? job : "manual",
+            command,
+            command.equals("backup") ? "kafka-0" : "",
+            state);
   }
 
   private CommittedManifests compileWithBackup(String fields) throws IOException {
@@ -318,8 +318,10 @@ class BackupsTest {
           backup: {repository: "s3:https://s3.example.com/backups"%s}
         """.formatted(fields));
     Path deploy = project.resolve("deploy");
-    Compilation compilation = KafkaCompiler.compile(project, file, new Findings()).orElseThrow();
-    CaseFiles.replaceContents(deploy.resolve("kafka"), compilation.bundles().get(0).files());
+    Compilation compilation =
+        KafkaCompiler.compile(project, file, new Findings()).orElseThrow();
+    CaseFiles.replaceContents(
+        deploy.resolve("kafka"), compilation.bundles().get(0).files());
     return CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
   }
 
