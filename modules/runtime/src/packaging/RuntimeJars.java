@@ -1,3 +1,4 @@
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.jcraft.jzlib.Deflater;
@@ -13,10 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -25,7 +29,8 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.eclipse.jdt.core.compiler.batch.BatchCompiler;
 
 /**
- * Builds one jar for each package under {@code src/main/java}.
+ * Builds one jar for each program under {@code src/main/java}. A jar has the classes of the
+ * program's package, and the classes of other packages that those classes use.
  *
  * <p>Users commit these jars in their bundles, so the bytes must not depend on the JDK that builds
  * the plugin. The output of javac and of the JDK's zlib differs between JDKs. This program uses
@@ -33,6 +38,12 @@ import org.eclipse.jdt.core.compiler.batch.BatchCompiler;
  */
 public final class RuntimeJars {
   private static final String ROOT_PACKAGE = "io/github/kafkak3s";
+
+  /** The package with the code that the programs share, which gets no jar. */
+  private static final String SHARED_PACKAGE = "program";
+
+  /** Matches the name of a runtime class in the constant pool of a class file. */
+  private static final Pattern CLASS_NAME = Pattern.compile(ROOT_PACKAGE + "/\\w+/[\\w$]+");
 
   /**
    * The Java release to compile for, which is the oldest release that a supported Kafka image may
@@ -70,6 +81,9 @@ public final class RuntimeJars {
     try (Stream<Path> packages = Files.list(classes.resolve(ROOT_PACKAGE))) {
       for (Path directory : packages.toList()) {
         String name = directory.getFileName().toString();
+        if (name.equals(SHARED_PACKAGE)) {
+          continue;
+        }
         Path jar = output.resolve(ROOT_PACKAGE).resolve(name).resolve(name + ".jar");
         Files.createDirectories(jar.getParent());
         Files.write(jar, zip(entries(name, classes, directory)));
@@ -99,9 +113,20 @@ public final class RuntimeJars {
     String manifest =
         "Manifest-Version: 1.0\r\n" + MANIFEST_ATTRIBUTES.getOrDefault(name, "") + "\r\n";
     entries.put("META-INF/MANIFEST.MF", manifest.getBytes(UTF_8));
-    for (Path file : files(directory)) {
+    Deque<Path> pending = new ArrayDeque<>(files(directory));
+    while (!pending.isEmpty()) {
+      Path file = pending.remove();
       String entry = classes.relativize(file).toString().replace(File.separatorChar, '/');
-      entries.put(entry, Files.readAllBytes(file));
+      if (!entries.containsKey(entry)) {
+        byte[] content = Files.readAllBytes(file);
+        entries.put(entry, content);
+        CLASS_NAME
+            .matcher(new String(content, ISO_8859_1))
+            .results()
+            .map(used -> classes.resolve(used.group() + ".class"))
+            .filter(Files::exists)
+            .forEach(pending::add);
+      }
     }
     return entries;
   }

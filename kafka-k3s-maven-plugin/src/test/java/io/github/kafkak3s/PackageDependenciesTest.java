@@ -89,7 +89,11 @@ class PackageDependenciesTest {
       .resideInAPackage(ROOT_PACKAGE_PREFIX + "provision..")
       .should()
       .dependOnClassesThat()
-      .resideOutsideOfPackages(ROOT_PACKAGE_PREFIX + "provision..", "org.apache.kafka..", "java..");
+      .resideOutsideOfPackages(
+          ROOT_PACKAGE_PREFIX + "provision..",
+          ROOT_PACKAGE_PREFIX + "program..",
+          "org.apache.kafka..",
+          "java..");
 
   @ArchTest
   static final ArchRule backupProgramUsesOnlyKafkaClients = noClasses()
@@ -97,7 +101,12 @@ class PackageDependenciesTest {
       .resideInAPackage(ROOT_PACKAGE_PREFIX + "backup..")
       .should()
       .dependOnClassesThat()
-      .resideOutsideOfPackages(ROOT_PACKAGE_PREFIX + "backup..", "org.apache.kafka..", "java..");
+      .resideOutsideOfPackages(
+          ROOT_PACKAGE_PREFIX + "backup..",
+          ROOT_PACKAGE_PREFIX + "provision..",
+          ROOT_PACKAGE_PREFIX + "program..",
+          "org.apache.kafka..",
+          "java..");
 
   @ArchTest
   static final ArchRule programsInKafkaPodsUseOnlyKafkaLibraries = noClasses()
@@ -112,6 +121,7 @@ class PackageDependenciesTest {
           ROOT_PACKAGE_PREFIX + "node..",
           ROOT_PACKAGE_PREFIX + "inspect..",
           ROOT_PACKAGE_PREFIX + "forward..",
+          ROOT_PACKAGE_PREFIX + "program..",
           "org.apache.kafka..",
           "org.slf4j..", // SLF4J is allowed because Kafka's client library depends on it.
           "java..",

@@ -9,13 +9,17 @@ import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarInputStream;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -29,6 +33,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** Tests the jars that the build makes from the runtime module. */
 class RuntimeJarsTest {
   private static final int JAVA_11_CLASS_VERSION = 55;
+  private static final Pattern RUNTIME_CLASS = Pattern.compile("io/github/kafkak3s/\\w+/[\\w$-]+");
 
   /**
    * The size limit for a Base64-encoded jar. {@code kubectl apply} copies each object into an
@@ -38,17 +43,24 @@ class RuntimeJarsTest {
 
   @ParameterizedTest
   @EnumSource
-  void containsOnlyItsOwnPackageCompiledForJava11(BundledProgram program) throws IOException {
-    int classes = 0;
+  void containsEveryRuntimeClassThatItUsesCompiledForJava11(BundledProgram program)
+      throws IOException {
+    Set<String> contained = new TreeSet<>();
+    Set<String> used = new TreeSet<>();
     try (JarInputStream jar = open(program)) {
       for (JarEntry entry = jar.getNextJarEntry(); entry != null; entry = jar.getNextJarEntry()) {
         String name = entry.getName();
-        assertTrue(name.startsWith("io/github/kafkak3s/" + program.packageName() + "/"), name);
-        assertEquals(JAVA_11_CLASS_VERSION, ByteBuffer.wrap(jar.readAllBytes()).getShort(6), name);
-        classes++;
+        byte[] content = jar.readAllBytes();
+        assertEquals(JAVA_11_CLASS_VERSION, ByteBuffer.wrap(content).getShort(6), name);
+        contained.add(name);
+        RUNTIME_CLASS
+            .matcher(new String(content, StandardCharsets.ISO_8859_1))
+            .results()
+            .forEach(reference -> used.add(reference.group() + ".class"));
       }
     }
-    assertNotEquals(0, classes);
+    assertNotEquals(Set.of(), contained);
+    assertEquals(used, contained);
   }
 
   @ParameterizedTest
@@ -80,8 +92,9 @@ class RuntimeJarsTest {
         .collect(Collectors.joining(File.pathSeparator));
     List<String> arguments = new ArrayList<>(
         List.of("--release", "11", "-proc:none", "-cp", classPath, "-d", output.toString()));
-    try (Stream<Path> sources = Files.list(CaseFiles.repositoryRoot()
-        .resolve("modules/runtime/src/main/java/io/github/kafkak3s/node"))) {
+    Path root = CaseFiles.repositoryRoot().resolve("modules/runtime/src/main/java");
+    arguments.addAll(List.of("-sourcepath", root.toString()));
+    try (Stream<Path> sources = Files.list(root.resolve("io/github/kafkak3s/node"))) {
       sources.forEach(source -> arguments.add(source.toString()));
     }
     assertEquals(

@@ -2,9 +2,8 @@ package io.github.kafkak3s.node;
 
 import io.github.kafkak3s.node.FormatPermission.Reason;
 import io.github.kafkak3s.node.HandshakeReply.DiskState;
+import io.github.kafkak3s.program.FatalErrors;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -70,17 +69,10 @@ public final class EmptyDisk {
    *     which contains {@code bootstrap=true} if a new cluster may form
    */
   public static void main(String[] arguments) throws Exception {
-    PrintStream errors = System.err;
-    // Discard standard error, because Kafka's client logs every failed connection attempt there.
-    System.setErr(new PrintStream(OutputStream.nullOutputStream()));
+    FatalErrors.install("The format guard ran out of memory.");
     Security.setProperty("networkaddress.cache.ttl", "1");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
-    try {
-      new EmptyDisk(Path.of(arguments[0]), Path.of(arguments[1])).awaitFormatPermission();
-    } catch (IOException | RuntimeException e) {
-      e.printStackTrace(errors);
-      System.exit(1);
-    }
+    new EmptyDisk(Path.of(arguments[0]), Path.of(arguments[1])).awaitFormatPermission();
     System.exit(0);
   }
 
