@@ -1,177 +1,146 @@
 package io.github.kafkak3s.node;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
+import org.apache.kafka.common.requests.MetadataRequest;
 
-/** Checks whether the replicas on this broker's disks are in sync. Not thread-safe. */
+/**
+ * Checks whether this broker's replicas are in sync, according to the broker's own metadata.
+ * {@link MetadataLogCheck} ensures that this metadata is current. Not thread-safe.
+ *
+ * <p>A replica that a reassignment is still adding does not count, because the partition does not
+ * depend on it yet.
+ */
 final class LocalReplicaSyncCheck {
-  /** The number of topics per request, which bounds the response size. */
-  private static final int TOPICS_PER_REQUEST = 500;
-
-  private static final int CONNECT_MS = 1_000;
-
   /**
-   * The time after which a partition without a leader no longer blocks readiness. The partition's
-   * leader may be permanently lost, or may be the next broker in the same rolling update.
+   * The time after a start for which a partition without a leader blocks readiness. The wait is
+   * limited, because the partition's leader may be permanently lost, or may be the next broker in
+   * the same rolling update.
    */
   private static final long LEADER_WAIT_SECONDS = 60;
 
-  private final NodeProperties broker;
+  private static final short METADATA_VERSION = 12;
+
   private final String pod;
   private final int id;
+  private final NodeConnection broker;
 
-  /**
-   * The number of replicas on this broker, keyed by topic. A topic is removed once all of these
-   * replicas have been seen in sync.
-   */
-  private Map<String, Integer> pending;
-
-  private int replicas;
-  private Admin admin;
+  private boolean hasResponded;
+  private boolean hasBeenInSync;
   private long leadersDue;
+  private int partitionsInCluster;
+  private Set<TopicPartition> beingAdded = Set.of();
 
-  LocalReplicaSyncCheck(NodeProperties broker) {
-    this.broker = broker;
-    this.pod = broker.pod();
-    this.id = broker.nodeId();
+  LocalReplicaSyncCheck(NodeProperties node) {
+    this.pod = node.pod();
+    this.id = node.nodeId();
+    this.broker = new NodeConnection(node.brokerAddress(), node.brokerClientProperties());
   }
 
   /**
-   * Returns the reason why the broker is not ready, or empty once all its replicas have been in
-   * sync. The reason is blank while Kafka is still starting.
+   * Returns the reason why the broker is not ready, or empty if its replicas are in sync. The
+   * reason is blank while Kafka is still starting.
    */
   Optional<String> reasonNotReady() {
+    MetadataResponseData metadata;
     try {
-      if (pending == null) {
-        if (!acceptsConnections(broker.brokerAddress())) {
-          return Optional.of("");
-        }
-        // The directories can be counted now, because Kafka opens its port only after it has
-        // created a directory for each replica.
-        pending = countReplicasOnDisk();
-        replicas = pending.values().stream().mapToInt(Integer::intValue).sum();
-        if (pending.isEmpty()) {
-          return Optional.empty();
-        }
-        leadersDue = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_WAIT_SECONDS);
-      }
-      if (admin == null) {
-        admin = Admin.create(broker.brokerClientProperties());
-      }
-      int behind = countLaggingReplicas();
-      return behind == 0
-          ? Optional.empty()
-          : Optional.of(pod + " copies " + behind + " of " + replicas + " partitions");
-    } catch (ExecutionException e) {
-      // Discard the admin client, so that the next attempt picks up any renewed certificate.
-      close();
-      return Optional.of(pod + " does not respond: " + e.getCause());
-    } catch (IOException | RuntimeException e) {
-      return Optional.of("the replicas of " + pod + " are unknown: " + e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.of(pod + " is stopping");
+      metadata = (MetadataResponseData) broker.sendIgnoringErrors(new MetadataRequest(
+          new MetadataRequestData().setTopics(null).setAllowAutoTopicCreation(false),
+          METADATA_VERSION));
+    } catch (IOException e) {
+      boolean isStarting =
+          !hasResponded && (e instanceof ConnectException || e instanceof UnknownHostException);
+      return Optional.of(isStarting ? "" : pod + " does not respond: " + e);
     }
+    if (!hasResponded) {
+      hasResponded = true;
+      leadersDue = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_WAIT_SECONDS);
+    }
+    Optional<String> reason = describeLaggingReplicas(metadata);
+    if (reason.isEmpty() && metadata.brokers().find(id) == null) {
+      return Optional.of(pod + " is fenced by the controller");
+    }
+    hasBeenInSync |= reason.isEmpty();
+    return reason;
+  }
+
+  /**
+   * Returns the number of partitions in the last response, which determines the cost of a check.
+   */
+  int partitionsInCluster() {
+    return partitionsInCluster;
   }
 
   void close() {
-    if (admin != null) {
-      admin.close(Duration.ZERO);
-      admin = null;
-    }
+    broker.close();
   }
 
-  private int countLaggingReplicas() throws ExecutionException, InterruptedException {
-    List<String> names = new ArrayList<>(pending.keySet());
-    int all = 0;
-    for (int from = 0; from < names.size(); from += TOPICS_PER_REQUEST) {
-      List<String> some = names.subList(from, Math.min(from + TOPICS_PER_REQUEST, names.size()));
-      for (Map.Entry<String, KafkaFuture<TopicDescription>> topic :
-          admin.describeTopics(some).topicNameValues().entrySet()) {
-        int behind = countLaggingReplicas(topic.getValue());
-        all += behind;
-        if (behind == 0) {
-          pending.remove(topic.getKey());
-        }
-      }
-    }
-    return all;
-  }
-
-  private int countLaggingReplicas(KafkaFuture<TopicDescription> topic)
-      throws ExecutionException, InterruptedException {
-    int behind = 0;
-    try {
-      for (TopicPartitionInfo partition : topic.get().partitions()) {
-        boolean hasLeader = partition.leader() != null && !partition.leader().isEmpty();
-        if (containsThisBroker(partition.replicas())
-            && (hasLeader
-                ? !containsThisBroker(partition.isr())
-                : System.nanoTime() - leadersDue < 0)) {
-          behind++;
-        }
-      }
-    } catch (ExecutionException e) {
-      if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-        throw e;
-      }
-      // The topic was deleted, so it has no replicas to wait for.
-    }
-    return behind;
-  }
-
-  private boolean containsThisBroker(Collection<Node> nodes) {
-    return nodes.stream().anyMatch(node -> node.id() == id);
-  }
-
-  private Map<String, Integer> countReplicasOnDisk() throws IOException {
-    Map<String, Integer> topics = new TreeMap<>();
-    for (Path disk : broker.logDirectories()) {
-      try (DirectoryStream<Path> entries = Files.newDirectoryStream(disk)) {
-        for (Path entry : entries) {
-          String name = entry.getFileName().toString();
-          int dash = name.lastIndexOf('-');
-          if (dash > 0
-              && name.substring(dash + 1).matches("[0-9]+")
-              && !name.startsWith("__cluster_metadata-")) {
-            topics.merge(name.substring(0, dash), 1, Integer::sum);
+  private Optional<String> describeLaggingReplicas(MetadataResponseData metadata) {
+    boolean waitsForLeaders = !hasBeenInSync && System.nanoTime() - leadersDue < 0;
+    Map<TopicPartition, Integer> leadersOfLagging = new LinkedHashMap<>();
+    int replicas = 0;
+    partitionsInCluster = 0;
+    for (MetadataResponseTopic topic : metadata.topics()) {
+      for (MetadataResponsePartition partition : topic.partitions()) {
+        partitionsInCluster++;
+        if (partition.replicaNodes().contains(id)) {
+          replicas++;
+          if (partition.leaderId() < 0 ? waitsForLeaders : !partition.isrNodes().contains(id)) {
+            leadersOfLagging.put(
+                new TopicPartition(topic.name(), partition.partitionIndex()), partition.leaderId());
           }
         }
       }
     }
-    return topics;
+    if (!leadersOfLagging.isEmpty()) {
+      refreshReplicasBeingAdded();
+      leadersOfLagging.keySet().removeAll(beingAdded);
+    }
+    String counts = leadersOfLagging.size() + " of " + replicas + " partitions";
+    return leadersOfLagging.entrySet().stream()
+        .findFirst()
+        .map(first -> hasBeenInSync
+            ? pod + " has fallen out of sync on " + counts + ", such as " + first.getKey()
+                + " with leader " + first.getValue()
+            : pod + " copies " + counts);
   }
 
-  private static boolean acceptsConnections(String address) {
-    int colon = address.lastIndexOf(':');
-    try (Socket socket = new Socket()) {
-      socket.connect(
-          new InetSocketAddress(
-              address.substring(0, colon).replaceAll("[\\[\\]]", ""),
-              Integer.parseInt(address.substring(colon + 1))),
-          CONNECT_MS);
-      return true;
+  private void refreshReplicasBeingAdded() {
+    ListPartitionReassignmentsResponseData response;
+    try {
+      response = (ListPartitionReassignmentsResponseData)
+          broker.send(new ListPartitionReassignmentsRequest.Builder(
+                  new ListPartitionReassignmentsRequestData().setTopics(null))
+              .build((short) 0));
     } catch (IOException e) {
-      return false;
+      // The broker forwards this request to the active controller, which may be failing over.
+      // Keep the previous answer.
+      return;
+    }
+    beingAdded = new HashSet<>();
+    for (OngoingTopicReassignment topic : response.topics()) {
+      for (OngoingPartitionReassignment partition : topic.partitions()) {
+        if (partition.addingReplicas().contains(id)) {
+          beingAdded.add(new TopicPartition(topic.name(), partition.partitionIndex()));
+        }
+      }
     }
   }
 }

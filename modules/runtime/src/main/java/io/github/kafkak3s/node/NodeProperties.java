@@ -38,6 +38,10 @@ final class NodeProperties {
     return Integer.parseInt(options.getProperty("node.id").trim());
   }
 
+  boolean isBroker() {
+    return parseListProperty("process.roles").contains("broker");
+  }
+
   /** Returns the log directories. The first directory holds the metadata log. */
   List<Path> logDirectories() {
     List<Path> directories = new ArrayList<>();
@@ -63,16 +67,20 @@ final class NodeProperties {
 
   private Map<String, String> controllerAddresses() {
     Map<String, String> controllers = new TreeMap<>();
+    allControllerAddresses().forEach(address -> controllers.put(podOf(address), address));
+    return controllers;
+  }
+
+  /** Returns the addresses of all controllers, possibly with duplicates. */
+  List<String> allControllerAddresses() {
+    List<String> addresses = new ArrayList<>();
     for (String voter : parseListProperty(VOTERS_PROPERTY)) {
-      String address = voter.substring(voter.indexOf('@') + 1);
-      controllers.put(podOf(address), address);
+      addresses.add(voter.substring(voter.indexOf('@') + 1));
     }
     // Also add the bootstrap servers, because after a scale-up they include controllers that are
     // not in the static voter list.
-    for (String address : parseListProperty(BOOTSTRAP_SERVERS_PROPERTY)) {
-      controllers.put(podOf(address), address);
-    }
-    return controllers;
+    addresses.addAll(parseListProperty(BOOTSTRAP_SERVERS_PROPERTY));
+    return addresses;
   }
 
   /**
@@ -116,7 +124,8 @@ final class NodeProperties {
     throw new IllegalStateException(option + " has no listener " + listener);
   }
 
-  private String controllerListenerName() {
+  /** Returns the name of the listener on which this node connects to controllers. */
+  String controllerListenerName() {
     return parseListProperty("controller.listener.names").get(0);
   }
 
@@ -132,10 +141,7 @@ final class NodeProperties {
 
   /** Returns the client config for this broker's inter-broker listener. */
   Properties brokerClientProperties() {
-    Properties client = clientProperties(brokerListener());
-    client.put("bootstrap.servers", brokerAddress());
-    client.put("client.id", "readiness");
-    return client;
+    return clientProperties(brokerListener());
   }
 
   private String brokerListener() {

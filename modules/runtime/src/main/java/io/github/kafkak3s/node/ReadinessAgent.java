@@ -4,64 +4,129 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A Java agent that reports to the readiness probe when a broker's replicas are in sync. It runs in
- * the broker's JVM, because starting a Kafka tool for each probe takes too long on a busy node. It
- * does not instrument any class.
+ * A Java agent that reports to the readiness probe whether a Kafka node is in sync: whether it has
+ * caught up with the metadata log and, for a broker, whether its replicas are in their ISRs. It
+ * runs in Kafka's JVM, because starting a Kafka tool for each probe takes too long on a busy node.
+ * It does not instrument any class.
  *
- * <p>{@code -javaagent:<jar>=<broker properties>,<status file>} writes either the reason for not
- * being ready or {@value #READY} to the status file. The agent stops once the broker is ready.
+ * <p>{@code -javaagent:<jar>=<node properties>,<status file>} keeps either {@value #READY} or the
+ * reason for not being ready in the status file. It also updates the file's modification time, so
+ * that the probe can detect a frozen JVM. In a broker, it deletes {@link AbandonedBackupLinks}.
  */
 public final class ReadinessAgent {
-  /** The content of the status file once all replicas have been in sync. */
+  /** The content of the status file while the node is in sync. */
   public static final String READY = "in sync";
 
-  private static final long PAUSE_MS = 1_000;
+  private static final long FIRST_PAUSE_MILLIS = 1_000;
+  private static final long HEARTBEAT_MILLIS = 10_000;
+  private static final long LINKS_PAUSE_MILLIS = 60_000;
 
-  private ReadinessAgent() {}
+  /** A task that a background thread repeats. */
+  private interface Task {
+    /** Runs once, and returns the milliseconds until the next run. */
+    long run() throws IOException;
+  }
+
+  private final String pod;
+  private final Path file;
+  private final MetadataLogCheck metadataLog;
+  private final Optional<LocalReplicaSyncCheck> replicas;
+  private final ReadinessStatus status = new ReadinessStatus();
+  private String written;
+
+  private ReadinessAgent(NodeProperties node, Path file) {
+    this.pod = node.pod();
+    this.file = file;
+    this.metadataLog = new MetadataLogCheck(node);
+    this.replicas =
+        node.isBroker() ? Optional.of(new LocalReplicaSyncCheck(node)) : Optional.empty();
+  }
 
   /** Starts the agent. The JVM calls this before Kafka's main method. */
   public static void premain(String arguments) throws IOException {
     int comma = arguments.lastIndexOf(',');
-    NodeProperties broker = new NodeProperties(Path.of(arguments.substring(0, comma)));
-    Path state = Path.of(arguments.substring(comma + 1));
+    NodeProperties node = new NodeProperties(Path.of(arguments.substring(0, comma)));
+    Path file = Path.of(arguments.substring(comma + 1));
     // Clear the status left by the previous run of the container.
-    writeStatusFile(state, "");
-    Thread thread =
-        new Thread(() -> pollUntilInSync(new LocalReplicaSyncCheck(broker), state), "readiness");
+    writeStatusFile(file, "");
+    repeatInBackground("readiness-heartbeat", HEARTBEAT_MILLIS, () -> {
+      Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+      return HEARTBEAT_MILLIS;
+    });
+    try {
+      repeatInBackground("readiness", FIRST_PAUSE_MILLIS, new ReadinessAgent(node, file)::check);
+    } catch (RuntimeException e) {
+      // Let Kafka start, because its own message about an invalid config is more useful.
+      writeStatusFile(file, "the config of " + node.pod() + " is invalid: " + e);
+    }
+    if (node.isBroker()) {
+      repeatInBackground("backup-links", LINKS_PAUSE_MILLIS, () -> {
+        AbandonedBackupLinks.delete(node.logDirectories());
+        return LINKS_PAUSE_MILLIS;
+      });
+    }
+  }
+
+  private long check() throws IOException {
+    String text = status.update(reasonNotReady(), System.nanoTime());
+    if (!text.equals(written)) {
+      writeStatusFile(file, text);
+      written = text;
+    }
+    return status.pauseMillis(
+        replicas.map(LocalReplicaSyncCheck::partitionsInCluster).orElse(0));
+  }
+
+  private Optional<String> reasonNotReady() {
+    try {
+      return replicas
+          .flatMap(LocalReplicaSyncCheck::reasonNotReady)
+          .or(metadataLog::reasonNotReady);
+    } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
+      return Optional.of("the replicas of " + pod + " are unknown: " + e);
+    }
+  }
+
+  /**
+   * Repeats a task in a daemon thread.
+   *
+   * @param pauseMillis the time before the first run, and after a failed run
+   */
+  private static void repeatInBackground(String name, long pauseMillis, Task task) {
+    Thread thread = new Thread(
+        () -> {
+          try {
+            Thread.sleep(pauseMillis);
+            while (true) {
+              Thread.sleep(runOnce(task, pauseMillis));
+            }
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        },
+        name);
     thread.setDaemon(true);
     thread.start();
   }
 
-  private static void pollUntilInSync(LocalReplicaSyncCheck replicas, Path state) {
-    String written = "";
-    boolean isReady = false;
-    while (!isReady) {
-      try {
-        Thread.sleep(PAUSE_MS);
-        Optional<String> reason = replicas.reasonNotReady();
-        String status = reason.orElse(READY);
-        if (!status.equals(written)) {
-          writeStatusFile(state, status);
-          written = status;
-        }
-        isReady = reason.isEmpty();
-      } catch (IOException e) {
-        // Ignore the error, because the next poll writes the status file again.
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return;
-      }
+  private static long runOnce(Task task, long pauseAfterFailure) {
+    try {
+      return task.run();
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      // Every task repeats its work in the next run. A thread that ended would freeze the status.
+      return pauseAfterFailure;
     }
-    replicas.close();
   }
 
   /** Replaces the status file atomically. */
-  private static void writeStatusFile(Path state, String text) throws IOException {
-    Path next = state.resolveSibling(state.getFileName() + ".next");
+  private static void writeStatusFile(Path file, String text) throws IOException {
+    Path next = file.resolveSibling(file.getFileName() + ".next");
     Files.writeString(next, text + "\n");
-    Files.move(next, state, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
   }
 }

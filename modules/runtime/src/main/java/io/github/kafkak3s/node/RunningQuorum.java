@@ -68,17 +68,23 @@ final class RunningQuorum {
    * not the leader.
    */
   private void fetchQuorumState(String address) throws IOException {
-    DescribeQuorumRequest request = new DescribeQuorumRequest.Builder(
-            DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION))
-        .build((short) 2);
-    DescribeQuorumResponseData quorum =
-        (DescribeQuorumResponseData) ControllerRequests.send(file, address, request);
+    DescribeQuorumResponseData quorum;
+    try (NodeConnection controller = new NodeConnection(address, file.clientProperties())) {
+      quorum = describe(controller);
+    }
     last = quorum.topics().get(0).partitions().get(0);
     nodes = quorum.nodes();
     leader = address;
     if (first == null || first.leaderEpoch() != last.leaderEpoch()) {
       first = last;
     }
+  }
+
+  /** Queries a controller for the quorum state. Fails if that controller is not the leader. */
+  static DescribeQuorumResponseData describe(NodeConnection controller) throws IOException {
+    return (DescribeQuorumResponseData) controller.send(new DescribeQuorumRequest.Builder(
+            DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION))
+        .build((short) 2));
   }
 
   /**
@@ -125,7 +131,8 @@ final class RunningQuorum {
   private String fetchClusterId(String address) throws IOException {
     DescribeClusterRequest request = new DescribeClusterRequest(
         new DescribeClusterRequestData().setEndpointType(EndpointType.CONTROLLER.id()), (short) 1);
-    return ((DescribeClusterResponseData) ControllerRequests.send(file, address, request))
-        .clusterId();
+    try (NodeConnection controller = new NodeConnection(address, file.clientProperties())) {
+      return ((DescribeClusterResponseData) controller.send(request)).clusterId();
+    }
   }
 }

@@ -46,8 +46,6 @@ class NodePropertiesTest {
   void brokerClientPrefersSslSettingsOfInterBrokerListener() throws IOException {
     assertEquals(
         Map.of(
-            "bootstrap.servers", "kafka-0.kafka:9094",
-            "client.id", "readiness",
             "security.protocol", "SSL",
             "ssl.keystore.location", "/replication/keystore",
             "ssl.truststore.location", "/shared/truststore",

@@ -39,6 +39,11 @@ class RollingUpdateAllReleasesTest {
     RollingUpdateTest.assertReadinessWaitsForReplicas(release);
   }
 
+  @Reproduces({})
+  void readinessFollowsTheCluster(String release) throws Exception {
+    new LiveReadinessTest().assertReadinessFollowsTheCluster(release);
+  }
+
   @Reproduces("KK7003")
   void writesStopWithTcpReadinessProbe(String release) throws Exception {
     Path bundle = Path.of("target", "test-bundles", "port-probe").toAbsolutePath();
