@@ -50,7 +50,7 @@ public final class PlannerBenchmark {
     long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() + gcNanos();
     ReassignmentPlan plan = Planner.planNextBatch(
         new ClusterLayout(racks, partitions, Map.of()),
-        new DiskUsage(sizes, room),
+        new DiskUsage(sizes, room, Set.of()),
         goals,
         adds ? Set.of(last) : Set.of(),
         (moves, bytes) -> false);

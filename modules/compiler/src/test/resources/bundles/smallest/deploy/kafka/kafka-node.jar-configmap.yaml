@@ -14,6 +14,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 6f8ec952bf063fbd94bc360d47fd754808a4ce5861db8ead5b21edfbc7bd3588
+    kafka-k3s/jar-sha256: 4058c0288b095365f74314f090b4094d9ecd95cdfee58951e83d46112fe322fb
 binaryData:
   node.jar: BASE64

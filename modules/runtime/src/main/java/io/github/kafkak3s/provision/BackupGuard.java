@@ -1,51 +1,128 @@
 package io.github.kafkak3s.provision;
 
 import io.github.kafkak3s.provision.DesiredState.Item;
-import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.acl.AclBindingFilter;
 
 /**
- * Prevents the provisioner from recreating a missing topic as an empty topic if it can be restored
- * from a backup. This class reads the backup ledger, a topic whose format is defined by the
- * {@code Ledger} class in {@code backup.jar}.
+ * Keeps the provisioner from interfering with a restore, and from creating empty topics in place of
+ * topics that can be restored. An instance is a snapshot of the topic names and of the
+ * {@link BackupLedger}.
  */
 final class BackupGuard {
-  private static final TopicPartition LEDGER = new TopicPartition("__kafka_k3s_backup", 0);
-  private static final String TOPIC_KEY_PREFIX = "v1/topic/";
-  private static final String RESTORE_KEY_PREFIX = "v1/restore/";
-  private static final long POLL_MILLIS = 3_000;
-
   private final DesiredState state;
-  private final Properties client;
+  private final BackupLedger ledger;
+  private final Set<String> existingTopics;
+  private final Map<String, String> entries;
 
-  BackupGuard(DesiredState state, Properties client) {
+  private BackupGuard(
+      DesiredState state,
+      BackupLedger ledger,
+      Set<String> existingTopics,
+      Map<String, String> entries) {
     this.state = state;
-    this.client = client;
+    this.ledger = ledger;
+    this.existingTopics = existingTopics;
+    this.entries = entries;
   }
 
-  /** Waits until the restore that kafka.yaml requests, if any, is complete. */
-  void awaitRestore(Admin admin, Log log) throws ExecutionException, InterruptedException {
+  static BackupGuard read(Admin admin, DesiredState state, Properties client)
+      throws ExecutionException, InterruptedException {
+    Map<String, Object> config = new HashMap<>();
+    client.stringPropertyNames().forEach(name -> config.put(name, client.getProperty(name)));
+    BackupLedger ledger = new BackupLedger(config);
+    // List the topics first. A restore writes a topic's hold before it creates the topic, so the
+    // ledger then has the hold of every listed topic.
+    Set<String> topics = admin.listTopics().names().get();
+    return new BackupGuard(
+        state, ledger, topics, topics.contains(BackupLedger.TOPIC) ? ledger.read() : Map.of());
+  }
+
+  /** Returns why topics and users must not be created yet, or empty if they may be. */
+  Optional<String> reasonToWait(Admin admin) throws ExecutionException, InterruptedException {
     for (Item restore : state.itemsOfKind("restore")) {
-      while (!readLedger(admin).containsKey(RESTORE_KEY_PREFIX + restore.name())) {
-        log.printOnce("waiting until the restore in kafka.yaml is complete");
-        Thread.sleep(POLL_MILLIS);
+      if (!entries.containsKey(BackupLedger.restoreKey(restore.name()))) {
+        return Optional.of("waiting until the restore in kafka.yaml is complete");
       }
+    }
+    String history = entries.get(BackupLedger.HISTORY_KEY);
+    if (!state.hasItem("history", "guarded") || BackupLedger.OWN_HISTORY.equals(history)) {
+      return Optional.empty();
+    }
+    if (history != null) {
+      return Optional.of("waiting for a restore, because the repository has backups of an earlier"
+          + " cluster: " + BackupLedger.restorePointOf(history));
+    }
+    // Only a new cluster waits for the verdict, so that an unreachable repository cannot stop a
+    // cluster that still has its data.
+    return isNewCluster(admin)
+        ? Optional.of("waiting until the backup repository has been checked for backups of an"
+            + " earlier cluster")
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether the cluster shows no trace of earlier use. If topics are declared, undeclared
+   * topics prove nothing, because applications such as Kafka Streams create their own topics as
+   * soon as the brokers run.
+   */
+  private boolean isNewCluster(Admin admin) throws ExecutionException, InterruptedException {
+    List<Item> declared = state.itemsOfKind("topic");
+    declared.removeIf(Item::isAbsent);
+    boolean hasTopics = declared.isEmpty()
+        ? existingTopics.stream().anyMatch(topic -> !topic.startsWith("__"))
+        : declared.stream().map(Item::name).anyMatch(existingTopics::contains);
+    return !hasTopics
+        && entries.keySet().stream().noneMatch(key -> key.startsWith(BackupLedger.TOPIC_KEY_PREFIX))
+        && (state.itemsOfKind("allow").isEmpty()
+            || admin.describeAcls(AclBindingFilter.ANY).values().get().isEmpty());
+  }
+
+  /** Returns the declared topics that exist and whose configs no restore has overridden. */
+  List<Item> existingTopicsWithoutHold() {
+    List<Item> topics = state.itemsOfKind("topic");
+    topics.removeIf(topic -> !existingTopics.contains(topic.name())
+        || entries.containsKey(BackupLedger.holdKey(topic.name())));
+    return topics;
+  }
+
+  /** Returns the names of a topic's configs that a restore has overridden. */
+  Set<String> heldConfigs(String topic) {
+    String hold = entries.get(BackupLedger.holdKey(topic));
+    return hold == null ? Set.of() : BackupLedger.originalsOfHold(hold).keySet();
+  }
+
+  /**
+   * Ends the holds of restores that kafka.yaml no longer requests. An undeclared topic gets its
+   * original configs back. A declared topic is left to the comparison with its declaration.
+   */
+  void releaseHolds(Admin admin, Log log) throws ExecutionException, InterruptedException {
+    Map<String, String> tombstones = new HashMap<>();
+    for (Map.Entry<String, String> entry : entries.entrySet()) {
+      if (!entry.getKey().startsWith(BackupLedger.HOLD_KEY_PREFIX)
+          || state.hasItem("restore", BackupLedger.restoreIdOfHold(entry.getValue()))) {
+        continue;
+      }
+      String topic = entry.getKey().substring(BackupLedger.HOLD_KEY_PREFIX.length());
+      if (existingTopics.contains(topic) && !state.hasItem("topic", topic)) {
+        Map<String, String> originals = BackupLedger.originalsOfHold(entry.getValue());
+        originals.replaceAll((name, value) -> value.isEmpty() ? null : value);
+        new DynamicConfigs(admin).alter(DynamicConfigs.topicResource(topic), originals);
+        log.printLine("topic " + topic + ": resume retention after the restore");
+      }
+      tombstones.put(entry.getKey(), null);
+    }
+    if (!tombstones.isEmpty()) {
+      ledger.write(tombstones);
     }
   }
 
@@ -53,22 +130,22 @@ final class BackupGuard {
    * Returns the declared topics, excluding topics that have a backup but no longer exist in the
    * cluster. Reports each excluded topic as a refused change.
    */
-  List<Item> excludeMissingTopicsWithBackup(Admin admin, ChangeSet changes)
+  List<Item> excludeMissingTopicsWithBackup(ChangeSet changes)
       throws ExecutionException, InterruptedException {
     List<Item> topics = state.itemsOfKind("topic");
     if (state.itemsOfKind("backup").isEmpty()) {
       return topics;
     }
-    Map<String, String> ledger = readLedger(admin);
-    Set<String> existing = admin.listTopics().names().get();
-    List<Item> backedUp = topics.stream()
-        .filter(topic -> ledger.get(TOPIC_KEY_PREFIX + topic.name()) != null)
-        .collect(Collectors.toList());
-    for (Item topic : backedUp) {
-      Instant expiry = Instant.parse(ledger.get(TOPIC_KEY_PREFIX + topic.name()));
+    for (Item topic : List.copyOf(topics)) {
+      String key = BackupLedger.topicKey(topic.name());
+      if (!entries.containsKey(key)) {
+        continue;
+      }
       if (topic.isAbsent()) {
-        removeFromLedger(topic.name());
-      } else if (!existing.contains(topic.name()) && expiry.isAfter(Instant.now())) {
+        // Forget a deliberately deleted topic, so that it can be declared and created again.
+        ledger.write(Collections.singletonMap(key, null));
+      } else if (!existingTopics.contains(topic.name())
+          && Instant.parse(entries.get(key)).isAfter(Instant.now())) {
         topics.remove(topic);
         changes.recordRefusal(
             "Topic " + topic.name() + " has vanished, and is not created empty because"
@@ -77,36 +154,5 @@ final class BackupGuard {
       }
     }
     return topics;
-  }
-
-  /**
-   * Removes a deliberately deleted topic from the backup ledger, so that the topic can be declared
-   * and created again.
-   */
-  private void removeFromLedger(String topic) throws ExecutionException, InterruptedException {
-    try (Producer<String, String> producer =
-        new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
-      producer
-          .send(new ProducerRecord<>(LEDGER.topic(), 0, TOPIC_KEY_PREFIX + topic, null))
-          .get();
-    }
-  }
-
-  private Map<String, String> readLedger(Admin admin)
-      throws ExecutionException, InterruptedException {
-    Map<String, String> entries = new HashMap<>();
-    if (!admin.listTopics().names().get().contains(LEDGER.topic())) {
-      return entries;
-    }
-    try (Consumer<String, String> consumer =
-        new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer())) {
-      consumer.assign(List.of(LEDGER));
-      consumer.seekToBeginning(List.of(LEDGER));
-      long end = consumer.endOffsets(List.of(LEDGER)).get(LEDGER);
-      while (consumer.position(LEDGER) < end) {
-        consumer.poll(Duration.ofSeconds(1)).forEach(each -> entries.put(each.key(), each.value()));
-      }
-    }
-    return entries;
   }
 }

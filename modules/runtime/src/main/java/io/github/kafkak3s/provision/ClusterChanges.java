@@ -67,9 +67,10 @@ final class ClusterChanges {
 
   ChangeSet compareAll(Admin admin) throws ExecutionException, InterruptedException, IOException {
     ChangeSet changes = new ChangeSet();
-    List<Item> topics =
-        new BackupGuard(state, client).excludeMissingTopicsWithBackup(admin, changes);
-    compareInheritedConfigs(admin, changes, topicsNeedingMoreReplicas(admin)).compare(topics);
+    BackupGuard guard = BackupGuard.read(admin, state, client);
+    List<Item> topics = guard.excludeMissingTopicsWithBackup(changes);
+    compareInheritedConfigs(admin, changes, topicsNeedingMoreReplicas(admin), guard)
+        .compare(topics);
     compareUsers(admin, changes);
     new FeatureChanges(admin, changes).compare(state.mergedOptionsOfKind("feature"));
     return changes;
@@ -79,7 +80,25 @@ final class ClusterChanges {
   ChangeSet compareConfigs(Admin admin, Map<String, Integer> growing)
       throws ExecutionException, InterruptedException {
     ChangeSet changes = new ChangeSet();
-    compareInheritedConfigs(admin, changes, growing).compareConfigs(state.itemsOfKind("topic"));
+    compareInheritedConfigs(admin, changes, growing, BackupGuard.read(admin, state, client))
+        .compareConfigs(state.itemsOfKind("topic"));
+    return changes;
+  }
+
+  /**
+   * Compares the part of the desired state that can be applied during a restore: the configs, and
+   * the deletion, of existing topics that the restore has not overridden.
+   */
+  ChangeSet compareExistingTopics(Admin admin, BackupGuard guard)
+      throws ExecutionException, InterruptedException {
+    ChangeSet changes = new ChangeSet();
+    List<Item> topics = guard.existingTopicsWithoutHold();
+    if (!topics.isEmpty()) {
+      TopicChanges topicChanges =
+          compareInheritedConfigs(admin, changes, topicsNeedingMoreReplicas(admin), guard);
+      topics.stream().filter(Item::isAbsent).forEach(topicChanges::addTopicDeletion);
+      topicChanges.compareConfigs(topics);
+    }
     return changes;
   }
 
@@ -89,7 +108,7 @@ final class ClusterChanges {
    * Cluster-wide defaults that are not declared stay unchanged.
    */
   private TopicChanges compareInheritedConfigs(
-      Admin admin, ChangeSet changes, Map<String, Integer> growing)
+      Admin admin, ChangeSet changes, Map<String, Integer> growing, BackupGuard guard)
       throws ExecutionException, InterruptedException {
     ConfigResource brokers = new ConfigResource(ConfigResource.Type.BROKER, "");
     Config config = admin.describeConfigs(List.of(brokers)).all().get().get(brokers);
@@ -109,7 +128,7 @@ final class ClusterChanges {
       compareInternalTopics(admin, changes);
     }
     String minIsr = desired.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, "1");
-    return new TopicChanges(admin, changes, goals, growing, minIsr, isDefaultPostponed);
+    return new TopicChanges(admin, changes, goals, growing, minIsr, isDefaultPostponed, guard);
   }
 
   /**

@@ -103,6 +103,49 @@ final class ClusterLayout {
     return reassignments;
   }
 
+  /**
+   * Returns whether a partition's reassignment has copied all new replicas, but stays open because
+   * a replica that it keeps is out of sync. Before Kafka 4.3, the controller completes a
+   * reassignment only when all target replicas are in sync (KAFKA-19975).
+   */
+  boolean awaitsRemainingReplica(Partition partition) {
+    PartitionReassignment running = reassignments.get(partition.id());
+    return running != null
+        && partition.hasLeader()
+        && running.addingReplicas().stream().allMatch(partition::isInSync)
+        && !targetOf(running).stream().allMatch(partition::isInSync);
+  }
+
+  private static List<Integer> targetOf(PartitionReassignment running) {
+    List<Integer> target = new ArrayList<>(running.replicas());
+    target.removeAll(running.removingReplicas());
+    return target;
+  }
+
+  /**
+   * Returns the layout from which to plan the next batch. A partition that
+   * {@linkplain #awaitsRemainingReplica awaits a remaining replica} has its target replicas.
+   *
+   * @param excluded the partitions that must not be moved
+   */
+  ClusterLayout forPlanning(Set<TopicPartition> excluded) {
+    List<Partition> planned = new ArrayList<>();
+    for (Partition partition : partitions) {
+      if (excluded.contains(partition.id())) {
+        continue;
+      }
+      planned.add(
+          awaitsRemainingReplica(partition)
+              ? new Partition(
+                  partition.id(),
+                  targetOf(reassignments.get(partition.id())),
+                  partition.inSyncReplicas(),
+                  true)
+              : partition);
+    }
+    return new ClusterLayout(racks, planned, reassignments);
+  }
+
   /** Returns whether a broker is in the same rack as any other broker in the list. */
   boolean sharesRack(int broker, List<Integer> brokerIds) {
     String rack = racks.get(broker);

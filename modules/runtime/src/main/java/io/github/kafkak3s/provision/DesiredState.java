@@ -51,18 +51,7 @@ final class DesiredState {
 
     /** Returns a new sorted map of the {@code name=value} tokens after the item's name. */
     Map<String, String> options() {
-      return options(2);
-    }
-
-    private Map<String, String> options(int first) {
-      Map<String, String> options = new TreeMap<>();
-      for (int i = first; i < tokens.length; i++) {
-        int equals = tokens[i].indexOf('=');
-        if (equals > 0) {
-          options.put(tokens[i].substring(0, equals), tokens[i].substring(equals + 1));
-        }
-      }
-      return options;
+      return parseSettings(tokens, 2);
     }
 
     @Override
@@ -106,11 +95,28 @@ final class DesiredState {
     return found;
   }
 
+  boolean hasItem(String kind, String name) {
+    return items.stream()
+        .anyMatch(item -> item.kind().equals(kind) && item.name().equals(name));
+  }
+
+  /** Returns a new sorted map of the {@code name=value} tokens from the given index on. */
+  static Map<String, String> parseSettings(String[] tokens, int first) {
+    Map<String, String> settings = new TreeMap<>();
+    for (int i = first; i < tokens.length; i++) {
+      int equals = tokens[i].indexOf('=');
+      if (equals > 0) {
+        settings.put(tokens[i].substring(0, equals), tokens[i].substring(equals + 1));
+      }
+    }
+    return settings;
+  }
+
   /** Merges the options of items that have no name, such as {@code feature group.version=1}. */
   Map<String, String> mergedOptionsOfKind(String kind) {
     Map<String, String> options = new TreeMap<>();
     for (Item item : itemsOfKind(kind)) {
-      options.putAll(item.options(1));
+      options.putAll(parseSettings(item.tokens, 1));
     }
     return options;
   }

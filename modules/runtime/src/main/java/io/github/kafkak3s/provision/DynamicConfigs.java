@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -68,6 +69,12 @@ final class DynamicConfigs {
       });
     }
     return overrides;
+  }
+
+  Map<ConfigResource, Map<String, String>> fetchBrokerOverrides(Collection<Integer> brokers)
+      throws ExecutionException, InterruptedException {
+    return fetchOverrides(
+        brokers.stream().map(DynamicConfigs::brokerResource).collect(Collectors.toList()));
   }
 
   /** Returns the value in effect, whether it is set on the resource or inherited. */

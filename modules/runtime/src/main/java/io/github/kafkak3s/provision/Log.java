@@ -3,16 +3,21 @@ package io.github.kafkak3s.provision;
 import java.io.PrintStream;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The provisioner's log. If the container fails, Kubernetes shows the last lines of this log in the
  * pod's status.
  */
 final class Log {
-  private final PrintStream out;
+  private final Consumer<String> out;
   private final Set<String> printed = new HashSet<>();
 
   Log(PrintStream out) {
+    this(line -> out.println(line));
+  }
+
+  Log(Consumer<String> out) {
     this.out = out;
   }
 
@@ -31,7 +36,7 @@ final class Log {
   }
 
   void printLine(String text) {
-    out.println(text);
+    out.accept(text);
   }
 
   /** Prints a line unless it was printed since the last {@link #allowRepeats}. */
@@ -44,9 +49,14 @@ final class Log {
   /**
    * Logs that the provisioner is waiting for the cluster, once per exception class. Comparing
    * messages would not prevent repeats, because each timeout has a different message.
+   *
+   * @throws Error if that is the cause, because waiting does not cure an error such as a full heap
    */
   void reportWaitingForCluster(Exception error) {
     Throwable cause = error.getCause() == null ? error : error.getCause();
+    if (cause instanceof Error) {
+      throw (Error) cause;
+    }
     if (printed.add(cause.getClass().getName())) {
       printLine("waiting for the cluster: " + messageWithCauses(cause));
     }

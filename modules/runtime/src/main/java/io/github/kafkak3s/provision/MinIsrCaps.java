@@ -27,7 +27,7 @@ import org.apache.kafka.common.config.ConfigResource;
  * saves the original value in the topic's leader throttle list, as the entry
  * {@code 2147483647:<original>}. The entry throttles nothing, because no partition has that number.
  */
-final class MinIsrCaps {
+public final class MinIsrCaps {
   private static final String SAVED_PREFIX = Integer.MAX_VALUE + ":";
 
   /**
@@ -55,12 +55,29 @@ final class MinIsrCaps {
     return overrides.getOrDefault(Throttles.LEADER_REPLICAS, "").matches(SAVED_PREFIX + "[0-9]+");
   }
 
+  /**
+   * Returns a copy of a topic's config overrides as they were before the mover set a cap: with the
+   * original {@code min.insync.replicas}, and without the entry that saves it.
+   */
+  public static Map<String, String> withoutCap(Map<String, String> overrides) {
+    Map<String, String> original = new TreeMap<>(overrides);
+    if (isCapped(overrides)) {
+      original.remove(Throttles.LEADER_REPLICAS);
+      original.put(MIN_IN_SYNC_REPLICAS_CONFIG, savedOriginal(overrides));
+      original.remove(MIN_IN_SYNC_REPLICAS_CONFIG, NO_OVERRIDE_VALUE);
+    }
+    return original;
+  }
+
+  private static String savedOriginal(Map<String, String> cappedOverrides) {
+    return cappedOverrides.get(Throttles.LEADER_REPLICAS).substring(SAVED_PREFIX.length());
+  }
+
   /** Takes over the caps that an interrupted mover has left behind. */
   void adoptExistingCaps(Map<ConfigResource, Map<String, String>> topicOverrides) {
     topicOverrides.forEach((topic, overrides) -> {
       if (isCapped(overrides)) {
-        originals.put(
-            topic.name(), overrides.get(Throttles.LEADER_REPLICAS).replace(SAVED_PREFIX, ""));
+        originals.put(topic.name(), savedOriginal(overrides));
         topicsWithSavedOriginal.add(topic.name());
       }
     });

@@ -16,11 +16,18 @@ enum Obstacle {
           + " disk."),
   NO_LEADER(Effect.WAIT, "waiting for a leader of %s"),
   NOT_IN_SYNC(Effect.WAIT, "waiting for the replicas of %s to be in sync"),
+  MOVE_AWAITS_REPLICA(
+      Effect.WAIT,
+      "waiting for the remaining replicas of %s to be in sync, so that Kafka completes their moves"),
   TOO_FEW_BROKERS(Effect.WAIT, "waiting for brokers: too few are available for the replicas of %s"),
   NO_ROOM(
       Effect.FAIL,
       "No broker has room for a replica of %s. Enlarge the disks, add a broker, or lower the"
           + " retention."),
+  CORDONED(
+      Effect.FAIL,
+      "A cordoned broker blocks the replicas of %s. Add that broker to drain, or remove its"
+          + " cordoned.log.dirs setting."),
   NO_REPLACEMENT(
       Effect.FAIL,
       "Fewer brokers are left than there are replicas of %s. Revert the removal of the broker, or"

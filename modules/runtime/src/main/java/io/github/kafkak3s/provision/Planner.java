@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Plans the next batch of reassignments. Planning is deterministic and does no I/O.
@@ -26,11 +28,17 @@ final class Planner {
   /** The running brokers that may receive replicas. */
   private final List<Integer> available;
 
-  private Planner(ClusterLayout layout, PlacementGoals goals, ReassignmentPlan plan) {
+  /** The running brokers that would be available if they were not cordoned. */
+  private final List<Integer> cordoned;
+
+  private Planner(
+      ClusterLayout layout, DiskUsage disks, PlacementGoals goals, ReassignmentPlan plan) {
     this.layout = layout;
     this.goals = goals;
     this.plan = plan;
+    this.cordoned = withoutLeavingBrokers(new ArrayList<>(disks.cordonedBrokers()));
     this.available = withoutLeavingBrokers(new ArrayList<>(layout.runningBrokerIds()));
+    available.removeAll(cordoned);
   }
 
   /**
@@ -45,10 +53,13 @@ final class Planner {
       Set<Integer> underfilled,
       ReassignmentPlan.BatchLimit limit) {
     ReassignmentPlan plan = new ReassignmentPlan(layout, disks, limit);
-    Planner planner = new Planner(layout, goals, plan);
+    Planner planner = new Planner(layout, disks, goals, plan);
     for (Partition partition : layout.partitions()) {
       if (!plan.isFull()) {
         planner.planRequiredMove(partition);
+      }
+      if (layout.awaitsRemainingReplica(partition)) {
+        plan.recordObstacle(Obstacle.MOVE_AWAITS_REPLICA, partition);
       }
     }
     if (plan.moves().isEmpty() && !underfilled.isEmpty() && planner.checkAllInSync()) {
@@ -57,11 +68,50 @@ final class Planner {
     return plan;
   }
 
+  /**
+   * Chooses all replicas of partitions that a restore has staged on one broker. That broker is a
+   * candidate like any other. A partition with an obstacle gets no move.
+   *
+   * @param factors the staged partitions, each with its replication factor
+   */
+  static ReassignmentPlan planPlacement(
+      ClusterLayout layout,
+      DiskUsage disks,
+      PlacementGoals goals,
+      Map<TopicPartition, Integer> factors) {
+    ReassignmentPlan plan = new ReassignmentPlan(layout, disks, (partitions, bytes) -> false);
+    Planner planner = new Planner(layout, disks, goals, plan);
+    List<Partition> staged = new ArrayList<>(layout.partitions());
+    staged.removeIf(partition -> !factors.containsKey(partition.id()));
+    staged.forEach(plan::markUnplaced);
+    staged.forEach(partition -> planner.placeAllReplicas(partition, factors.get(partition.id())));
+    return plan;
+  }
+
+  private void placeAllReplicas(Partition partition, int factor) {
+    List<Integer> target = new ArrayList<>();
+    if (factor > available.size()) {
+      plan.recordObstacle(shortageOfBrokers(factor), partition);
+    } else if (!addReplicas(partition, target, factor)) {
+      plan.recordObstacle(Obstacle.NO_ROOM, partition);
+    } else {
+      choosePreferredLeader(partition, target);
+      plan.assignReplicas(partition, target);
+    }
+  }
+
+  /** Returns the reason why fewer brokers are available than a replication factor needs. */
+  private Obstacle shortageOfBrokers(int factor) {
+    return factor > available.size() + cordoned.size()
+        ? Obstacle.TOO_FEW_BROKERS
+        : Obstacle.CORDONED;
+  }
+
   private void planRequiredMove(Partition partition) {
     List<Integer> current = partition.replicas();
     int factor = goals.replicationFactor(partition);
     if (factor > current.size() && factor > available.size()) {
-      plan.recordObstacle(Obstacle.TOO_FEW_BROKERS, partition);
+      plan.recordObstacle(shortageOfBrokers(factor), partition);
       factor = current.size();
     }
     List<Integer> target = withoutLeavingBrokers(current);
@@ -83,19 +133,35 @@ final class Planner {
       plan.recordObstacle(Obstacle.NOT_IN_SYNC, partition);
       return;
     }
-    if (isOutOfRoom) {
-      plan.recordObstacle(Obstacle.NO_ROOM, partition);
-    } else if (!stuck.isEmpty()) {
-      boolean isRemoved = !Collections.disjoint(stuck, goals.removedBrokers());
-      plan.recordObstacle(
-          isRemoved ? Obstacle.NO_REPLACEMENT : Obstacle.NO_OTHER_BROKER, partition);
+    if (plan.hasCordonedBroker(target)) {
+      // If only leaving brokers are cordoned, the cause is that their replicas have nowhere to go.
+      if (!Collections.disjoint(target, cordoned)) {
+        plan.recordObstacle(Obstacle.CORDONED, partition);
+      } else {
+        recordUnreplacedReplicas(partition, isOutOfRoom, stuck);
+      }
+      return;
     }
+    recordUnreplacedReplicas(partition, isOutOfRoom, stuck);
     if (!target.contains(current.get(0))
         || goals.isLeaving(current.get(0))
         || target.size() > current.size()) {
       choosePreferredLeader(partition, target);
     }
     plan.assignReplicas(partition, target);
+  }
+
+  private void recordUnreplacedReplicas(
+      Partition partition, boolean isOutOfRoom, List<Integer> stuck) {
+    if (isOutOfRoom) {
+      plan.recordObstacle(Obstacle.NO_ROOM, partition);
+    } else if (!stuck.isEmpty() && !cordoned.isEmpty()) {
+      plan.recordObstacle(Obstacle.CORDONED, partition);
+    } else if (!stuck.isEmpty()) {
+      boolean isRemoved = !Collections.disjoint(stuck, goals.removedBrokers());
+      plan.recordObstacle(
+          isRemoved ? Obstacle.NO_REPLACEMENT : Obstacle.NO_OTHER_BROKER, partition);
+    }
   }
 
   private List<Integer> withoutLeavingBrokers(List<Integer> brokers) {
@@ -191,10 +257,8 @@ final class Planner {
    * leaving, chooses the broker that is the preferred leader of the fewest other partitions.
    */
   private void choosePreferredLeader(Partition partition, List<Integer> target) {
-    int current = partition.replicas().get(0);
     Optional<Integer> best = withoutLeavingBrokers(target).stream()
-        .min(Comparator.comparingInt(
-            broker -> plan.leaderLoad().total(broker) - (broker == current ? 1 : 0)));
+        .min(Comparator.comparingInt(broker -> plan.otherLeaderships(partition, broker)));
     if (best.isPresent()) {
       target.remove(best.get());
       target.add(0, best.get());
@@ -209,7 +273,8 @@ final class Planner {
   private boolean checkAllInSync() {
     for (Partition partition : layout.partitions()) {
       if (!withoutLeavingBrokers(partition.replicas()).stream()
-          .allMatch(broker -> partition.isInSync(broker) && available.contains(broker))) {
+          .allMatch(
+              broker -> partition.isInSync(broker) && layout.runningBrokerIds().contains(broker))) {
         plan.recordObstacle(Obstacle.NOT_IN_SYNC, partition);
       }
     }

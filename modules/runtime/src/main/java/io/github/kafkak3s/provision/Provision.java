@@ -1,9 +1,9 @@
 package io.github.kafkak3s.provision;
 
+import io.github.kafkak3s.program.FatalErrors;
 import io.github.kafkak3s.provision.ChangeSet.Failure;
 import io.github.kafkak3s.provision.ReplicaMover.Progress;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
@@ -98,17 +99,10 @@ public final class Provision {
    *     follow: a directory with one password file per user, and the bootstrap servers that users
    *     connect to.
    */
-  public static void main(String[] arguments) {
-    PrintStream errors = System.err;
-    // Discard stderr, because the Kafka client logs every connection attempt there.
-    System.setErr(new PrintStream(OutputStream.nullOutputStream()));
-    int exit = ExitStatus.NOT_YET.code;
-    try {
-      exit = run(arguments, System.out);
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      e.printStackTrace(errors);
-    }
-    System.exit(exit);
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    FatalErrors.install("The provisioner ran out of memory. Increase its heap, as described in"
+        + " docs/topics.md (mvn kafka-k3s:explain -Dpage=topics).");
+    System.exit(run(arguments, System.out));
   }
 
   /** Like {@link #main}, but prints to the given stream and returns the exit code. */
@@ -142,9 +136,31 @@ public final class Provision {
     QuorumScaleUp quorum = new QuorumScaleUp(state.itemsOfKind("controller"), log);
     return applyWithRetries(admin -> {
       quorum.awaitVoters(admin);
-      new BackupGuard(state, client).awaitRestore(admin, log);
+      awaitRestore(admin).releaseHolds(admin, log);
       return cluster.compareAll(admin);
     });
+  }
+
+  /**
+   * Waits until topics and users may be created. Meanwhile applies the changes that can free disk
+   * space, because a restore may be waiting for that space.
+   */
+  private BackupGuard awaitRestore(Admin admin) throws ExecutionException, InterruptedException {
+    boolean hasFreedSpace = false;
+    while (true) {
+      BackupGuard guard = BackupGuard.read(admin, state, client);
+      Optional<String> reason = guard.reasonToWait(admin);
+      if (reason.isEmpty()) {
+        return guard;
+      }
+      if (!hasFreedSpace) {
+        List<Failure> failures = cluster.compareExistingTopics(admin, guard).apply(log);
+        failures.forEach(failure -> log.printOnce("waiting: " + failure));
+        hasFreedSpace = failures.isEmpty();
+      }
+      log.printOnce(reason.get());
+      Thread.sleep(RETRY_MILLIS);
+    }
   }
 
   /**
@@ -273,6 +289,7 @@ public final class Provision {
    */
   private Admin connect() throws ExecutionException, InterruptedException {
     Admin admin = Admin.create(client);
+    FatalErrors.watchClientThreads();
     try {
       admin
           .describeCluster(new DescribeClusterOptions().timeoutMs(CONNECT_MILLIS))

@@ -3,9 +3,11 @@ package io.github.kafkak3s.provision;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
@@ -23,6 +25,7 @@ final class ReassignmentPlan {
   private final Map<Integer, Long> incomingBytes = new HashMap<>();
   private final BrokerLoad replicas = new BrokerLoad();
   private final BrokerLoad leaders = new BrokerLoad();
+  private final Set<Partition> unplaced = new HashSet<>();
   private long bytes;
 
   ReassignmentPlan(ClusterLayout layout, DiskUsage disks, BatchLimit limit) {
@@ -38,6 +41,18 @@ final class ReassignmentPlan {
     leaders.add(topic, brokers.get(0), change);
   }
 
+  /** Stops counting a partition as load of its brokers, until it is assigned replicas. */
+  void markUnplaced(Partition partition) {
+    adjustLoad(partition, -1);
+    unplaced.add(partition);
+  }
+
+  /** Returns the number of other partitions of which a broker is the preferred leader. */
+  int otherLeaderships(Partition partition, int broker) {
+    boolean isCounted = !unplaced.contains(partition) && replicasOf(partition).get(0) == broker;
+    return leaders.total(broker) - (isCounted ? 1 : 0);
+  }
+
   /** Returns the replicas that a partition will have after this batch. */
   List<Integer> replicasOf(Partition partition) {
     return moves.getOrDefault(partition, partition.replicas());
@@ -50,7 +65,9 @@ final class ReassignmentPlan {
         bytes += disks.partitionBytes(partition);
       }
     }
-    adjustLoad(partition, -1);
+    if (!unplaced.remove(partition)) {
+      adjustLoad(partition, -1);
+    }
     if (target.equals(partition.replicas())) {
       moves.remove(partition);
     } else {
@@ -64,8 +81,14 @@ final class ReassignmentPlan {
   }
 
   boolean fitsOnBroker(Partition partition, int broker) {
-    return disks.partitionBytes(partition)
-        <= disks.usableBytes(broker) - incomingBytes.getOrDefault(broker, 0L);
+    return partition.replicas().contains(broker)
+        || disks.partitionBytes(partition)
+            <= disks.usableBytes(broker) - incomingBytes.getOrDefault(broker, 0L);
+  }
+
+  /** Returns whether Kafka would reject a target list because it has a cordoned broker. */
+  boolean hasCordonedBroker(List<Integer> brokers) {
+    return brokers.stream().anyMatch(disks.cordonedBrokers()::contains);
   }
 
   boolean isFull() {

@@ -3,6 +3,7 @@ package io.github.kafkak3s.provision;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,10 @@ import org.apache.kafka.clients.admin.AlterPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.RetriableException;
 
 /** Starts and cancels partition reassignments. */
 final class Reassignments {
@@ -27,27 +31,45 @@ final class Reassignments {
     this.log = log;
   }
 
-  void start(Admin admin, ReassignmentPlan plan, DiskUsage disks)
+  /**
+   * Starts the moves of a plan.
+   *
+   * @return the moves that Kafka rejected, each with Kafka's error message
+   * @throws ExecutionException if a request fails with an error that is worth retrying
+   */
+  Map<TopicPartition, String> start(Admin admin, ReassignmentPlan plan, DiskUsage disks)
       throws ExecutionException, InterruptedException {
     Map<TopicPartition, Optional<NewPartitionReassignment>> request = new HashMap<>();
-    plan.moves().forEach((partition, target) -> {
-      request.put(partition.id(), Optional.of(new NewPartitionReassignment(target)));
+    plan.moves()
+        .forEach((partition, target) ->
+            request.put(partition.id(), Optional.of(new NewPartitionReassignment(target))));
+    boolean changesFactor = plan.moves().entrySet().stream()
+        .anyMatch(move -> move.getKey().replicas().size() != move.getValue().size());
+    Map<TopicPartition, KafkaFuture<Void>> results = admin
+        .alterPartitionReassignments(request, createReassignmentOptions(changesFactor))
+        .values();
+    Map<TopicPartition, String> rejected = new LinkedHashMap<>();
+    for (Map.Entry<Partition, List<Integer>> move : plan.moves().entrySet()) {
+      Partition partition = move.getKey();
+      List<Integer> target = move.getValue();
+      try {
+        results.get(partition.id()).get();
+      } catch (ExecutionException e) {
+        if (e.getCause() instanceof RetriableException || !(e.getCause() instanceof ApiException)) {
+          throw e;
+        }
+        rejected.put(partition.id(), Log.messageWithCauses(e.getCause()));
+        continue;
+      }
       if (!target.get(0).equals(partition.replicas().get(0))) {
         awaitingElection.add(partition.id());
       }
-    });
-    boolean changesFactor = plan.moves().entrySet().stream()
-        .anyMatch(move -> move.getKey().replicas().size() != move.getValue().size());
-    admin
-        .alterPartitionReassignments(request, createReassignmentOptions(changesFactor))
-        .all()
-        .get();
-    plan.moves().forEach((partition, target) -> {
       long bytes =
           disks.partitionBytes(partition) * plan.receivingBrokersOf(partition).size();
       log.printLine("move " + partition.id() + " from " + partition.replicas() + " to " + target
           + ": " + bytes + " bytes");
-    });
+    }
+    return rejected;
   }
 
   /**

@@ -54,7 +54,7 @@ final class ReplicaBalancer {
   /**
    * Creates a spreader that adds its moves to a plan.
    *
-   * @param brokers the running brokers that are not leaving
+   * @param brokers the running brokers that are neither leaving nor cordoned
    */
   ReplicaBalancer(
       ClusterLayout layout,
@@ -66,7 +66,11 @@ final class ReplicaBalancer {
     this.brokers = brokers;
     this.underfilled = underfilled;
     for (Partition partition : layout.partitions()) {
-      topics.computeIfAbsent(partition.id().topic(), name -> new ArrayList<>()).add(partition);
+      if (!plan.hasCordonedBroker(partition.replicas())) {
+        topics
+            .computeIfAbsent(partition.id().topic(), name -> new ArrayList<>())
+            .add(partition);
+      }
     }
   }
 

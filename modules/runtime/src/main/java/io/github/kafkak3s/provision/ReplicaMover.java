@@ -2,6 +2,7 @@ package io.github.kafkak3s.provision;
 
 import io.github.kafkak3s.provision.Obstacle.Effect;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +48,8 @@ final class ReplicaMover {
   private final UnderfilledBrokers underfilled;
   private final MinIsrCaps minIsrCaps;
   private final Reassignments reassignments;
+  private final RejectedMoves rejected = new RejectedMoves();
+  private final SlowMoves slowMoves;
   private final Set<Integer> unregistered = new HashSet<>();
   private final Map<Integer, Long> stoppedSinceNanos = new HashMap<>();
   private boolean hasAdoptedTopicConfigs;
@@ -60,6 +63,7 @@ final class ReplicaMover {
     this.underfilled = new UnderfilledBrokers(goals);
     this.minIsrCaps = new MinIsrCaps(state, log);
     this.reassignments = new Reassignments(log);
+    this.slowMoves = new SlowMoves(log);
   }
 
   /** Returns the reasons for the last {@link Progress#BLOCKED}, as messages for the user. */
@@ -80,9 +84,7 @@ final class ReplicaMover {
     DynamicConfigs configs = new DynamicConfigs(admin);
     ClusterLayout layout = ClusterLayout.read(admin);
     Map<ConfigResource, Map<String, String>> brokerConfigs =
-        configs.fetchOverrides(layout.runningBrokerIds().stream()
-            .map(DynamicConfigs::brokerResource)
-            .collect(Collectors.toList()));
+        configs.fetchBrokerOverrides(layout.runningBrokerIds());
     throttles.adoptBrokerThrottles(configs, brokerConfigs);
     adoptTopicConfigs(configs, layout);
     throttles.releaseInSyncReplicas(configs, layout);
@@ -95,9 +97,13 @@ final class ReplicaMover {
       previousAssignment = Map.of();
       return Progress.BUSY;
     }
-    DiskUsage disks = DiskUsage.read(admin, layout.runningBrokerIds());
-    ReassignmentPlan plan =
-        Planner.planNextBatch(layout, disks, goals, underfilled.ids(), BATCH_LIMIT);
+    DiskUsage disks = DiskUsage.read(admin, layout.runningBrokerIds(), DiskUsage::usableBytes);
+    ReassignmentPlan plan = Planner.planNextBatch(
+        layout.forPlanning(rejected.abandonedPartitions()),
+        disks,
+        goals,
+        underfilled.ids(),
+        BATCH_LIMIT);
     boolean hasWork = !plan.moves().isEmpty()
         || !plan.obstacles().isEmpty()
         || !underfilled.ids().isEmpty()
@@ -106,13 +112,18 @@ final class ReplicaMover {
     if (hasWork && (!isAssignmentStable(layout) || shouldWaitForBrokers(stopped))) {
       return Progress.BUSY;
     }
+    if (hasWork) {
+      disks.cordonedBrokers().stream()
+          .filter(id -> !goals.isLeaving(id))
+          .forEach(id -> log.printOnce(cordonMessage(id)));
+    }
     reassignments.electLeaders(admin);
     if (!plan.moves().isEmpty()) {
       previousAssignment = Map.of();
       log.allowRepeats();
       throttles.throttleNewReplicas(configs, plan);
       minIsrCaps.capTopicsInPlan(admin, plan);
-      reassignments.start(admin, plan, disks);
+      rejected.record(plan, reassignments.start(admin, plan, disks));
       return Progress.BUSY;
     }
     // The copy of a partition without a leader resumes later, and then needs its overrides.
@@ -124,6 +135,11 @@ final class ReplicaMover {
       underfilled.removeMarkers(configs, brokerConfigs);
     }
     return reportResultAndUnregisterBrokers(admin, layout, plan, stopped);
+  }
+
+  private static String cordonMessage(int broker) {
+    return "Broker " + broker
+        + " is cordoned, so its partitions cannot move and it gets no new replicas.";
   }
 
   /** Takes over the topic overrides of an interrupted mover. Only the first round reads them. */
@@ -142,7 +158,8 @@ final class ReplicaMover {
 
   /**
    * Cancels obsolete reassignments and returns whether any reassignment is still in progress.
-   * Partitions without a leader do not count, because their reassignments cannot progress.
+   * Reassignments that cannot progress do not count, because they would block all other moves:
+   * those of partitions without a leader, and those that only await a remaining replica.
    */
   private boolean superviseRunningMoves(Admin admin, ClusterLayout layout, Set<Integer> stopped)
       throws ExecutionException, InterruptedException {
@@ -152,8 +169,14 @@ final class ReplicaMover {
     unavailable.removeIf(id -> !throttles.hasActiveThrottles() || mayBeRestarting(id));
     reassignments.cancelObsolete(
         admin, layout, id -> goals.isLeaving(id) || unavailable.contains(id), underfilled.ids());
-    return layout.partitions().stream()
-        .anyMatch(each -> each.hasLeader() && layout.reassignments().containsKey(each.id()));
+    List<TopicPartition> copying = layout.partitions().stream()
+        .filter(each -> each.hasLeader()
+            && layout.reassignments().containsKey(each.id())
+            && !layout.awaitsRemainingReplica(each))
+        .map(Partition::id)
+        .collect(Collectors.toList());
+    slowMoves.update(copying, System.nanoTime());
+    return !copying.isEmpty();
   }
 
   /**
@@ -216,7 +239,8 @@ final class ReplicaMover {
     }
     obstacleMessages(plan, Effect.NONE).forEach(log::printOnce);
     obstacleMessages(plan, Effect.WAIT).forEach(log::printOnce);
-    failures = obstacleMessages(plan, Effect.FAIL);
+    failures = new ArrayList<>(obstacleMessages(plan, Effect.FAIL));
+    rejected.message().ifPresent(failures::add);
     if (!failures.isEmpty()) {
       return Progress.BLOCKED;
     }

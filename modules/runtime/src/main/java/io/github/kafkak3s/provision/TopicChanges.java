@@ -35,6 +35,7 @@ final class TopicChanges {
   private final Map<String, Integer> growing;
   private final String defaultMinIsr;
   private final boolean isDefaultPostponed;
+  private final BackupGuard guard;
 
   /**
    * Creates a comparison.
@@ -49,13 +50,15 @@ final class TopicChanges {
       PlacementGoals goals,
       Map<String, Integer> growing,
       String defaultMinIsr,
-      boolean isDefaultPostponed) {
+      boolean isDefaultPostponed,
+      BackupGuard guard) {
     this.admin = admin;
     this.changes = changes;
     this.goals = goals;
     this.growing = growing;
     this.defaultMinIsr = defaultMinIsr;
     this.isDefaultPostponed = isDefaultPostponed;
+    this.guard = guard;
   }
 
   void compare(List<Item> declared) throws ExecutionException, InterruptedException {
@@ -69,10 +72,7 @@ final class TopicChanges {
           addTopicCreation(topic);
         }
       } else if (topic.isAbsent()) {
-        changes.add(
-            Stage.RESTRICT,
-            "delete topic " + name,
-            () -> admin.deleteTopics(List.of(name)).all());
+        addTopicDeletion(topic);
       } else {
         comparePartitions(topics.get(name), topic.options());
         checkReplicationFactor(topics.get(name), topic.options());
@@ -104,6 +104,13 @@ final class TopicChanges {
     declared.forEach(topic -> names.add(topic.name()));
     names.retainAll(admin.listTopics().names().get());
     return names;
+  }
+
+  void addTopicDeletion(Item topic) {
+    changes.add(
+        Stage.RESTRICT,
+        "delete topic " + topic.name(),
+        () -> admin.deleteTopics(List.of(topic.name())).all());
   }
 
   private void addTopicCreation(Item topic) {
@@ -156,6 +163,9 @@ final class TopicChanges {
       // Keep the override, because without it the topic would inherit the old default.
       actual.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
     }
+    // Retention stays suspended for as long as kafka.yaml requests the restore that suspended it.
+    desired.keySet().removeAll(guard.heldConfigs(name));
+    actual.keySet().removeAll(guard.heldConfigs(name));
     // Keep undeclared throttle configs, because they were set by the mover or by another tool that
     // is running a reassignment.
     actual

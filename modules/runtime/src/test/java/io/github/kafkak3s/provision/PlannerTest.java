@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -136,5 +139,117 @@ class PlannerTest {
     assertEquals(400, DiskUsage.usableBytes(800, 1000));
     assertEquals(50, DiskUsage.usableBytes(150, 1000));
     assertEquals(0, DiskUsage.usableBytes(90, 1000));
+  }
+
+  @Test
+  void reportsCordonedBrokerThatKeepsAReplicaAndMovesTheOtherPartitions() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(4);
+    cluster.addPartition("orders", 1, 3);
+    cluster.addPartition("audit", 0, 3);
+    cluster.cordon(1);
+    ReassignmentPlan last = cluster.applyPlansUntilDone(NO_BROKERS, "drain 3");
+    assertEquals(Map.of(Obstacle.CORDONED, List.of(ORDERS)), last.obstacles());
+    assertEquals(List.of(0, 2), cluster.replicas("audit"));
+  }
+
+  @Test
+  void reportsCordonedBrokerThatIsTheOnlyPossibleTarget() {
+    for (String goal : List.of("drain 1", "topic orders replicas=3")) {
+      SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
+      cluster.addPartition("orders", 0, 1);
+      cluster.cordon(2);
+      assertEquals(
+          Map.of(Obstacle.CORDONED, List.of(ORDERS)),
+          cluster.applyPlansUntilDone(NO_BROKERS, goal).obstacles());
+    }
+  }
+
+  @Test
+  void drainsCordonedBroker() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
+    cluster.addPartition("orders", 0, 1);
+    cluster.cordon(1);
+    assertEquals(Map.of(), cluster.applyPlansUntilDone(NO_BROKERS, "drain 1").obstacles());
+    assertEquals(List.of(0, 2), cluster.replicas("orders"));
+  }
+
+  @Test
+  void balancesOnlyPartitionsWithoutCordonedBroker() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
+    cluster.addTopic("orders", 12, 1, 2, 100);
+    cluster.cordon(1);
+    assertEquals(Map.of(), cluster.applyPlansUntilDone(Set.of(2)).obstacles());
+    assertEquals(Map.of(0, 3, 1, 6, 2, 3), cluster.layout().replicaCounts());
+  }
+
+  @Test
+  void reportsOpenMoveThatAwaitsARemainingReplicaWithoutStartingItAgain() {
+    ReassignmentPlan plan = planWhileMoveFrom3To4AwaitsBroker2("drain 3");
+    assertEquals(Map.of(), plan.moves());
+    assertEquals(Map.of(Obstacle.MOVE_AWAITS_REPLICA, List.of(ORDERS)), plan.obstacles());
+  }
+
+  @Test
+  void replacesAwaitedReplicaOfOpenMoveIfItsBrokerIsRemoved() {
+    ReassignmentPlan plan = planWhileMoveFrom3To4AwaitsBroker2("drain 3", "removed 2");
+    assertEquals(List.of(List.of(1, 4, 0)), List.copyOf(plan.moves().values()));
+  }
+
+  private static ReassignmentPlan planWhileMoveFrom3To4AwaitsBroker2(String... state) {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(5);
+    ClusterLayout layout = new ClusterLayout(
+        Map.of(0, "a", 1, "a", 3, "a", 4, "a"),
+        List.of(new Partition(ORDERS, List.of(1, 2, 3), List.of(1, 3, 4), true)),
+        Map.of(ORDERS, new PartitionReassignment(List.of(1, 2, 4, 3), List.of(4), List.of(3))));
+    return Planner.planNextBatch(
+        layout.forPlanning(Set.of()),
+        cluster.disks(),
+        new PlacementGoals(new DesiredState(List.of(state))),
+        NO_BROKERS,
+        ReplicaMover.BATCH_LIMIT);
+  }
+
+  @Test
+  void placesRestoredReplicasInDifferentRacksOfUnequalSize() {
+    SimulatedCluster cluster = SimulatedCluster.withRacks("a", "a", "b");
+    cluster.addTopic("orders", 30, 1, 1, 100);
+    ReassignmentPlan plan = planPlacement(cluster, 2);
+    assertEquals(
+        List.of(15, 15, 30), Stream.of(0, 1, 2).map(plan.replicaLoad()::total).toList());
+    assertEquals(
+        List.of(10, 10, 10), Stream.of(0, 1, 2).map(plan.leaderLoad()::total).toList());
+  }
+
+  @Test
+  void stagingBrokerKeepsOnlyItsShareOfRestoredPartitionsEvenWithoutFreeSpace() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
+    cluster.addTopic("orders", 12, 1, 1, 100);
+    cluster.setUsableBytes(0, 0);
+    ReassignmentPlan plan = planPlacement(cluster, 1);
+    assertEquals(
+        List.of(4, 4, 4), Stream.of(0, 1, 2).map(plan.replicaLoad()::total).toList());
+  }
+
+  @Test
+  void restoredPartitionStaysStagedIfItsReplicasCannotBePlaced() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(2);
+    cluster.addPartition("orders", 0);
+    assertEquals(
+        Map.of(Obstacle.TOO_FEW_BROKERS, List.of(ORDERS)),
+        planPlacement(cluster, 2, "drain 1").obstacles());
+    cluster.setUsableBytes(1, 99);
+    ReassignmentPlan plan = planPlacement(cluster, 2);
+    assertEquals(Map.of(Obstacle.NO_ROOM, List.of(ORDERS)), plan.obstacles());
+    assertEquals(Map.of(), plan.moves());
+  }
+
+  private static ReassignmentPlan planPlacement(
+      SimulatedCluster cluster, int factor, String... state) {
+    return Planner.planPlacement(
+        cluster.layout(),
+        cluster.disks(),
+        new PlacementGoals(new DesiredState(List.of(state))),
+        cluster.layout().partitions().stream()
+            .collect(Collectors.toMap(Partition::id, partition -> factor)));
   }
 }

@@ -3,6 +3,7 @@ package io.github.kafkak3s.provision;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class SimulatedCluster {
   private final Map<Integer, Long> room = new HashMap<>();
   private final Map<TopicPartition, Long> sizes = new HashMap<>();
   private final Map<TopicPartition, Partition> partitions = new LinkedHashMap<>();
+  private final Set<Integer> cordoned = new HashSet<>();
   private long copiedBytes;
 
   /** Checks a batch before it is applied. */
@@ -51,6 +53,10 @@ final class SimulatedCluster {
 
   void setUsableBytes(int broker, long bytes) {
     room.put(broker, bytes);
+  }
+
+  void cordon(int broker) {
+    cordoned.add(broker);
   }
 
   void addPartition(Partition partition, long bytes) {
@@ -141,7 +147,7 @@ final class SimulatedCluster {
   }
 
   DiskUsage disks() {
-    return new DiskUsage(sizes, room);
+    return new DiskUsage(sizes, room, cordoned);
   }
 
   long copiedBytes() {

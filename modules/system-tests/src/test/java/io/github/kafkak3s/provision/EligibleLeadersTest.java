@@ -94,7 +94,9 @@ class EligibleLeadersTest {
   void doesNotCapTopicWithOfflinePartition() throws Exception {
     ClusterLayout layout = ClusterLayout.read(admin);
     ReassignmentPlan plan = new ReassignmentPlan(
-        layout, DiskUsage.read(admin, layout.runningBrokerIds()), ReplicaMover.BATCH_LIMIT);
+        layout,
+        DiskUsage.read(admin, layout.runningBrokerIds(), DiskUsage::usableBytes),
+        ReplicaMover.BATCH_LIMIT);
     layout.partitions().stream()
         .filter(partition -> partition.id().topic().equals("moving"))
         .forEach(partition -> plan.assignReplicas(partition, List.of(0)));

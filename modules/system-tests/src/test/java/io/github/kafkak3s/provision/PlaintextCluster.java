@@ -9,11 +9,13 @@ import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -33,7 +35,12 @@ final class PlaintextCluster {
 
   /** Prepares the cluster without starting a node. */
   PlaintextCluster() throws IOException, LocalException {
-    nodes = BareNodes.of(SampleBundles.RELEASE);
+    this(SampleBundles.RELEASE);
+  }
+
+  /** Prepares a cluster of the given Kafka release without starting a node. */
+  PlaintextCluster(String release) throws IOException, LocalException {
+    nodes = BareNodes.of(release);
     admin = Admin.create(Map.of("bootstrap.servers", addressOf(0)));
   }
 
@@ -60,9 +67,17 @@ final class PlaintextCluster {
 
   /** Formats and starts a broker without waiting for it. */
   BareNode startBroker(int id) throws IOException, InterruptedException {
+    return startBroker(id, config -> config);
+  }
+
+  /** Formats and starts a broker with a changed config, without waiting for it. */
+  BareNode startBroker(int id, UnaryOperator<PropertiesLines> customizer)
+      throws IOException, InterruptedException {
     PropertiesLines config = id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(id, 0);
     return nodes
-        .createNode(id, config.with("advertised.listeners", "PLAINTEXT://" + addressOf(id)))
+        .createNode(
+            id,
+            customizer.apply(config).with("advertised.listeners", "PLAINTEXT://" + addressOf(id)))
         .format()
         .start();
   }
@@ -109,6 +124,25 @@ final class PlaintextCluster {
     awaitMetadataOnAllBrokers();
     ConfigResource resource = DynamicConfigs.topicResource(topic);
     return new DynamicConfigs(admin).fetchOverrides(List.of(resource)).get(resource);
+  }
+
+  /** Returns the replicas of each partition of a topic, including all earlier changes. */
+  List<List<Integer>> replicasOf(String topic) throws Exception {
+    awaitMetadataOnAllBrokers();
+    return ClusterLayout.read(admin).partitions().stream()
+        .filter(partition -> partition.id().topic().equals(topic))
+        .map(Partition::replicas)
+        .toList();
+  }
+
+  /** Creates a topic whose partitions all have their only replica on one broker. */
+  void createPartitionsOn(int broker, String topic, int count) throws Exception {
+    Map<Integer, List<Integer>> assignment = new HashMap<>();
+    for (int partition = 0; partition < count; partition++) {
+      assignment.put(partition, List.of(broker));
+    }
+    admin.createTopics(List.of(new NewTopic(topic, assignment))).all().get();
+    awaitMetadataOnAllBrokers();
   }
 
   void close() throws IOException {
