@@ -34,7 +34,7 @@ public record PodResources(BigDecimal amount, YamlNode largestValueNode) {
     for (List<Container> containers : List.of(workload.containers(), workload.initContainers())) {
       for (Container container : containers) {
         boolean isInit = containers == workload.initContainers()
-            && !container.node().textAt("restartPolicy").equals("Always");
+            && !container.isSidecar();
         YamlNode value = findResourceValue(container, kind, resource);
         Optional<BigDecimal> amount =
             value == null ? Optional.empty() : Quantity.parse(value.textAt()).map(Quantity::amount);
@@ -81,7 +81,7 @@ public record PodResources(BigDecimal amount, YamlNode largestValueNode) {
       if (size.isPresent()
           && StorageClass.of(
                   set.objects(), written.isEmpty() ? Optional.empty() : Optional.of(written))
-              .isNodeLocal()) {
+              .pinsPodToNode()) {
         sum = sum.add(size.get().amount());
         if (size.get().amount().compareTo(max) > 0) {
           max = size.get().amount();

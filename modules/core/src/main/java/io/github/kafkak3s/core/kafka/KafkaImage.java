@@ -133,6 +133,24 @@ public final class KafkaImage {
     return block.valuesOf("starts");
   }
 
+  /**
+   * Returns the scripts and classes of the entrypoint that write {@link #generatedPropertiesFile}.
+   * A start script may call them without the rest of the entrypoint.
+   */
+  public List<String> configuringSteps() {
+    return block.valuesOf("configures");
+  }
+
+  /** Returns whether only some users may write to the image's config and log directories. */
+  public boolean restrictsWriteAccess(String tag) {
+    return block.valuesOf("writable-by", tag).contains("owner");
+  }
+
+  /** Returns whether members of group 0 may write to the image's config and log directories. */
+  public boolean isWritableByRootGroup(String tag) {
+    return block.valuesOf("writable-by", tag).contains("group-0");
+  }
+
   /** Returns the path prefixes of programs that are specific to this image. */
   public List<String> imageSpecificPaths() {
     return block.valuesOf("own-paths");

@@ -29,6 +29,10 @@ public final class ClusterDns {
   private static final Pattern CLUSTER_DOMAIN =
       Pattern.compile("\\.svc\\.([a-z0-9](?:[a-z0-9.-]{0,250}[a-z0-9])?)");
 
+  /** Matches a name with a suffix of the default cluster domain. */
+  private static final Pattern CLUSTER_NAME = Pattern.compile(
+      "([a-z0-9.-]{1,253}?)(\\.svc|\\.svc\\.cluster\\.local|\\.cluster\\.local)\\.?");
+
   private final ManifestSet set;
   private final List<Service> services;
   private final List<Workload> workloads;
@@ -116,6 +120,9 @@ public final class ClusterDns {
         return found;
       }
     }
+    if (isMalformed(host, readings)) {
+      return ResolvedHost.of(host, Kind.MALFORMED);
+    }
     for (HostNameParts reading : readings) {
       ResolvedHost meant =
           reading.pod.isEmpty() ? diagnoseMissingService(reading) : diagnoseMissingPod(reading);
@@ -124,6 +131,35 @@ public final class ClusterDns {
       }
     }
     return ResolvedHost.of(host, Kind.OUTSIDE);
+  }
+
+  /** Returns whether a name ends like a cluster DNS name but has the wrong number of parts. */
+  private boolean isMalformed(String host, List<HostNameParts> readings) {
+    Matcher name = CLUSTER_NAME.matcher(host.toLowerCase(Locale.ROOT));
+    if (!name.matches()) {
+      return false;
+    }
+    List<String> labels = List.of(name.group(1).split("\\.", -1));
+    if (name.group(2).equals(".cluster.local")) {
+      // A name without "svc" may be a host on the local network, unless it starts with a Service.
+      return !labels.contains("pod")
+          && labels.size() > 1
+          && services.stream().anyMatch(service -> labels.subList(0, 2).contains(service.name()));
+    }
+    return labels.size() == 1
+        || labels.size() > 3
+        || labels.contains("")
+        || readings.stream().anyMatch(this::isPodNameWithoutNamespace);
+  }
+
+  /** Returns whether a name such as {@code kafka-0.kafka.svc} takes a Service for a namespace. */
+  private boolean isPodNameWithoutNamespace(HostNameParts parts) {
+    return parts.pod.isEmpty()
+        && !isNamespace(parts.namespace)
+        && workloads.stream()
+            .anyMatch(workload -> workload.subdomain().equals(parts.namespace)
+                && !workload.object().namespace().isEmpty()
+                && findPodByHostName(workload, parts.service).isPresent());
   }
 
   /** Returns the possible interpretations of a host name, in search domain order. */

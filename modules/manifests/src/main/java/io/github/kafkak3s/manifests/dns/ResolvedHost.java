@@ -50,6 +50,11 @@ public record ResolvedHost(
     OTHER_NAMESPACE,
     /** A cluster DNS name whose Service is missing from the bundle. */
     NO_SERVICE,
+    /**
+     * A name in the cluster's DNS domain that lacks a part, such as the namespace, or has too many
+     * parts. It does not resolve in any namespace.
+     */
+    MALFORMED,
     /** A cluster DNS name whose Service or namespace may be defined outside the bundle. */
     NOT_IN_BUNDLE,
     /**
@@ -60,6 +65,10 @@ public record ResolvedHost(
     /** A host outside the Kubernetes cluster, or a host that cannot be classified. */
     OUTSIDE
   }
+
+  /** The explanation of {@link Kind#MALFORMED} for messages. */
+  public static final String CLUSTER_NAME_FORM =
+      "cluster DNS names have the form [<pod>.]<service>.<namespace>.svc.cluster.local";
 
   static ResolvedHost of(String host, Kind kind) {
     return new ResolvedHost(host, kind, "", Optional.empty(), Optional.empty());
@@ -81,7 +90,8 @@ public record ResolvedHost(
           BELOW_OTHER_SERVICE,
           OTHER_NAMESPACE,
           NO_SERVICE,
-          NOT_IN_BUNDLE -> true;
+MALFORMED,
+NOT_IN_BUNDLE -> true;
       default -> false;
     };
   }

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.manifests.files;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlList;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -40,6 +41,7 @@ import java.util.TreeMap;
  * @param kustomizations the kustomizations that define which files are included
  * @param kustomizeOutcome the result of evaluating the kustomizations
  * @param importedFiles the content of files in other bundles that contribute objects, by file name
+ * @param importingBundles the bundles in other directories that use objects of this set
  */
 public record ManifestSet(
     String directory,
@@ -48,7 +50,8 @@ public record ManifestSet(
     List<YamlNode> otherDocuments,
     List<K8sObject> kustomizations,
     KustomizeOutcome kustomizeOutcome,
-    SortedMap<String, String> importedFiles) {
+    SortedMap<String, String> importedFiles,
+ ImportingBundles importingBundles) {
   private static final String KUSTOMIZE_API_GROUP = "kustomize.config.k8s.io";
 
   /**
@@ -139,7 +142,7 @@ public record ManifestSet(
       }
     }
     return new ManifestSet(
-        directory, texts, applied, otherDocuments, kustomizations, kustomized, new TreeMap<>());
+        directory, texts, applied, otherDocuments, kustomizations, kustomized, new TreeMap<>(), ImportingBundles.NONE);
   }
 
   /**
@@ -241,7 +244,12 @@ public record ManifestSet(
       KustomizeOutcome buildResult,
       SortedMap<String, String> newSharedFiles) {
     return new ManifestSet(
-        directory, texts, newObjects, otherDocuments, kustomizations, buildResult, newSharedFiles);
+        directory, texts, newObjects, otherDocuments, kustomizations, buildResult, newSharedFiles, importingBundles);
+  }
+
+  ManifestSet withImportingBundles(ImportingBundles bundles) {
+    return new ManifestSet(
+        directory, texts, objects, otherDocuments, kustomizations, kustomizeOutcome, importedFiles, bundles);
   }
 
   private static void classifyDocument(
@@ -287,6 +295,11 @@ public record ManifestSet(
       }
     }
     return Optional.ofNullable(found);
+  }
+
+  /** Returns the object that starts at a source location. */
+  public Optional<K8sObject> findAt(SourceLocation location) {
+    return objects.stream().filter(object -> object.location().equals(location)).findFirst();
   }
 
   /** Returns the objects with duplicates resolved as {@code kubectl apply} would resolve them. */

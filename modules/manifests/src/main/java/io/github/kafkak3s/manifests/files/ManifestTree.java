@@ -41,6 +41,7 @@ public final class ManifestTree {
   private static final String PLUGIN_OUTPUT_DIRECTORY = "target/kafka-k3s";
 
   private final Findings findings;
+  private final SkippedPaths skipped;
   private final SortedMap<String, Path> files = new TreeMap<>();
   private final SortedMap<String, Directory> directories = new TreeMap<>();
 
@@ -55,6 +56,7 @@ public final class ManifestTree {
 
   ManifestTree(Findings findings) {
     this.findings = findings;
+    this.skipped = new SkippedPaths(findings);
   }
 
   /**
@@ -76,7 +78,7 @@ public final class ManifestTree {
     }
     Path full = root.toAbsolutePath().normalize();
     if (full.endsWith(TEMPLATES) && Files.isRegularFile(full.resolveSibling(HELM_CHART_FILE))) {
-      reportHelmChart(displayName.isEmpty() ? "." : displayName);
+      skipped.reportHelmChart(full.getParent(), displayName.isEmpty() ? "." : displayName);
       return List.of();
     }
     visitDirectory(root, displayName, 0);
@@ -86,7 +88,7 @@ public final class ManifestTree {
     directories.forEach((name, directory) -> {
       for (KustomizeFiles kustomization : directory.kustomizations) {
         kustomization.includedResources().stream()
-            .filter(other -> !other.equals(name))
+            .filter(other -> !FileNames.isSameOrAncestor(other, name))
             .forEach(parts::add);
         Stream.of(
                 kustomization.includedResources(),
@@ -101,6 +103,7 @@ public final class ManifestTree {
       }
     });
     data.removeAll(manifests);
+    skipped.reportBrokers(files.values());
     List<ManifestSource> sources = new ArrayList<>();
     Set<String> covered = new HashSet<>();
     directories.forEach((name, directory) -> {
@@ -184,7 +187,8 @@ public final class ManifestTree {
       for (String other : kustomization.includedResources()) {
         if (addFileIfKnown(other, bundleFiles)) {
           collectUnlisted(name, FileNames.parentDirectory(other), bundleFiles, seen);
-        } else {
+        } else if (!FileNames.isSameOrAncestor(other, name)) {
+          // Kustomize rejects a base that contains its overlay, so such a base is a separate bundle.
           collectBundleFiles(other, bundleFiles, seen);
         }
       }
@@ -256,16 +260,18 @@ public final class ManifestTree {
   private void visitDirectory(Path path, String name, int depth) {
     SortedMap<String, Path> here = new TreeMap<>();
     SortedMap<String, Path> below = new TreeMap<>();
+    SortedMap<String, Path> others = new TreeMap<>();
     try (Stream<Path> entries = Files.list(path)) {
       entries.forEach(entry -> {
         String file = entry.getFileName().toString();
-        if (!Files.isDirectory(entry)) {
-          if (FileNames.isManifest(file) && !PluginOutputDetector.isReport(entry)) {
+        boolean isDirectory = Files.isDirectory(entry);
+        if (isDirectory ? file.startsWith(".") || Files.isSymbolicLink(entry) : !FileNames.isManifest(file)) {
+          others.put(FileNames.join(name, file), entry);
+        } else if (!isDirectory) {
+          if (!PluginOutputDetector.isReport(entry)) {
             here.put(FileNames.join(name, file), entry);
           }
-        } else if (!file.startsWith(".")
-            && !Files.isSymbolicLink(entry)
-            && !isPluginOutputDirectory(entry)
+        } else if (!isPluginOutputDirectory(entry)
             && !PluginOutputDetector.isLocalClusterDirectory(entry)) {
           below.put(file, entry);
         }
@@ -279,8 +285,11 @@ public final class ManifestTree {
       return;
     }
     if (here.containsKey(FileNames.join(name, HELM_CHART_FILE))) {
-      reportHelmChart(FileNames.join(name, HELM_CHART_FILE));
+      skipped.reportHelmChart(path, FileNames.join(name, HELM_CHART_FILE));
       return;
+    }
+    if (depth != NO_RECURSION) {
+      others.forEach(skipped::add);
     }
     if (!here.isEmpty()) {
       files.putAll(here);
@@ -301,14 +310,6 @@ public final class ManifestTree {
   private static boolean isPluginOutputDirectory(Path directory) {
     return directory.endsWith("kafka-k3s")
         && directory.toAbsolutePath().normalize().endsWith(PLUGIN_OUTPUT_DIRECTORY);
-  }
-
-  private void reportHelmChart(String name) {
-    findings.add(
-        ManifestRules.NOT_ANALYZED,
-        SourceLocation.ofFile(name),
-        "the templates of a Helm chart are not manifests yet, so nothing here is checked",
-        "render it with helm template and lint the result");
   }
 
   private static List<KustomizeFiles> readKustomizations(String name, Map<String, Path> files) {

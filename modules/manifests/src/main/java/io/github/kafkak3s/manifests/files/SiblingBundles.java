@@ -52,6 +52,13 @@ public final class SiblingBundles {
    */
   private static final int MAX_IMPORTED = 10_000;
 
+  /** The maximum number of bundles to search for the pods that use one object. */
+  private static final int MAX_IMPORTERS_SEARCHED = 20;
+
+  /** The kinds that select pods by their labels, so that the pods need not name them. */
+  private static final Set<String> SELECTING_KINDS =
+      Set.of("NetworkPolicy", "PodDisruptionBudget", "Service");
+
   private final List<ManifestSource> all = new ArrayList<>();
   private final Set<String> directories = new HashSet<>();
   private final Map<String, ManifestSource> withPods = new HashMap<>();
@@ -66,6 +73,7 @@ public final class SiblingBundles {
   private final Map<String, List<ImportableObject>> partsFor = new ConcurrentHashMap<>();
   private final Map<String, List<ImportableObject>> read = new ConcurrentHashMap<>();
   private final Map<String, String> files = new ConcurrentHashMap<>();
+  private final Map<String, List<ManifestSource>> mentioning = new ConcurrentHashMap<>();
   private final AtomicInteger reads = new AtomicInteger();
   private List<GitOpsDeployer> deployers;
 
@@ -118,7 +126,33 @@ public final class SiblingBundles {
 
   /** Returns the bundle extended with related objects from other directories. */
   public ManifestSet withRelatedObjects(ManifestSet set) {
-    List<Workload> workloads = all.isEmpty() ? List.of() : set.workloads();
+    return all.isEmpty()
+        ? set
+        : withImportedObjects(set).withImportingBundles(object -> findImporters(set, object));
+  }
+
+  /** Returns the nearest bundles that import an object of the given bundle. */
+  private List<ManifestSet> findImporters(ManifestSet owner, K8sObject object) {
+    boolean isFoundByName = !SELECTING_KINDS.contains(object.kind());
+    return mentioning
+        .computeIfAbsent(isFoundByName ? object.name() : "", this::bundlesWithPodsThatMention)
+        .stream()
+        .filter(source -> !source.directory().equals(owner.directory()))
+        .sorted(Comparator.comparingInt(source -> -commonPathLength(object.file(), source.directory())))
+        .limit(MAX_IMPORTERS_SEARCHED)
+        .map(source -> withImportedObjects(source.parseAndCache()))
+        .filter(set -> set.findAt(object.location()).isPresent())
+        .toList();
+  }
+
+  private List<ManifestSource> bundlesWithPodsThatMention(String name) {
+    return all.stream()
+        .filter(source -> withPods.containsKey(source.directory()) && source.containsText(name))
+        .toList();
+  }
+
+  private ManifestSet withImportedObjects(ManifestSet set) {
+    List<Workload> workloads = set.workloads();
     if (workloads.isEmpty()) {
       return set;
     }

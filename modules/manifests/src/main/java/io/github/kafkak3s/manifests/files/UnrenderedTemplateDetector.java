@@ -39,7 +39,7 @@ final class UnrenderedTemplateDetector {
             parseError.rule(),
             parseError.severity(),
             new SourceLocation(parseError.location().file(), number, start.start() + 1, ""),
-            "a %s (%s in line %s); kubectl does not render it"
+            "the file is a %s (%s in line %s), which kubectl does not render"
                 .formatted(isHelm ? "Helm template" : "template", start.group(), number),
             isHelm
                 ? "move it into its chart, and run lint on the output of helm template"

@@ -60,6 +60,20 @@ public final class FileNames {
     return directory.isEmpty() ? !path.startsWith("..") : path.startsWith(directory + "/");
   }
 
+  /** Returns whether a resolved directory is or contains another resolved directory. */
+  public static boolean isSameOrAncestor(String directory, String other) {
+    String outer = withoutCurrentDirectory(directory) + "/";
+    String inner = withoutCurrentDirectory(other) + "/";
+    // A path such as ../.. contains every path that does not lead further up.
+    return outer.replace("../", "").matches("/?")
+        ? !inner.startsWith((outer.equals("/") ? "" : outer) + "../")
+        : inner.startsWith(outer);
+  }
+
+  private static String withoutCurrentDirectory(String path) {
+    return path.equals(".") ? "" : path.startsWith("./") ? path.substring(2) : path;
+  }
+
   public static String parentDirectory(String file) {
     return file.substring(0, Math.max(file.lastIndexOf('/'), 0));
   }

@@ -198,14 +198,20 @@ public final class KustomizeBuild {
           layer.resources.add(new BuiltResource(object));
         }
       }
-    } else if (other == null || open.contains(other)) {
+    } else if (open.contains(other)) {
+      notes.recordBuildError(path, lists + " in a cycle", "remove the line");
+      layer.isIncomplete = true;
+    } else if (open.stream().anyMatch(each -> FileNames.isSameOrAncestor(name, directory(each)))) {
       notes.recordBuildError(
           path,
-          lists
-              + (other == null
-                  ? ", which is not a directory with a kustomization.yaml"
-                  : " in a cycle"),
-          other == null ? "add the directory, or remove the line" : "remove the line");
+          lists + ", a directory that contains the overlay, which Kustomize rejects as a cycle",
+          "move the base to a directory of its own, such as base, and list that directory");
+      layer.isIncomplete = true;
+    } else if (other == null) {
+      notes.recordBuildError(
+          path,
+          lists + ", which is not a directory with a kustomization.yaml",
+          "add the directory, or remove the line");
       layer.isIncomplete = true;
     } else if (open.size() >= MAX_DEPTH || !notes.spendBudget(COST_PER_KUSTOMIZATION)) {
       // Stop here to prevent exponential growth. For example, ten levels that each include the next

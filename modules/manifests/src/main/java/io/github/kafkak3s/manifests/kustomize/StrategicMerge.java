@@ -183,7 +183,7 @@ record StrategicMerge(BuiltResource resource, BuildDiagnostics notes) {
             KustomizeOutcome.BuildEffect.IGNORED,
             item,
             "$patch: replace does not replace an item of a list",
-            "remove it, and set the fields that must go to null");
+            "remove it, and set the unwanted fields to null");
         (isInPlace ? old : merged).put(id, old.get(id));
       } else if (isOld
           || !seconds.contains(

@@ -9,6 +9,7 @@ import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ConfigFile.Properties;
 import io.github.kafkak3s.manifests.start.NamespaceInference;
+import io.github.kafkak3s.manifests.start.PodStartupTracer;
 import io.github.kafkak3s.manifests.start.ProcessLaunch;
 import io.github.kafkak3s.manifests.start.ResolvedPod;
 import java.util.ArrayList;
@@ -23,9 +24,15 @@ final class ConfigSources {
   private final ResolvedPod node;
   private final OptionCatalogue catalogue;
   private final NamespaceInference namespace;
+  private final PodStartupTracer tracer;
   private final Set<UnresolvedConstruct> unresolved = new LinkedHashSet<>();
 
-  ConfigSources(ResolvedPod node, OptionCatalogue catalogue, NamespaceInference namespace) {
+  ConfigSources(
+      ResolvedPod node,
+      OptionCatalogue catalogue,
+      NamespaceInference namespace,
+      PodStartupTracer tracer) {
+    this.tracer = tracer;
     this.node = node;
     this.catalogue = catalogue;
     this.namespace = namespace;
@@ -114,8 +121,13 @@ final class ConfigSources {
       options.addPropertiesFile(
           properties, mounted.isPresent() ? PropertyOrigin.FILE : PropertyOrigin.SCRIPT);
       if (properties.mayHaveUnknownProperties()) {
-        recordUnresolved("the whole file " + node.propertiesFilePath().orElseThrow()
+        recordUnresolved("all of the file " + node.propertiesFilePath().orElseThrow()
             + ", which a script writes");
+        for (NodeProperty property : SampleConfig.propertiesAfterEdits(node, tracer, catalogue)) {
+          if (options.get(property.name()).isEmpty()) {
+            options.put(property);
+          }
+        }
       }
     }
     return text.isPresent();

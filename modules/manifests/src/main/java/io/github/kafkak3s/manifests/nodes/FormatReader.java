@@ -54,7 +54,9 @@ record FormatReader(
       return withoutFormatStep(Formatter.NOTHING, main.program().location());
     }
     if (main.kind() == ProcessLaunch.Kind.ENTRYPOINT) {
-      return readEntrypointFormat(main.environment());
+      return skipsFormatStep(main)
+          ? withoutFormatStep(Formatter.UNKNOWN, main.program().location())
+          : readEntrypointFormat(main.environment());
     }
     // The analysis is incomplete if an init container runs the entrypoint of its image, because
     // that entrypoint could format the disk.
@@ -66,6 +68,14 @@ record FormatReader(
     }
     return withoutFormatStep(
         isFollowed ? Formatter.NOTHING : Formatter.UNKNOWN, main.program().location());
+  }
+
+  /** Returns whether a script calls the steps of Confluent's entrypoint, except {@code ensure}. */
+  private boolean skipsFormatStep(ProcessLaunch launch) {
+    return node.image().isConfluent()
+        && (launch.program().program().equals("launch")
+            || launch.program().program().startsWith("kafka-server-start"))
+        && launch.runs().stream().noneMatch(FormatReader::mayFormatIndirectly);
   }
 
   /** Returns whether a script may format the disk without calling kafka-storage directly. */

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.manifests.objects.Workload;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,6 +65,24 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
       ids.add(broker.nodeId().get());
     }
     return Optional.of(ids);
+  }
+
+  /**
+   * Returns the largest number of brokers that can register. Pods with the same ID count once, and
+   * every other pod that may be a broker counts as one. Returns empty if the number depends on the
+   * Kubernetes nodes, as for a DaemonSet.
+   */
+  public Optional<Integer> maxBrokers() {
+    Set<Object> distinct = new HashSet<>();
+    for (KafkaNode node : nodes) {
+      if (node.isBroker() || node.roles().isEmpty()) {
+        if (node.nodeId().isEmpty() && node.workload().object().hasKind("DaemonSet")) {
+          return Optional.empty();
+        }
+        distinct.add(node.nodeId().isPresent() ? node.nodeId().get() : node);
+      }
+    }
+    return Optional.of(distinct.size());
   }
 
   /** Returns whether the roles, ID and configuration of every node are known. */

@@ -8,6 +8,7 @@ import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.PodIdentity;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A pod that runs Kafka, as inferred from the manifests.
@@ -113,13 +115,17 @@ public record KafkaNode(
 
   /** Returns the uid that Kafka runs as: {@code runAsUser}, or the default of a known image. */
   public Optional<String> runAsUid() {
-    String own = container().node().textAt("securityContext", "runAsUser");
-    String written =
-        own.isEmpty() ? workload().podSpec().textAt("securityContext", "runAsUser") : own;
-    if (!written.isEmpty()) {
-      return Optional.of(written);
-    }
-    return image().userId(container().image().tag().orElse(""));
+    return securityContextField("runAsUser")
+        .map(YamlNode::textAt)
+        .or(() -> image().userId(container().image().tag().orElse("")));
+  }
+
+  /** Returns a scalar field of the container's {@code securityContext}, or else of the pod's. */
+  public Optional<YamlNode> securityContextField(String name) {
+    return Stream.of(container().node(), workload().podSpec())
+        .filter(holder -> !holder.textAt("securityContext", name).isEmpty())
+        .map(holder -> holder.at("securityContext", name))
+        .findFirst();
   }
 
   /** Returns the environment variables of the Kafka process. */

@@ -8,6 +8,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A directory from {@code log.dirs} or {@code metadata.log.dir}, and the storage that backs it.
@@ -26,6 +27,14 @@ public record LogDirectory(
     Kind kind,
     Optional<YamlMap> volume,
     Optional<String> shadowingImageVolume) {
+  private static final Pattern DATA_ENTRY =
+      Pattern.compile(".+-[0-9]+|meta\\.properties|.+[-.]checkpoint");
+
+  /** Returns whether a config property determines where Kafka keeps its data. */
+  public static boolean isSetBy(String property) {
+    return property.matches("log\\.dirs?|metadata\\.log\\.dir");
+  }
+
   /** The type of storage behind a log directory. */
   public enum Kind {
     /** A volume claim template of the StatefulSet, which gives each pod its own PVC. */
@@ -73,6 +82,15 @@ public record LogDirectory(
     return PersistentVolume.findAllIn(objects).stream()
         .filter(each -> each.mayBindToPvc(claim, volume.get().at("spec")))
         .toList();
+  }
+
+  /**
+   * Returns whether a path is at or below an entry in which Kafka keeps data: a partition, the
+   * metadata log, a checkpoint file or {@code meta.properties}.
+   */
+  public boolean containsDataAt(String other) {
+    return other.startsWith(path + "/")
+        && DATA_ENTRY.matcher(other.substring(path.length() + 1).split("/", 2)[0]).matches();
   }
 
   /** Returns the storage request of the PVC, if set. */

@@ -46,7 +46,7 @@ record LogDirectoryReader(
   }
 
   private LogDirectory guessLogDirectory(SourceLocation location) {
-    String path = "wherever the image keeps it";
+    String path = "at an unknown path";
     for (Mount mount : BrokerDetector.persistentMounts(workload, container)) {
       if (path.charAt(0) != '/' || mount.path().contains("kafka") && !path.contains("kafka")) {
         path = mount.path() + "/…";

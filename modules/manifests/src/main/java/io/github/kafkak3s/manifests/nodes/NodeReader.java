@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 
 /** Reads the pods of workloads as Kafka nodes. Not thread-safe. */
 public final class NodeReader {
-  private static final Set<String> BATCH_KINDS = Set.of("Job", "CronJob");
+  
 
   private static final String ADVERTISED_LISTENERS = "advertised.listeners";
 
@@ -78,7 +78,7 @@ public final class NodeReader {
    * Returns the Kafka nodes of a workload in pod order, or an empty list if it does not run Kafka.
    */
   public List<KafkaNode> read(Workload workload) {
-    if (BATCH_KINDS.contains(workload.object().kind())) {
+    if (workload.isBatch()) {
       return List.of();
     }
     List<ResolvedPod> started = new ArrayList<>();
@@ -171,13 +171,13 @@ public final class NodeReader {
     if (!release.release().hasExactCatalogue() && declaredRelease.isEmpty()) {
       unknowns.add(new UnresolvedConstruct(
           container.node().at("image").location(),
-          "what is new in Kafka %s: it is checked as %s"
+          "the changes in Kafka %s, so it uses the settings of %s"
               .formatted(release.release().version(), release.release().catalogueVersion())));
     }
     OptionCatalogue catalogue = catalogues.of(release.release());
     List<ConfigFile> unread = findUnreadConfigFiles(resolvedPod, filesInUse);
     Optional<ConfigFile> readFile = resolvedPod.propertiesFileInUse();
-    ConfigSources views = new ConfigSources(resolvedPod, catalogue, namespace);
+    ConfigSources views = new ConfigSources(resolvedPod, catalogue, namespace, starts);
     KafkaNodeConfig effective = views
         .collectEffectiveConfig()
         .build(catalogue, locationForMissingProperty(resolvedPod, readFile));
@@ -232,7 +232,7 @@ public final class NodeReader {
               new PodIdentity(resolvedPod.pod().workload(), PodIdentity.SAMPLE_POD_INDEX))
           .stream()
           .filter(example -> example.container().equals(resolvedPod.container()))
-          .flatMap(example -> new ConfigSources(example, catalogue, namespace)
+          .flatMap(example -> new ConfigSources(example, catalogue, namespace, starts)
               .collectEffectiveConfig().get("node.id").stream())
           .filter(id -> id.value().orElse("").contains(PodIdentity.SAMPLE_RANDOM_SUFFIX))
           .forEach(options::put);
@@ -256,7 +256,7 @@ public final class NodeReader {
     }
     return startsWithPodIp.traceKafkaContainers(resolvedPod.pod()).stream()
         .filter(sample -> sample.container().equals(resolvedPod.container()))
-        .map(sample -> new ConfigSources(sample, declared.catalogue(), namespace)
+        .map(sample -> new ConfigSources(sample, declared.catalogue(), namespace, startsWithPodIp)
             .collectDeclaredConfig(unreadFile))
         .flatMap(options -> options.get(ADVERTISED_LISTENERS).stream())
         .flatMap(option -> option.parseListenerAddresses().stream())

@@ -1,10 +1,22 @@
 package io.github.kafkak3s.manifests.nodes;
 
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
+import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.shell.Command;
+import io.github.kafkak3s.manifests.shell.LocatedText;
+import io.github.kafkak3s.manifests.shell.ShellText;
+import io.github.kafkak3s.manifests.start.ConfigFile;
+import io.github.kafkak3s.manifests.start.PodStartupTracer;
 import io.github.kafkak3s.manifests.start.ProcessLaunch;
+import io.github.kafkak3s.manifests.start.ResolvedPod;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +36,9 @@ final class SampleConfig {
   private static final Pattern SAMPLE_FILE_PATH = Pattern.compile(
       "(?:/opt/kafka/|\\./)?(config/(kraft/)?(?:reconfig-)?(server|broker|controller)\\.properties)");
 
+  /** Programs that may be given a properties file, and whose effect on it is known. */
+  private static final Pattern SIMULATED_PROGRAM = Pattern.compile("ch(?:grp|mod|own)|cp|ls|mkdir|mv");
+
   private SampleConfig() {}
 
   /**
@@ -32,13 +47,80 @@ final class SampleConfig {
    */
   static Map<String, String> propertiesAt(
       String path, Container container, ProcessLaunch launch, OptionCatalogue catalogue) {
+    return mayModifySampleFile(launch, path.substring(path.lastIndexOf('/') + 1))
+        ? Map.of()
+        : originalPropertiesAt(path, container, catalogue);
+  }
+
+  /**
+   * Returns the known properties of a sample file after the pod's scripts have edited or copied it.
+   * To find them, the startup is traced again with the known lines of the samples in place. A
+   * property that no script changes is returned as an image default.
+   */
+  static List<NodeProperty> propertiesAfterEdits(
+      ResolvedPod pod, PodStartupTracer tracer, OptionCatalogue catalogue) {
+    if (filesOf(pod.container(), catalogue).isEmpty()) {
+      return List.of();
+    }
+    Set<SourceLocation> images = new HashSet<>();
+    pod.pod().workload().allContainers().forEach(each -> images.add(locationOfSamples(each)));
+    return tracer
+        .withImageFiles(container -> filesOf(container, catalogue))
+        .traceKafkaContainers(pod.pod())
+        .stream()
+        .filter(traced -> traced.container().equals(pod.container()))
+        .filter(traced -> traced.launches().stream().allMatch(SampleConfig::areAllEditsKnown))
+        .flatMap(traced -> traced.propertiesFileText().stream())
+        .flatMap(text -> ConfigFile.Properties.of(text).byName().values().stream())
+        .filter(entry -> ShellText.isKnown(entry.name()))
+        .map(entry -> {
+          boolean isUnchanged = images.contains(entry.location());
+          ShellText value = ShellText.ofRaw(entry.value());
+          SourceLocation location = isUnchanged ? pod.startMethod().location() : entry.location();
+          PropertyOrigin origin = isUnchanged ? PropertyOrigin.IMAGE : PropertyOrigin.SCRIPT;
+          return new NodeProperty(
+              entry.name(), value, value, location, location, origin, Optional.empty());
+        })
+        .toList();
+  }
+
+  private static boolean areAllEditsKnown(ProcessLaunch launch) {
+    return launch.isFullyAnalyzed()
+        && launch.runs().stream()
+            .flatMap(run -> run.commands().stream())
+            .filter(command -> !SIMULATED_PROGRAM.matcher(command.name()).matches())
+            .noneMatch(SampleConfig::mayEditConfig);
+  }
+
+  /** Returns the sample files of a container's image by path, with their other lines unknown. */
+  private static Map<String, LocatedText> filesOf(Container container, OptionCatalogue catalogue) {
+    Map<String, LocatedText> files = new HashMap<>();
+    for (String directory : List.of("config/", "config/kraft/")) {
+      for (String name : List.of("server", "reconfig-server", "broker", "controller")) {
+        String path = KAFKA_HOME_DIRECTORY + directory + name + ".properties";
+        Map<String, String> known = originalPropertiesAt(path, container, catalogue);
+        if (!known.isEmpty()) {
+          ShellText text = ShellText.unknown()
+              .plus(ShellText.of("\n" + PropertiesText.serialize(known)));
+          files.put(path, LocatedText.of(text, line -> locationOfSamples(container)));
+        }
+      }
+    }
+    return files;
+  }
+
+  private static SourceLocation locationOfSamples(Container container) {
+    return container.node().locationOf("image");
+  }
+
+  private static Map<String, String> originalPropertiesAt(
+      String path, Container container, OptionCatalogue catalogue) {
     Matcher sample = SAMPLE_FILE_PATH.matcher(path);
     boolean isPublic = container.image().kafkaImageFamily().isApache()
         || container.image().shortRepository().equals("strimzi/kafka");
     if (!isPublic
         || !sample.matches()
-        || container.mountOf(KAFKA_HOME_DIRECTORY + sample.group(1)).isPresent()
-        || mayModifySampleFile(launch, path.substring(path.lastIndexOf('/') + 1))) {
+        || container.mountOf(KAFKA_HOME_DIRECTORY + sample.group(1)).isPresent()) {
       return Map.of();
     }
     // Up to Kafka 3.9, the samples outside config/kraft are for ZooKeeper mode.

@@ -107,6 +107,11 @@ public record Container(
     return List.copyOf(words);
   }
 
+  /** Returns whether this is an init container that keeps running beside the other containers. */
+  public boolean isSidecar() {
+    return node.textAt("restartPolicy").equals("Always");
+  }
+
   /** Returns the innermost volume mount that contains a path. */
   public Optional<Mount> mountOf(String path) {
     Mount best = null;

@@ -96,7 +96,30 @@ public record StorageClass(String name, Optional<K8sObject> object) {
     return NETWORK_FILE_SYSTEM_NAME.matcher(driver.toLowerCase(Locale.ROOT)).find();
   }
 
-  /** Returns whether the volumes are known to be local to one Kubernetes node. */
+  /**
+   * Returns whether a volume is known to exist on only one Kubernetes node, so that its pod cannot
+   * run elsewhere. This includes Longhorn's {@code strict-local} volumes.
+   */
+  public boolean pinsPodToNode() {
+    return isNodeLocal() || longhornParameter("dataLocality").equals("strict-local");
+  }
+
+  /** Returns whether the class creates Longhorn volumes with a single replica. */
+  public boolean isLonghornWithOneReplica() {
+    return longhornParameter("numberOfReplicas").equals("1")
+        || longhornParameter("dataLocality").equals("strict-local");
+  }
+
+  private String longhornParameter(String parameter) {
+    return provisioner().equals("driver.longhorn.io")
+        ? object.orElseThrow().node().textAt("parameters", parameter)
+        : "";
+  }
+
+  /**
+   * Returns whether the volumes are known to be directories or disks of one Kubernetes node, which
+   * no CSI driver manages.
+   */
   public boolean isNodeLocal() {
     return NODE_LOCAL_PROVISIONERS.contains(provisioner());
   }

@@ -29,6 +29,9 @@ public record Workload(
   /** The annotation that stores the original replica count of a workload that is scaled to 0. */
   public static final String STOPPED_REPLICAS_ANNOTATION = "kafka-k3s/stopped-replicas";
 
+  /** The annotation that marks a StatefulSet whose outdated pods the restarter replaces. */
+  public static final String ROLLOUT_ANNOTATION = "kafka-k3s/rollout";
+
   /**
    * The maximum number of pods to analyze. It exceeds any real Kafka cluster and guards against
    * huge replica counts.
@@ -47,9 +50,22 @@ public record Workload(
         node.at("spec", "template");
       default -> null;
     };
-    if (!(written instanceof YamlMap template)) {
+    return of(object, written);
+  }
+
+  /**
+   * Returns a workload for an object of another kind that has a pod template, such as a
+   * ReplicationController or an Argo Rollout.
+   */
+  public static Optional<Workload> ofUnsupportedKind(K8sObject object) {
+    return of(object, object.node().at("spec", "template"));
+  }
+
+  private static Optional<Workload> of(K8sObject object, YamlNode podTemplate) {
+    if (!(podTemplate instanceof YamlMap template)) {
       return Optional.empty();
     }
+    YamlMap node = object.node();
     String replicas = isStopped(object)
         ? object.annotations().get(STOPPED_REPLICAS_ANNOTATION)
         : node.textAt("spec", "replicas");
@@ -67,6 +83,20 @@ public record Workload(
   public static boolean isStopped(K8sObject object) {
     return object.annotations().containsKey(STOPPED_REPLICAS_ANNOTATION)
         && object.node().textAt("spec", "replicas").equals("0");
+  }
+
+  /** Returns whether the pods run to completion. */
+  public boolean isBatch() {
+    return object.hasKind("Job") || object.hasKind("CronJob");
+  }
+
+  /**
+   * Returns whether the bundle's restarter replaces the outdated pods of this StatefulSet. The
+   * restarter stops one pod at a time among all the StatefulSets that it updates.
+   */
+  public boolean isUpdatedByRestarter() {
+    return object.annotations().containsKey(ROLLOUT_ANNOTATION)
+        && object.node().textAt("spec", "updateStrategy", "type").equals("OnDelete");
   }
 
   /** Returns the init containers followed by the regular containers. */

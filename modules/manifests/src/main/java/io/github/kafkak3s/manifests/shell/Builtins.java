@@ -221,7 +221,7 @@ record Builtins(
       // variables unchanged.
       if (!path.equals("/etc/confluent/docker/bash-config")) {
         run.recordUnresolved(
-            "the unknown content of a file that is read as a script: " + ShellText.ofRaw(path));
+            "the script " + ShellText.ofRaw(path));
         run.writeToStdout(StreamContent.unknown(run.currentScriptLine()));
         run.state.markAllUnknown();
       }

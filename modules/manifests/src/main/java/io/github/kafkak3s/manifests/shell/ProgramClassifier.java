@@ -19,7 +19,9 @@ final class ProgramClassifier {
 
   private static final Set<String> ENTRY_POINTS = Set.of(
       "/etc/confluent/docker/run",
-      "/etc/kafka/docker/run",
+      "/etc/confluent/docker/launch",
+"/etc/kafka/docker/run",
+"/etc/kafka/docker/launch",
       "/__cacert_entrypoint.sh",
       "/opt/bitnami/scripts/kafka/run.sh");
 

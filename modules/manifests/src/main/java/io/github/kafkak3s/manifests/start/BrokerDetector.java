@@ -125,7 +125,7 @@ public record BrokerDetector(
     boolean isNamed = hasKafkaLikeName(workload, container);
     boolean hasPort = hasCommonBrokerPort(container);
     boolean hasVolume = !persistentMounts(workload, container).isEmpty();
-    if (hasNodeVariables() || !files.kafkaPropertiesFiles().isEmpty()) {
+    if (hasNodeConfig()) {
       return isNamed || hasPort || hasVolume;
     }
     boolean isStateful = workload.object().hasKind("StatefulSet");
@@ -153,6 +153,11 @@ public record BrokerDetector(
     return List.copyOf(lasting);
   }
 
+  /** Returns whether the container has variables or files that only Kafka nodes use. */
+  boolean hasNodeConfig() {
+    return hasNodeVariables() || !files.kafkaPropertiesFiles().isEmpty();
+  }
+
   private boolean hasNodeVariables() {
     return environment.all().stream()
         .filter(variable -> variable.source() != Source.POD)
@@ -167,7 +172,7 @@ public record BrokerDetector(
         .anyMatch(name -> name.endsWith("BOOTSTRAP_SERVERS") || name.endsWith("BROKERS"));
   }
 
-  private static boolean hasCommonBrokerPort(Container container) {
+  static boolean hasCommonBrokerPort(Container container) {
     return container.node().itemsAt("ports").stream()
         .anyMatch(port -> COMMON_BROKER_PORTS.contains(port.textAt("containerPort")));
   }

@@ -36,8 +36,12 @@ final class LaunchTracer {
   private static final Set<String> ENTRYPOINTS = Set.of(
       "/etc/confluent/docker/run",
       "/etc/kafka/docker/run",
+      "/etc/kafka/docker/launch",
       "/opt/bitnami/scripts/kafka/run.sh",
       "/run.sh");
+
+  /** The last step of Confluent's entrypoint, which only starts the server. */
+  private static final String CONFLUENT_LAUNCH = "/etc/confluent/docker/launch";
   private static final String BITNAMI_ENTRYPOINT = "/opt/bitnami/scripts/kafka/entrypoint.sh";
 
   /** The commands and files that return a new random UUID each time a script uses them. */
@@ -52,8 +56,10 @@ final class LaunchTracer {
       "kafka-server-start",
       "kafka.Kafka",
       "/etc/confluent/docker/run",
-      "/etc/kafka/docker/run",
-      "/opt/bitnami/scripts/kafka/run.sh");
+      CONFLUENT_LAUNCH,
+"/etc/kafka/docker/run",
+"/etc/kafka/docker/launch",
+"/opt/bitnami/scripts/kafka/run.sh");
 
   /** Short-lived programs that start scripts commonly run before Kafka. */
   private static final Set<String> SHORT_LIVED_PROGRAMS = Set.of("""
@@ -99,8 +105,10 @@ final class LaunchTracer {
       PodIdentity pod,
       Container container,
       ContainerFiles files,
+      Map<String, LocatedText> imageFiles,
       Environment environment) {
     LaunchTracer reader = new LaunchTracer(shell, pod, container, files, environment);
+    imageFiles.forEach(reader.files::putIfAbsent);
     List<LocatedWord> words = new ArrayList<>();
     // Index the YAML scalars by their text, so that the lines of an inline script can be mapped
     // back to source locations.
@@ -189,7 +197,7 @@ final class LaunchTracer {
       return buildLaunch(Kind.OTHER, first, rest);
     }
     if (SERVER_SCRIPTS.contains(name)) {
-      return buildLaunch(Kind.SERVER, first, rest);
+      return traceServer(first, rest);
     }
     if (name.equals("kafka.Kafka")) {
       return traceNativeServer(first, rest);
@@ -203,6 +211,10 @@ final class LaunchTracer {
       return rest.isEmpty() || !files.containsKey(rest.get(0).displayName())
           ? buildLaunch(Kind.ENTRYPOINT, first, rest)
           : traceCommand(rest, scalars, depth + 1);
+    }
+    if (path.equals(CONFLUENT_LAUNCH) && !files.containsKey(path)) {
+      String file = KafkaImage.CONFLUENT.generatedPropertiesFile().orElseThrow();
+      return traceServer(first, List.of(new LocatedWord(ShellText.of(file), first.location())));
     }
     if (ENTRYPOINTS.contains(path) && !files.containsKey(path)) {
       return buildLaunch(Kind.ENTRYPOINT, first, rest);
@@ -218,6 +230,24 @@ final class LaunchTracer {
     return containerFiles.isUnderUnknownMount(path)
         ? unresolvedLaunch(first, "the script " + path + ", which is not in the bundle")
         : buildLaunch(Kind.OTHER, first, rest);
+  }
+
+  /**
+   * Handles a direct start of the server. If the script has let the image generate the properties
+   * file from the environment, the start is equivalent to the image's entrypoint.
+   */
+  private ProcessLaunch traceServer(LocatedWord first, List<LocatedWord> arguments) {
+    KafkaImage image = container.image().kafkaImageFamily();
+    Optional<String> file =
+        arguments.size() == 1 ? arguments.get(0).valueIfKnown() : Optional.empty();
+    boolean isGenerated = file.isPresent()
+        && file.equals(image.generatedPropertiesFile())
+        && !written.containsKey(file.get())
+        && scripts.stream()
+            .anyMatch(script -> mentionsOutsideComments(script.text(), image.configuringSteps()));
+    return isGenerated
+        ? buildLaunch(Kind.ENTRYPOINT, first, List.of())
+        : buildLaunch(Kind.SERVER, first, arguments);
   }
 
   /** Handles {@code kafka.Kafka start --config file}, which starts the native Kafka image. */
@@ -394,19 +424,19 @@ final class LaunchTracer {
 
   /** Returns whether a word or script mentions a command that starts Kafka, outside comments. */
   static boolean containsKafkaStartOutsideComments(ShellText script) {
-    if (mentionsKafkaStartCommand(script.raw())) {
-      for (ShellText line : script.lines()) {
-        if (!line.raw().strip().startsWith("#") && mentionsKafkaStartCommand(line.raw())) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return mentionsOutsideComments(script, KAFKA_START_MARKERS);
   }
 
-  private static boolean mentionsKafkaStartCommand(String text) {
-    for (String starter : KAFKA_START_MARKERS) {
-      if (text.contains(starter)) {
+  private static boolean mentionsOutsideComments(ShellText script, List<String> markers) {
+    return containsAny(script.raw(), markers)
+        && script.lines().stream()
+            .map(ShellText::raw)
+            .anyMatch(line -> !line.strip().startsWith("#") && containsAny(line, markers));
+  }
+
+  private static boolean containsAny(String text, List<String> markers) {
+    for (String marker : markers) {
+      if (text.contains(marker)) {
         return true;
       }
     }

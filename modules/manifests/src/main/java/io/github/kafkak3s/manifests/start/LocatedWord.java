@@ -27,7 +27,7 @@ public record LocatedWord(ShellText text, SourceLocation location) {
   }
 
   /** Returns the last path segment of the word, or an empty string if it is unknown. */
-  String program() {
+  public String program() {
     String shown = text.renderWithPlaceholder("\0");
     String last = shown.substring(shown.lastIndexOf('/') + 1);
     return last.indexOf('\0') < 0 ? last : "";

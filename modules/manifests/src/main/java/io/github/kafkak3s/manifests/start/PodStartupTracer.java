@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Traces the containers of a pod, in startup order, up to the start of Kafka. */
 public final class PodStartupTracer {
@@ -38,6 +39,7 @@ public final class PodStartupTracer {
 
   private final ConfigObjectCache objects;
   private final Optional<String> podIp;
+  private final Function<Container, Map<String, LocatedText>> imageFiles;
   private final ShellSimulator shell = new ShellSimulator();
 
   public PodStartupTracer(ConfigObjectCache objects) {
@@ -46,8 +48,21 @@ public final class PodStartupTracer {
 
   /** Creates a reader that assumes a value for {@code status.podIP}, to trace where it is used. */
   public PodStartupTracer(ConfigObjectCache objects, Optional<String> podIp) {
+    this(objects, podIp, container -> Map.of());
+  }
+
+  private PodStartupTracer(
+      ConfigObjectCache objects,
+      Optional<String> podIp,
+      Function<Container, Map<String, LocatedText>> imageFiles) {
     this.objects = objects;
     this.podIp = podIp;
+    this.imageFiles = imageFiles;
+  }
+
+  /** Returns a tracer that assumes the given files, keyed by path, in each container's image. */
+  public PodStartupTracer withImageFiles(Function<Container, Map<String, LocatedText>> files) {
+    return new PodStartupTracer(objects, podIp, files);
   }
 
   /**
@@ -75,7 +90,7 @@ public final class PodStartupTracer {
     }
     List<ProcessLaunch> inits = new ArrayList<>();
     VolumeWrites volumes =
-        new VolumeWrites(new HashMap<>(), new IdentityHashMap<>(), new HashSet<>());
+        new VolumeWrites();
     for (Container init : pod.workload().initContainers()) {
       inits.add(traceContainer(pod, init, volumes, new ArrayList<>()).launch());
     }
@@ -107,7 +122,13 @@ public final class PodStartupTracer {
     return servers.isEmpty() ? likely.subList(0, Math.min(1, likely.size())) : servers;
   }
 
-  private record TracedContainer(ContainerFiles files, ProcessLaunch launch) {}
+  /** The files and the traced command of a container. */
+  public record TracedContainer(ContainerFiles files, ProcessLaunch launch) {}
+
+  /** Traces one container, ignoring the files that init containers write. */
+  public TracedContainer traceAlone(PodIdentity pod, Container container) {
+    return traceContainer(pod, container, new VolumeWrites(), new ArrayList<>());
+  }
 
   /**
    * The changes that earlier containers made to the pod's volumes.
@@ -120,6 +141,10 @@ public final class PodStartupTracer {
       Map<String, Map<String, LocatedText>> writtenFiles,
       Map<LocatedText, ConfigFile> copies,
       Set<String> volumesWithUnknownWrites) {
+    VolumeWrites() {
+      this(new HashMap<>(), new IdentityHashMap<>(), new HashSet<>());
+    }
+
     void recordWrites(Container container, ProcessLaunch launch) {
       for (Map.Entry<String, LocatedText> file : launch.writtenFiles().entrySet()) {
         Optional<Container.Mount> mount = container.mountOf(file.getKey());
@@ -152,7 +177,7 @@ public final class PodStartupTracer {
       List<UnresolvedConstruct> unresolved) {
     Environment environment = EnvironmentReader.read(pod, podIp, container, objects, unresolved);
     ContainerFiles files = ContainerFiles.of(pod, container, environment, objects, volumes);
-    ProcessLaunch launch = LaunchTracer.traceContainer(shell, pod, container, files, environment);
+    ProcessLaunch launch = LaunchTracer.traceContainer(shell, pod, container, files, imageFiles.apply(container), environment);
     volumes.recordWrites(container, launch);
     return new TracedContainer(files, launch);
   }
@@ -187,7 +212,7 @@ public final class PodStartupTracer {
     return hasNodeVariables(container) || isKafkaImage(container.image());
   }
 
-  private static boolean isKafkaImage(ImageRef image) {
+  static boolean isKafkaImage(ImageRef image) {
     return image.kafkaImageFamily().hasKnownEntrypoint()
         || image.repository().equals("kafka")
         || image.repository().endsWith("/kafka");
@@ -197,7 +222,7 @@ public final class PodStartupTracer {
    * Returns whether a container sets variables that identify it as a Kafka node, regardless of its
    * image.
    */
-  private static boolean hasNodeVariables(Container container) {
+  static boolean hasNodeVariables(Container container) {
     for (YamlNode variable : container.node().itemsAt("env")) {
       if (NODE_VARIABLES.contains(variable.textAt("name"))) {
         return true;

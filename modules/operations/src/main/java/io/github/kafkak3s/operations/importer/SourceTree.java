@@ -73,7 +73,8 @@ public final class SourceTree {
         clusterManifests.otherDocuments(),
         clusterManifests.kustomizations(),
         clusterManifests.kustomizeOutcome(),
-        clusterManifests.importedFiles());
+        clusterManifests.importedFiles(),
+ clusterManifests.importingBundles());
   }
 
   /** Returns comments that list the files and Kustomize constructs that were not imported. */
