@@ -72,7 +72,7 @@ final class Linter {
    * @param superseded receives the findings hidden by a more specific finding
    */
   List<ObjectFinding> check(LintInput input, Collection<? super ObjectFinding> superseded) {
-    UnrelatedWorkloads others = new UnrelatedWorkloads(input.bundle());
+    UnrelatedWorkloads others = new UnrelatedWorkloads(input.bundle(), catalogues);
     ObjectIndex objects = new ObjectIndex(input.bundle().set());
     HelpVariableRewriter names = new HelpVariableRewriter(input.bundle());
     Map<String, List<ObjectFinding>> byRule = new LinkedHashMap<>();

@@ -17,6 +17,10 @@ import java.util.function.Function;
 
 /** Collects the findings of one rule in one bundle. */
 public final class Reporter {
+  /** The end of every help text that changes where Kafka keeps its data. */
+  static final String MOVE_WARNING =
+      "; existing records do not move with this change, so first read the page of KK6008";
+
   private final RegisteredRule asked;
   private final LintInput subject;
   private final Map<Class<?>, Object> analyses;
@@ -92,6 +96,7 @@ public final class Reporter {
     private String about = "";
     private String host = "";
     private boolean affectsKafka;
+    private boolean movesData;
 
     private FindingBuilder(K8sObject checked, SourceLocation location, String message) {
       this.checked = checked;
@@ -132,6 +137,20 @@ public final class Reporter {
     /** Sets the advice on how to fix the problem. */
     public FindingBuilder help(String text) {
       help = text;
+      return this;
+    }
+
+    /**
+     * Marks the advice as one that points Kafka to another directory or volume. The help then warns
+     * that existing records do not move with it.
+     */
+    public FindingBuilder movesData() {
+      return movesDataIf(true);
+    }
+
+    /** Calls {@link #movesData} if the condition holds. */
+    public FindingBuilder movesDataIf(boolean condition) {
+      movesData = condition;
       return this;
     }
 
@@ -182,7 +201,9 @@ public final class Reporter {
     }
 
     Finding build(HelpVariableRewriter names) {
-      return finding.withLocations(finding.location(), related).withHelp(names.rewriteHelp(help));
+      return finding
+          .withLocations(finding.location(), related)
+          .withHelp(names.rewriteHelp(help) + (movesData ? MOVE_WARNING : ""));
     }
 
     /** Returns the checked object, or null if the rule did not specify an object. */

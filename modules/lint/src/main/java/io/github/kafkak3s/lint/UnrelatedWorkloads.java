@@ -1,8 +1,11 @@
 package io.github.kafkak3s.lint;
 
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaTool;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.ZooKeeperDetector;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
@@ -16,8 +19,10 @@ import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,9 +30,9 @@ import java.util.regex.Pattern;
 /**
  * The objects in a bundle that are unrelated to Kafka. A workload is unrelated if it runs neither
  * Kafka nor Kafka's tools and no Kafka node connects to it. Objects that only unrelated workloads
- * use are also unrelated. Findings about unrelated objects are reported only if marked with
- * {@link Reporter.FindingBuilder#affectsKafka}. ZooKeeper counts as unrelated, except for findings
- * that stop ZooKeeper or lose its data.
+ * use are also unrelated, even if those workloads are in other directories. Findings about
+ * unrelated objects are reported only if marked with {@link Reporter.FindingBuilder#affectsKafka}.
+ * ZooKeeper counts as unrelated, except for findings that stop ZooKeeper or lose its data.
  */
 final class UnrelatedWorkloads {
   private static final Pattern HOST_SEPARATOR = Pattern.compile("[^A-Za-z0-9.-]+");
@@ -41,18 +46,22 @@ final class UnrelatedWorkloads {
       Impact.REJECTED);
 
   private final ManifestModel bundle;
+  private final OptionCatalogues catalogues;
+  private final Map<K8sObject, List<UnrelatedWorkloads>> importers = new HashMap<>();
   private final Set<K8sObject> objects = new HashSet<>();
+  private final Set<K8sObject> ofKafka = new HashSet<>();
   private final Set<K8sObject> ofZooKeeper = new HashSet<>();
 
-  UnrelatedWorkloads(ManifestModel bundle) {
+  UnrelatedWorkloads(ManifestModel bundle, OptionCatalogues catalogues) {
     this.bundle = bundle;
+    this.catalogues = catalogues;
     // All objects of a generated bundle belong to Kafka.
     if (!bundle.context().isGenerated()) {
       List<ResolvedHost> hosts = hostsThatKafkaConnectsTo();
-      Set<K8sObject> ofKafka = new HashSet<>();
       for (Workload workload : bundle.workloads()) {
         addWorkloadAndRelatedObjects(workload, belongsToKafka(workload, hosts) ? ofKafka : objects);
       }
+      bundle.set().ofKind("Ingress").forEach(this::addCertificateSecrets);
       objects.removeAll(ofKafka);
       ZooKeeperDetector.findWorkloadsUsedBy(bundle, bundle.firstNodePerWorkload())
           .forEach(each -> addWorkloadAndRelatedObjects(each, ofZooKeeper));
@@ -66,10 +75,39 @@ final class UnrelatedWorkloads {
 
   /** Returns whether a finding concerns Kafka, judging by its object and impact. */
   boolean concernsKafka(ObjectFinding found) {
-    return !contains(found.object())
-        || ofZooKeeper.contains(found.object().get())
-            && found.finding().severity() != Severity.INFO
-            && FATAL_IMPACTS.contains(found.finding().impact());
+    return found.object().isEmpty() || concernsKafka(found.object().get(), found.finding());
+  }
+
+  private boolean concernsKafka(K8sObject object, Finding finding) {
+    if (objects.contains(object)) {
+      return ofZooKeeper.contains(object)
+          && finding.severity() != Severity.INFO
+          && FATAL_IMPACTS.contains(finding.impact());
+    }
+    List<UnrelatedWorkloads> users = ofKafka.contains(object)
+        ? List.of()
+        : importers.computeIfAbsent(object, this::findImporters);
+    return users.isEmpty()
+        || users.stream()
+            .anyMatch(user -> user.concernsKafka(
+                user.bundle.set().findAt(object.location()).orElseThrow(), finding));
+  }
+
+  private List<UnrelatedWorkloads> findImporters(K8sObject object) {
+    return bundle.set().importingBundles().of(object).stream()
+        .map(set -> ManifestModel.of(set, bundle.context(), catalogues))
+        .map(model -> new UnrelatedWorkloads(model, catalogues))
+        .toList();
+  }
+
+  /** Adds the TLS Secrets of an Ingress, which serves HTTP and therefore not Kafka's clients. */
+  private void addCertificateSecrets(K8sObject ingress) {
+    for (YamlNode tls : ingress.node().itemsAt("spec", "tls")) {
+      bundle
+          .set()
+          .find("Secret", ingress.namespace(), tls.textAt("secretName"))
+          .ifPresent(objects::add);
+    }
   }
 
   private List<ResolvedHost> hostsThatKafkaConnectsTo() {

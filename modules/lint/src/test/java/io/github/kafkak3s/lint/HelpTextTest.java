@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
+import io.github.kafkak3s.manifests.start.ContainerFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +26,8 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Tests help texts by following their advice in each rule's test cases, if {@link HelpApplier} or
  * {@link FieldHelpApplier} supports the edit. Afterwards the finding must be gone, with no new
- * error or warning and no new security exposure.
+ * error or warning and no new security exposure. Kafka's data must stay where it is, unless the
+ * help warns that it moves.
  *
  * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK7010}.
  */
@@ -141,6 +145,12 @@ class HelpTextTest {
     if (isUnread) {
       return;
     }
+    if (!appliedHelp.finding().help().endsWith(Reporter.MOVE_WARNING)) {
+      Set<String> lost = persistentDataOf(appliedHelp.before());
+      lost.removeAll(persistentDataOf(appliedHelp.after()));
+      assertEquals(
+          Set.of(), lost, () -> appliedHelp.finding().help() + " moves data without a warning");
+    }
     Set<String> open = SecurityExposures.of(appliedHelp.after());
     open.removeAll(SecurityExposures.of(appliedHelp.before()));
     assertEquals(Set.of(), open, () -> appliedHelp.finding().help() + " adds a security exposure");
@@ -163,5 +173,23 @@ class HelpTextTest {
     return findings.stream()
         .map(finding -> finding + "\n  " + finding.help())
         .collect(Collectors.joining("\n"));
+  }
+
+  /** Returns the persistent log directories, each as its pod, volume and path in that volume. */
+  private static Set<String> persistentDataOf(RuleCase ruleCase) {
+    Set<String> data = new TreeSet<>();
+    for (KafkaNode node :
+        Bundles.parse(ruleCase.texts(), ruleCase.context()).bundle().nodes()) {
+      node.logDirectories().stream()
+          .filter(LogDirectory::isPersistent)
+          .forEach(directory -> directory
+              .mount()
+              .ifPresent(mount -> data.add(String.join(
+                  " ",
+                  node.podName(),
+                  mount.volume(),
+                  ContainerFiles.toPathInVolume(mount, directory.path())))));
+    }
+    return data;
   }
 }

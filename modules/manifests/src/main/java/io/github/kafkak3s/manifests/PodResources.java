@@ -33,8 +33,7 @@ public record PodResources(BigDecimal amount, YamlNode largestValueNode) {
     YamlNode largest = null;
     for (List<Container> containers : List.of(workload.containers(), workload.initContainers())) {
       for (Container container : containers) {
-        boolean isInit = containers == workload.initContainers()
-            && !container.isSidecar();
+        boolean isInit = containers == workload.initContainers() && !container.isSidecar();
         YamlNode value = findResourceValue(container, kind, resource);
         Optional<BigDecimal> amount =
             value == null ? Optional.empty() : Quantity.parse(value.textAt()).map(Quantity::amount);

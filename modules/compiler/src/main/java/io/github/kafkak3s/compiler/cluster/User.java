@@ -1,6 +1,6 @@
 package io.github.kafkak3s.compiler.cluster;
 
-import io.github.kafkak3s.compiler.spec.UserSpec;
+import io.github.kafkak3s.core.kubernetes.Names;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,20 +38,8 @@ public record User(
     }
   }
 
-  /**
-   * Returns the name of the Secret with a user's credentials. Names that Kubernetes does not accept
-   * are hex-escaped ({@code _} becomes {@code -5f}) and get a distinct prefix to avoid collisions.
-   */
+  /** Returns the name of the Secret with a user's credentials. */
   public static String secretName(String cluster, String user) {
-    if (user.matches(UserSpec.KUBERNETES_NAME)) {
-      return cluster + "-user-" + user;
-    }
-    StringBuilder escaped = new StringBuilder();
-    for (int i = 0; i < user.length(); i++) {
-      char c = user.charAt(i);
-      boolean isPlain = c >= 'a' && c <= 'z' || c >= '0' && c <= '9';
-      escaped.append(isPlain ? Character.toString(c) : "-" + Integer.toHexString(c));
-    }
-    return cluster + "-user.x-" + escaped;
+    return Names.userSecretName(cluster, user);
   }
 }

@@ -55,9 +55,9 @@ public record KafkaOption(
   }
 
   /**
-   * Returns why Kafka rejects a value, such as {@code "many" is not a whole number (INT)}, or empty
-   * if it is valid. Config provider references such as {@code ${env:X}} and the existence of
-   * classes are not checked. The message never contains a secret.
+   * Returns why Kafka rejects a value, such as {@code "many" is not a whole number}, or empty if it
+   * is valid. Config provider references such as {@code ${env:X}} and the existence of classes are
+   * not checked. The message never contains a secret.
    */
   public Optional<String> findProblem(String value) {
     return ProviderReference.containsReference(value)

@@ -42,7 +42,7 @@ final class OptionValueValidator {
       case CLASS -> value.isEmpty() ? "the name of a class is missing" : null;
       case PASSWORD -> null;
     };
-    return problem == null ? Optional.empty() : Optional.of(problem + " (" + option.type() + ")");
+    return Optional.ofNullable(problem);
   }
 
   private static boolean isBoolean(String value) {
@@ -126,7 +126,7 @@ final class OptionValueValidator {
       case "offset-reset" ->
         isOffsetReset(value)
             ? null
-            : quote(value) + " is none of earliest, latest and by_duration:PnDTnHnMn.nS";
+            : quote(value) + " is not one of earliest, latest, by_duration:PnDTnHnMn.nS";
       case "metadata-version" ->
         isMetadataVersion(value, rest)
             ? null
@@ -185,7 +185,7 @@ final class OptionValueValidator {
   }
 
   private static String invalidChoiceMessage(String value, String choices) {
-    return quote(value) + " is none of " + choices.replace(",", ", ");
+    return quote(value) + " is not one of " + choices.replace(",", ", ");
   }
 
   private static boolean isOffsetReset(String value) {

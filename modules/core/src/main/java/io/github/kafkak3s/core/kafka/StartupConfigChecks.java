@@ -70,7 +70,7 @@ public final class StartupConfigChecks {
     long larger = numberOrDefault(order.larger(), Long.MAX_VALUE);
     if (smaller > larger && !(order.isUnboundedBelowOne() && larger <= 0)) {
       recordFailureIfExplicit(
-          "the first must not be above the second", order.smaller(), order.larger());
+          "lower the first setting, or raise the second", order.smaller(), order.larger());
     }
   }
 
@@ -105,7 +105,7 @@ public final class StartupConfigChecks {
     if (numberOrDefault(threads, 1) < 1
         || numberOrDefault(buffer, Long.MAX_VALUE) / numberOrDefault(threads, 1) <= MEBIBYTE) {
       recordFailureIfExplicit(
-          "leave more than 1 MiB of the buffer for each thread", buffer, threads);
+          "raise the buffer size to more than 1 MiB per thread", buffer, threads);
     }
   }
 

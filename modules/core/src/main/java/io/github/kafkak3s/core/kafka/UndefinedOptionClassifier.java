@@ -30,7 +30,7 @@ record UndefinedOptionClassifier(OptionCatalogue catalogue, OptionScope kind, St
     }
     return OptionStatus.of(
         Status.UNKNOWN,
-        "Kafka " + catalogue.release().version() + " does not know the option " + name,
+        "Kafka " + catalogue.release().version() + " has no setting " + name,
         NearestName.didYouMeanHint(name, catalogue.names(kind)));
   }
 
@@ -73,7 +73,7 @@ record UndefinedOptionClassifier(OptionCatalogue catalogue, OptionScope kind, St
     if (name.startsWith("confluent.")) {
       return Optional.of(OptionStatus.of(
           Status.MISPLACED,
-          name + " is an option of Confluent Server, not of Apache Kafka",
+          name + " is a setting of Confluent Server, not of Apache Kafka",
           "remove it"));
     }
     String withoutMechanism = name.substring(name.indexOf('.') + 1);
@@ -88,7 +88,7 @@ record UndefinedOptionClassifier(OptionCatalogue catalogue, OptionScope kind, St
   private OptionStatus misplacedStatus(String owners, String counterpart) {
     return OptionStatus.of(
         Status.MISPLACED,
-        name + " is an option of " + owners + ", not of " + kind.displayName(),
+        name + " is a setting of " + owners + ", not of " + kind.displayName(),
         counterpart.isEmpty() ? "" : "use " + counterpart);
   }
 

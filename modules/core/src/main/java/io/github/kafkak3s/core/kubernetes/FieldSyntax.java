@@ -27,7 +27,7 @@ public enum FieldSyntax {
   SCHEDULE(
       "not a schedule",
       Schedules::isValidSchedule,
-      "expected: minute, hour, day, month and weekday"),
+      "expected minute, hour, day, month and weekday"),
   /** An IP address range in CIDR notation. */
   CIDR(
       "not a range of addresses",
@@ -81,7 +81,7 @@ public enum FieldSyntax {
    * the text in an error message.
    */
   public Optional<String> validationError(String text) {
-    return check.apply(text).map(fault -> what + ": " + fault);
+    return check.apply(text).map(fault -> what + " (" + fault + ")");
   }
 
   private static boolean isCidr(String text) {

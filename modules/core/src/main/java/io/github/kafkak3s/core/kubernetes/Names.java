@@ -97,4 +97,21 @@ public final class Names {
     }
     return true;
   }
+
+  /**
+   * Returns the name of the Secret with a user's credentials. Names that Kubernetes does not accept
+   * are hex-escaped ({@code _} becomes {@code -5f}) and get a distinct prefix to avoid collisions.
+   */
+  public static String userSecretName(String cluster, String user) {
+    if (checkDnsSubdomain(user).isEmpty()) {
+      return cluster + "-user-" + user;
+    }
+    StringBuilder escaped = new StringBuilder();
+    for (int i = 0; i < user.length(); i++) {
+      char c = user.charAt(i);
+      boolean isPlain = c >= 'a' && c <= 'z' || c >= '0' && c <= '9';
+      escaped.append(isPlain ? Character.toString(c) : "-" + Integer.toHexString(c));
+    }
+    return cluster + "-user.x-" + escaped;
+  }
 }

@@ -11,7 +11,8 @@ import java.util.OptionalInt;
  *
  * @param podGroups the groups of interchangeable pods, at most 64
  * @param topology the Kubernetes nodes and zones that the pods may run on
- * @param maxUnavailable the number of pods that a rolling update restarts at once, per workload
+ * @param maxUnavailable the number of pods that a rolling update restarts at once, per workload, or
+ *     {@link RollingUpdate#ONE_POD_OVERALL}
  * @param allowedEvictions the number of simultaneous evictions that each disruption budget allows
  * @param topics the topics, grouped by replication settings, or empty if they are unknown
  * @param voters the size of the controller quorum, or empty if it is unknown

@@ -93,14 +93,14 @@ final class FailureModelReader {
         unknowns.add(
             new UnresolvedConstruct(
                 servers.get().keyLocation(),
-                "which nodes vote: without controller.quorum.voters the voters are recorded only on the disks of the controllers"));
+                "which nodes are voters, because a dynamic quorum records them only on the disks of the controllers"));
       }
     }
     for (KafkaNode node : cluster.controllers()) {
       if (node.formatCommand().formatter() == FormatCommand.Formatter.UNKNOWN) {
         unknowns.add(new UnresolvedConstruct(
             node.formatCommand().location(),
-            "what formats the disks of " + node.workload().displayName(),
+            "the command that formats the disks of " + node.workload().displayName(),
             node.workload().object()));
       }
     }
@@ -144,7 +144,7 @@ final class FailureModelReader {
         .map(topology -> new FailureModel(
             kinds,
             topology,
-            workloads.stream().mapToInt(RollingUpdate::maxPodsDownAtOnce).toArray(),
+            workloads.stream().mapToInt(RollingUpdate::limitOf).toArray(),
             evictable.stream().mapToInt(OptionalInt::orElseThrow).toArray(),
             TopicGroup.of(
                 cluster,

@@ -168,10 +168,16 @@ final class Prover {
   private int[] podsDownInRollingUpdate(int[] pods) {
     int[] left = model.maxUnavailable().clone();
     int[] rolled = new int[pods.length];
+    int leftOverall = 1;
     for (int kind = 0; kind < pods.length; kind++) {
       int workload = model.podGroups().get(kind).workload();
-      rolled[kind] = Math.min(pods[kind], left[workload]);
-      left[workload] -= rolled[kind];
+      if (left[workload] == RollingUpdate.ONE_POD_OVERALL) {
+        rolled[kind] = Math.min(pods[kind], leftOverall);
+        leftOverall -= rolled[kind];
+      } else {
+        rolled[kind] = Math.min(pods[kind], left[workload]);
+        left[workload] -= rolled[kind];
+      }
     }
     return rolled;
   }

@@ -6,7 +6,18 @@ import java.util.OptionalInt;
 
 /** Computes how many pods a rolling update takes down at once. */
 public final class RollingUpdate {
+  /**
+   * The limit of each workload that the restarter updates. Only one pod of all such workloads is
+   * down at a time.
+   */
+  static final int ONE_POD_OVERALL = -1;
+
   private RollingUpdate() {}
+
+  /** Returns {@link #maxPodsDownAtOnce}, or {@link #ONE_POD_OVERALL}. */
+  static int limitOf(Workload workload) {
+    return workload.isUpdatedByRestarter() ? ONE_POD_OVERALL : maxPodsDownAtOnce(workload);
+  }
 
   /**
    * Returns how many pods of a workload a rolling update takes down at once. Rolling updates ignore
@@ -19,7 +30,7 @@ public final class RollingUpdate {
         boolean isByHand =
             workload.object().node().textAt("spec", "updateStrategy", "type").equals("OnDelete");
         yield isByHand
-            ? 0
+            ? workload.isUpdatedByRestarter() ? 1 : 0
             : explicitMaxUnavailable(workload, "updateStrategy", pods, true).orElse(1);
       }
       case "Deployment" -> {

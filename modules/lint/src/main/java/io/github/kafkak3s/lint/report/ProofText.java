@@ -22,7 +22,7 @@ public final class ProofText {
   private static final String DNS_CAVEAT =
       "; if K3s runs its only CoreDNS pod there, clients cannot resolve names for minutes";
   private static final String UNKNOWN_NODES_CAVEAT =
-      "; with -Dkafka-k3s.nodes=servers=1,agents=2 the lint also checks the loss of nodes";
+      "; with -Dkafka-k3s.nodes=servers=1,agents=2 lint also checks the loss of nodes";
 
   private final Proof proof;
   private final List<String> lines = new ArrayList<>();
@@ -71,7 +71,7 @@ public final class ProofText {
     OptionalInt pods = toleratedFailures(FailureType.POD);
     OptionalInt nodes = toleratedFailures(FailureType.NODE);
     if (pods.isEmpty()) {
-      return cluster + ": cannot tell which failures it survives; KK1015 says what is unknown";
+      return cluster + ": cannot tell which failures it survives; see KK1015 for the reason";
     }
     if (pods.getAsInt() < 0) {
       return cluster + describeStartupFailure();

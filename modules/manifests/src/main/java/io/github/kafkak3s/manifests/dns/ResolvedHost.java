@@ -90,8 +90,8 @@ public record ResolvedHost(
           BELOW_OTHER_SERVICE,
           OTHER_NAMESPACE,
           NO_SERVICE,
-MALFORMED,
-NOT_IN_BUNDLE -> true;
+          MALFORMED,
+          NOT_IN_BUNDLE -> true;
       default -> false;
     };
   }

@@ -51,7 +51,7 @@ public record ManifestSet(
     List<K8sObject> kustomizations,
     KustomizeOutcome kustomizeOutcome,
     SortedMap<String, String> importedFiles,
- ImportingBundles importingBundles) {
+    ImportingBundles importingBundles) {
   private static final String KUSTOMIZE_API_GROUP = "kustomize.config.k8s.io";
 
   /**
@@ -142,7 +142,14 @@ public record ManifestSet(
       }
     }
     return new ManifestSet(
-        directory, texts, applied, otherDocuments, kustomizations, kustomized, new TreeMap<>(), ImportingBundles.NONE);
+        directory,
+        texts,
+        applied,
+        otherDocuments,
+        kustomizations,
+        kustomized,
+        new TreeMap<>(),
+        ImportingBundles.NONE);
   }
 
   /**
@@ -244,12 +251,26 @@ public record ManifestSet(
       KustomizeOutcome buildResult,
       SortedMap<String, String> newSharedFiles) {
     return new ManifestSet(
-        directory, texts, newObjects, otherDocuments, kustomizations, buildResult, newSharedFiles, importingBundles);
+        directory,
+        texts,
+        newObjects,
+        otherDocuments,
+        kustomizations,
+        buildResult,
+        newSharedFiles,
+        importingBundles);
   }
 
   ManifestSet withImportingBundles(ImportingBundles bundles) {
     return new ManifestSet(
-        directory, texts, objects, otherDocuments, kustomizations, kustomizeOutcome, importedFiles, bundles);
+        directory,
+        texts,
+        objects,
+        otherDocuments,
+        kustomizations,
+        kustomizeOutcome,
+        importedFiles,
+        bundles);
   }
 
   private static void classifyDocument(

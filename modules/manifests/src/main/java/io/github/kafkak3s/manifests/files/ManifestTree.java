@@ -188,7 +188,8 @@ public final class ManifestTree {
         if (addFileIfKnown(other, bundleFiles)) {
           collectUnlisted(name, FileNames.parentDirectory(other), bundleFiles, seen);
         } else if (!FileNames.isSameOrAncestor(other, name)) {
-          // Kustomize rejects a base that contains its overlay, so such a base is a separate bundle.
+          // Kustomize rejects a base that contains its overlay, so such a base is a separate
+          // bundle.
           collectBundleFiles(other, bundleFiles, seen);
         }
       }
@@ -265,7 +266,9 @@ public final class ManifestTree {
       entries.forEach(entry -> {
         String file = entry.getFileName().toString();
         boolean isDirectory = Files.isDirectory(entry);
-        if (isDirectory ? file.startsWith(".") || Files.isSymbolicLink(entry) : !FileNames.isManifest(file)) {
+        if (isDirectory
+            ? file.startsWith(".") || Files.isSymbolicLink(entry)
+            : !FileNames.isManifest(file)) {
           others.put(FileNames.join(name, file), entry);
         } else if (!isDirectory) {
           if (!PluginOutputDetector.isReport(entry)) {

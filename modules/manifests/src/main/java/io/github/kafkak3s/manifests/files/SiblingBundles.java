@@ -138,7 +138,8 @@ public final class SiblingBundles {
         .computeIfAbsent(isFoundByName ? object.name() : "", this::bundlesWithPodsThatMention)
         .stream()
         .filter(source -> !source.directory().equals(owner.directory()))
-        .sorted(Comparator.comparingInt(source -> -commonPathLength(object.file(), source.directory())))
+        .sorted(
+            Comparator.comparingInt(source -> -commonPathLength(object.file(), source.directory())))
         .limit(MAX_IMPORTERS_SEARCHED)
         .map(source -> withImportedObjects(source.parseAndCache()))
         .filter(set -> set.findAt(object.location()).isPresent())

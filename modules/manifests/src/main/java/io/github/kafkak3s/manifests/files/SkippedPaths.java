@@ -86,7 +86,8 @@ final class SkippedPaths {
   void reportBrokers(Collection<Path> readFiles) {
     Set<Path> read = new HashSet<>();
     for (SkippedPath each : skipped) {
-      if (anyFileMatches(each.path, file -> definesBroker(file) && !isAmong(file, readFiles, read))) {
+      if (anyFileMatches(
+          each.path, file -> definesBroker(file) && !isAmong(file, readFiles, read))) {
         findings.add(new Finding(
                 ManifestRules.NOT_ANALYZED,
                 Severity.WARNING,
@@ -118,7 +119,9 @@ final class SkippedPaths {
     return text.contains("containers") && BROKER_TEXT.matcher(text).find();
   }
 
-  /** Tests the manifests and templates at or below a path. Links below the path are not followed. */
+  /**
+   * Tests the manifests and templates at or below a path. Links below the path are not followed.
+   */
   private static boolean anyFileMatches(Path path, Predicate<Path> test) {
     try (Stream<Path> entries = Files.walk(path.toRealPath(), MAX_DEPTH)) {
       return entries

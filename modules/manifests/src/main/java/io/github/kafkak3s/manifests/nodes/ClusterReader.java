@@ -114,7 +114,7 @@ public final class ClusterReader {
       return quorumHosts.stream()
           .anyMatch(host -> host.host().indexOf('.') < 0
               || host.kind() == ResolvedHost.Kind.NO_SERVICE
-|| host.kind() == ResolvedHost.Kind.MALFORMED
+              || host.kind() == ResolvedHost.Kind.MALFORMED
               || host.refersTo(controllers.nodes.get(0).workload()));
     }
 

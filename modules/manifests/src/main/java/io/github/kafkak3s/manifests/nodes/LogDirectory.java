@@ -90,7 +90,9 @@ public record LogDirectory(
    */
   public boolean containsDataAt(String other) {
     return other.startsWith(path + "/")
-        && DATA_ENTRY.matcher(other.substring(path.length() + 1).split("/", 2)[0]).matches();
+        && DATA_ENTRY
+            .matcher(other.substring(path.length() + 1).split("/", 2)[0])
+            .matches();
   }
 
   /** Returns the storage request of the PVC, if set. */

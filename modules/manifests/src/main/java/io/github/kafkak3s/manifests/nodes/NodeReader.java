@@ -34,7 +34,6 @@ import java.util.stream.Collectors;
 
 /** Reads the pods of workloads as Kafka nodes. Not thread-safe. */
 public final class NodeReader {
-  
 
   private static final String ADVERTISED_LISTENERS = "advertised.listeners";
 

@@ -37,7 +37,8 @@ final class SampleConfig {
       "(?:/opt/kafka/|\\./)?(config/(kraft/)?(?:reconfig-)?(server|broker|controller)\\.properties)");
 
   /** Programs that may be given a properties file, and whose effect on it is known. */
-  private static final Pattern SIMULATED_PROGRAM = Pattern.compile("ch(?:grp|mod|own)|cp|ls|mkdir|mv");
+  private static final Pattern SIMULATED_PROGRAM =
+      Pattern.compile("ch(?:grp|mod|own)|cp|ls|mkdir|mv");
 
   private SampleConfig() {}
 
@@ -100,8 +101,8 @@ final class SampleConfig {
         String path = KAFKA_HOME_DIRECTORY + directory + name + ".properties";
         Map<String, String> known = originalPropertiesAt(path, container, catalogue);
         if (!known.isEmpty()) {
-          ShellText text = ShellText.unknown()
-              .plus(ShellText.of("\n" + PropertiesText.serialize(known)));
+          ShellText text =
+              ShellText.unknown().plus(ShellText.of("\n" + PropertiesText.serialize(known)));
           files.put(path, LocatedText.of(text, line -> locationOfSamples(container)));
         }
       }

@@ -220,8 +220,7 @@ record Builtins(
       // Confluent's bash-config file only sets shell options, so sourcing it leaves the known
       // variables unchanged.
       if (!path.equals("/etc/confluent/docker/bash-config")) {
-        run.recordUnresolved(
-            "the script " + ShellText.ofRaw(path));
+        run.recordUnresolved("the script " + ShellText.ofRaw(path));
         run.writeToStdout(StreamContent.unknown(run.currentScriptLine()));
         run.state.markAllUnknown();
       }

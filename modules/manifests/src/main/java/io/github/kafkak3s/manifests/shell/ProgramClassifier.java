@@ -20,8 +20,8 @@ final class ProgramClassifier {
   private static final Set<String> ENTRY_POINTS = Set.of(
       "/etc/confluent/docker/run",
       "/etc/confluent/docker/launch",
-"/etc/kafka/docker/run",
-"/etc/kafka/docker/launch",
+      "/etc/kafka/docker/run",
+      "/etc/kafka/docker/launch",
       "/__cacert_entrypoint.sh",
       "/opt/bitnami/scripts/kafka/run.sh");
 

@@ -30,7 +30,8 @@ public record BrokerLookalike(K8sObject object, Container container) {
     List<BrokerLookalike> found = new ArrayList<>();
     for (K8sObject object : set.distinctObjects()) {
       if (!analyzed.contains(object)) {
-        object.asWorkload()
+        object
+            .asWorkload()
             .or(() -> Workload.ofUnsupportedKind(object))
             .flatMap(workload -> findContainer(workload, objects))
             .ifPresent(container -> found.add(new BrokerLookalike(object, container)));

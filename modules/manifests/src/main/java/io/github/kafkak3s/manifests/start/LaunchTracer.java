@@ -42,6 +42,7 @@ final class LaunchTracer {
 
   /** The last step of Confluent's entrypoint, which only starts the server. */
   private static final String CONFLUENT_LAUNCH = "/etc/confluent/docker/launch";
+
   private static final String BITNAMI_ENTRYPOINT = "/opt/bitnami/scripts/kafka/entrypoint.sh";
 
   /** The commands and files that return a new random UUID each time a script uses them. */
@@ -57,9 +58,9 @@ final class LaunchTracer {
       "kafka.Kafka",
       "/etc/confluent/docker/run",
       CONFLUENT_LAUNCH,
-"/etc/kafka/docker/run",
-"/etc/kafka/docker/launch",
-"/opt/bitnami/scripts/kafka/run.sh");
+      "/etc/kafka/docker/run",
+      "/etc/kafka/docker/launch",
+      "/opt/bitnami/scripts/kafka/run.sh");
 
   /** Short-lived programs that start scripts commonly run before Kafka. */
   private static final Set<String> SHORT_LIVED_PROGRAMS = Set.of("""

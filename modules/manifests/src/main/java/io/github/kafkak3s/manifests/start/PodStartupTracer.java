@@ -89,8 +89,7 @@ public final class PodStartupTracer {
       }
     }
     List<ProcessLaunch> inits = new ArrayList<>();
-    VolumeWrites volumes =
-        new VolumeWrites();
+    VolumeWrites volumes = new VolumeWrites();
     for (Container init : pod.workload().initContainers()) {
       inits.add(traceContainer(pod, init, volumes, new ArrayList<>()).launch());
     }
@@ -177,7 +176,8 @@ public final class PodStartupTracer {
       List<UnresolvedConstruct> unresolved) {
     Environment environment = EnvironmentReader.read(pod, podIp, container, objects, unresolved);
     ContainerFiles files = ContainerFiles.of(pod, container, environment, objects, volumes);
-    ProcessLaunch launch = LaunchTracer.traceContainer(shell, pod, container, files, imageFiles.apply(container), environment);
+    ProcessLaunch launch = LaunchTracer.traceContainer(
+        shell, pod, container, files, imageFiles.apply(container), environment);
     volumes.recordWrites(container, launch);
     return new TracedContainer(files, launch);
   }

@@ -74,6 +74,9 @@ final class KafkaYamlComposer {
     }
     Map<String, List<ImportedNode>> pools = groupIntoPools();
     pools.forEach(this::putNodePool);
+    if (cluster.nodes().size() > 1) {
+      draft.put(true, SPEC, "restarter");
+    }
     putListeners();
     putMatchingFields(SECURITY_FIELDS::contains);
     cluster.users().forEach((name, user) -> {

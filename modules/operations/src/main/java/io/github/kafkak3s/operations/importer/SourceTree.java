@@ -74,7 +74,7 @@ public final class SourceTree {
         clusterManifests.kustomizations(),
         clusterManifests.kustomizeOutcome(),
         clusterManifests.importedFiles(),
- clusterManifests.importingBundles());
+        clusterManifests.importingBundles());
   }
 
   /** Returns comments that list the files and Kustomize constructs that were not imported. */

@@ -7,11 +7,13 @@ import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 
 /**
  * KK7013: reports a PodDisruptionBudget that allows no eviction and so blocks {@code kubectl
- * drain}.
+ * drain}. This includes the budget that Longhorn keeps for a node with the last replica of a
+ * volume.
  */
 public final class BudgetBlocksDrain implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
+    LonghornDrainCheck.check(bundle, reporter);
     for (AllowedDisruptions disruption : AllowedDisruptions.all(bundle)) {
       DisruptionBudget budget = disruption.budget();
       if (disruption.allowed() == 0 && bundle.kafkaWorkloads().stream().anyMatch(budget::covers)) {

@@ -25,7 +25,7 @@ public final class EvictionOfPinnedPod implements TemplateRule {
         .filter(directory -> directory.kind() != LogDirectory.Kind.EMPTY_DIR)
         .filter(directory -> directory.storageClass().isPresent())
         .filter(directory ->
-            reporter.bundle().storageClass(directory.storageClass()).isNodeLocal())
+            reporter.bundle().storageClass(directory.storageClass()).pinsPodToNode())
         .findFirst();
     Optional<YamlMap> toleration = findUnreachableToleration(workload);
     boolean isEvicted =

@@ -6,7 +6,10 @@ import io.github.kafkak3s.lint.WorkloadRule;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 
-/** KK7008: reports a StatefulSet whose update strategy is missing or {@code OnDelete}. */
+/**
+ * KK7008: reports a StatefulSet whose update strategy is missing, or is {@code OnDelete} without
+ * the restarter.
+ */
 public final class ImplicitUpdateStrategy implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
@@ -19,7 +22,8 @@ public final class ImplicitUpdateStrategy implements WorkloadRule {
           .at(object.keyLocationOf("spec"), object.displayName() + " has no updateStrategy")
           .consequence("the default, RollingUpdate, applies")
           .help("set updateStrategy: {type: RollingUpdate}");
-    } else if (object.node().textAt("spec", "updateStrategy", "type").equals("OnDelete")) {
+    } else if (object.node().textAt("spec", "updateStrategy", "type").equals("OnDelete")
+        && !workload.isUpdatedByRestarter()) {
       reporter
           .at(
               object.keyLocationOf("spec", "updateStrategy"),

@@ -4,10 +4,8 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
-import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container;
-import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +32,7 @@ public final class NoResources implements TemplateRule {
         && !hasMemorySetting(workload.podSpec(), "requests");
     if (!unlimited.isEmpty()
         && !hasMemorySetting(workload.podSpec(), "limits")
-        && !hasDefaultMemoryLimit(workload, reporter.bundle())) {
+        && LimitRanges.of(reporter.bundle(), workload).defaultLimit("memory").isEmpty()) {
       reporter
           .at(
               workload.locationOfPodSpecField("containers"),
@@ -47,26 +45,13 @@ public final class NoResources implements TemplateRule {
           .consequence(
               isFirst
                   ? "when the node runs out of memory, these pods are killed first"
-                  : "they can use up the memory of their node")
+                  : "these containers can use up the memory of their node")
           .help(
-              "set resources.requests.memory and resources.limits.memory, for Kafka to twice the heap");
+              "set resources.requests.memory and resources.limits.memory; for Kafka, use twice the heap size");
     }
   }
 
   private static boolean hasMemorySetting(YamlNode holder, String kind) {
     return !holder.textAt("resources", kind, "memory").isEmpty();
-  }
-
-  /**
-   * Returns whether a LimitRange gives containers a default memory limit, through its
-   * {@code default} or {@code max} field.
-   */
-  private static boolean hasDefaultMemoryLimit(Workload workload, ManifestModel bundle) {
-    return bundle.set().ofKind("LimitRange").stream()
-        .filter(range ->
-            K8sObject.mayBeSameNamespace(range.namespace(), workload.object().namespace()))
-        .flatMap(range -> range.node().itemsAt("spec", "limits").stream())
-        .anyMatch(limit -> limit.textAt("type").equals("Container")
-            && (limit.at("default", "memory") != null || limit.at("max", "memory") != null));
   }
 }

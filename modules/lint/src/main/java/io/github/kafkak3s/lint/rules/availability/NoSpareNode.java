@@ -89,7 +89,10 @@ public final class NoSpareNode implements LintRule {
             tooMany ? "some pods stay Pending" : "while a node is down, its pod stays Pending")
         .help(
             tooMany
-                ? "reduce the replicas, or add nodes"
+                ? "add nodes, or let pods share a node: "
+                    + (bundle.context().isGenerated()
+                        ? "set spread: preferred on these pools"
+                        : "make the anti-affinity preferred instead of required")
                 : areBound
                     ? "accept it: node-local volumes keep the pods on their nodes"
                     : "add a node");
@@ -144,6 +147,6 @@ public final class NoSpareNode implements LintRule {
   private static boolean isBoundToNode(ManifestModel bundle, KafkaNode node) {
     return node.logDirectories().stream()
         .filter(LogDirectory::isOnPersistentVolume)
-        .anyMatch(directory -> bundle.storageClass(directory.storageClass()).isNodeLocal());
+        .anyMatch(directory -> bundle.storageClass(directory.storageClass()).pinsPodToNode());
   }
 }

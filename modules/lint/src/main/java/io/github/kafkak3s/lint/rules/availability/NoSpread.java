@@ -174,8 +174,9 @@ public final class NoSpread implements ClusterRule {
           .markLatent()
           .related(volumeHosts.volume().object().location(), "one of the volumes")
           .consequence(group.consequence())
-          .help("put each PersistentVolume on a node of its own: kubernetes.io/hostname in its"
-              + " nodeAffinity");
+          .help(
+              "put each PersistentVolume on a different node, with kubernetes.io/hostname in its nodeAffinity")
+          .movesData();
     }
   }
 

@@ -94,8 +94,7 @@ public final class ProbeOnWrongPort implements NodeRule {
               probe.node().locationOf(handler, "host"),
               "the %s connects to the host %s instead of the pod".formatted(probe.field(), text))
           .consequence(
-              "the probe checks another target: for the kubelet, localhost is the node, and a "
-                  + "Service is any of its pods")
+              "the probe does not check this pod, because the kubelet connects from the node")
           .help("remove host from the probe")
           .impact(impactOfFailingProbe(node.workload(), probe.field()))
           .about(probe.field());

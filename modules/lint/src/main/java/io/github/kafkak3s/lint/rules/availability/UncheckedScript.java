@@ -62,10 +62,8 @@ public final class UncheckedScript implements TemplateRule {
                 .formatted(run.container().name(), Texts.shortenForDisplay(command.text())))
         .consequence(
             isFormat
-                ? "Kafka then fails because the disk is not formatted, and the log shows the "
-                    + "cause only further up"
-                : "Kafka then fails with a misleading error, and the log shows the "
-                    + "cause only further up")
+                ? "Kafka then fails because the disk is not formatted, and the real cause appears earlier in the log"
+                : "Kafka then fails with a misleading error, and the real cause appears earlier in the log")
         .help(
             isFormat
                 ? "add set -e at the top of the script, and --ignore-formatted to the format "

@@ -11,12 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** KK7015: reports a pod that the scheduler cannot place on any declared node. */
+/**
+ * KK7015: reports a pod that the scheduler cannot place on any declared node, or that a
+ * ResourceQuota or LimitRange rejects.
+ */
 public final class Unschedulable implements LintRule {
   private static final int MAX_SHOWN = 3;
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
+    new QuotaCheck(bundle, reporter).check();
     List<KubernetesNode> nodes = bundle.context().nodes().orElse(List.of());
     for (Workload workload : bundle.kafkaWorkloads()) {
       checkTopologyKey(workload, reporter);

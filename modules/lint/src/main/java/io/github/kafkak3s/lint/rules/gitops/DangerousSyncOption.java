@@ -42,7 +42,7 @@ public final class DangerousSyncOption implements LintRule {
       if (object.hasKind("PersistentVolumeClaim") && object.hasSyncOption("Replace=true")) {
         report
             .severity(ERROR)
-            .consequence("every sync deletes the claim, and its data as soon as the pod restarts");
+            .consequence("every sync deletes the PVC, and its data as soon as the pod restarts");
       }
     }
     if (object
@@ -82,7 +82,7 @@ public final class DangerousSyncOption implements LintRule {
         .markLatent()
         .consequence(
             "if the API server rejects a change, even a typo, the sync deletes and recreates the"
-                + " StatefulSet with all pods, or the claim with its data")
+                + " StatefulSet with all pods, or the PVC with its data")
         .help("remove the option; to change an immutable field, run kubectl delete statefulset"
             + " --cascade=orphan");
   }

@@ -41,7 +41,7 @@ public final class MutableHelperImage implements LintRule {
       reporter
           .at(location, named + " has no fixed version")
           .consequence(
-              "a rescheduled pod may run another version than the other pods, and does not start"
+              "a rescheduled pod may run a different version from the other pods, and does not start"
                   + " while the registry is down")
           .help("set an exact version, or remove the container");
     } else if (container.image().digest().isEmpty() && !kafkaImages.contains(image)) {

@@ -27,7 +27,7 @@ public final class MutableImage implements TemplateRule {
           .consequence(
               isAlone
                   ? "any restart can be an upgrade to another Kafka release"
-                  : "a rescheduled pod may run another Kafka release than the other brokers")
+                  : "a rescheduled pod may run a different Kafka release from the other brokers")
           .help("set an exact version, preferably with its digest");
       if (!isAlone) {
         report.markLatent();

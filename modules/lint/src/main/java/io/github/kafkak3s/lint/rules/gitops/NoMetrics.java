@@ -33,7 +33,7 @@ public final class NoMetrics implements LintRule {
       return;
     }
     reporter
-        .at(location.get(), "the bundle has no metrics of Kafka: no exporter, JMX port or monitor")
+        .at(location.get(), "the bundle has no exporter, JMX port or monitor for Kafka metrics")
         .consequence(
             "under-replicated partitions, a full disk or a lost voter go unnoticed until clients"
                 + " fail")

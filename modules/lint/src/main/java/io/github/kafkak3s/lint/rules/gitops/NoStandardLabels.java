@@ -39,7 +39,8 @@ public final class NoStandardLabels implements LintRule {
             isLabelled
                 ? "the selector %s also matches the pods of %s"
                     .formatted(selector, other.get().object().displayName())
-                : "no app.kubernetes.io labels; the selector is only %s".formatted(selector))
+                : "the pods have no app.kubernetes.io labels, and their selector is only %s"
+                    .formatted(selector))
         .consequence(
             "a Service or PodDisruptionBudget with this selector also matches other pods with the"
                 + " label, such as an exporter")
@@ -65,7 +66,7 @@ public final class NoStandardLabels implements LintRule {
     Map<String, String> labels =
         K8sObject.toStringMap(workload.object().node().at("spec", "selector", "matchLabels"));
     return labels.isEmpty()
-        ? "its selector"
+        ? "an expression"
         : labels.entrySet().stream()
             .map(label -> label.getKey() + ": " + label.getValue())
             .collect(Collectors.joining(", "));

@@ -49,7 +49,7 @@ public final class UnprotectedData implements LintRule {
 
   private static boolean holdsData(ManifestModel bundle, K8sObject object) {
     return switch (object.kind()) {
-      case "PersistentVolumeClaim", "PersistentVolume", "StorageClass" -> true;
+      case "PersistentVolumeClaim", "PersistentVolume" -> true;
       case "Namespace" ->
         bundle.kafkaWorkloads().stream()
             .anyMatch(workload ->

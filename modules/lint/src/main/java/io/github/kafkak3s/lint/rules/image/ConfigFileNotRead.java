@@ -5,6 +5,7 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import java.util.HashSet;
@@ -59,12 +60,19 @@ public final class ConfigFileNotRead implements LintRule {
                     file.path(),
                     dead.size() == 1 ? "option has" : dead.size() + " options have"))
         .consequence(
-            instead.isEmpty() ? "Kafka runs with other options" : "Kafka runs with " + instead)
+            instead.isEmpty() ? "Kafka runs with different settings" : "Kafka runs with " + instead)
         .help(
             node.startMethod().configPath().isPresent()
                 ? "pass this file to kafka-server-start instead of "
                     + node.startMethod().configPath().get()
                 : mountHelp(node))
+        .movesDataIf(dead.stream()
+            .map(ConfigFile.Entry::name)
+            .anyMatch(name -> LogDirectory.isSetBy(name)
+                && !node.effectiveConfig()
+                    .value(name)
+                    .equals(Optional.of(
+                        file.properties().orElseThrow().byName().get(name).value()))))
         .related(file.mount().location(), "mounted here")
         .related(node.startMethod().location(), "started here");
   }
@@ -72,10 +80,9 @@ public final class ConfigFileNotRead implements LintRule {
   /** Returns help text that explains how to make Kafka read a properties file. */
   static String mountHelp(KafkaNode node) {
     return node.image().mountedPropertiesFiles().isEmpty()
-        ? "pass this file to kafka-server-start in the command, or set the options as environment"
-            + " variables"
+        ? "pass this file to kafka-server-start in the command, or use environment variables"
         : "mount this file as " + node.image().mountedPropertiesFiles().get(0)
-            + ", where the image reads it, or set the options as environment variables";
+            + ", where the image reads it, or use environment variables";
   }
 
   /**

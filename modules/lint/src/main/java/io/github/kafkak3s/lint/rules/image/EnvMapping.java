@@ -3,6 +3,7 @@ package io.github.kafkak3s.lint.rules.image;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.Locale;
 import java.util.Optional;
@@ -91,6 +92,7 @@ public final class EnvMapping implements TemplateRule {
         .help("rename it to "
             + node.image().variableForProperty(intended).orElse(intended)
             + ": _ stands for a dot, __ for an underscore, ___ for a hyphen")
+        .movesDataIf(LogDirectory.isSetBy(intended))
         .about(option);
   }
 }

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.Optional;
 import java.util.Set;
@@ -91,8 +92,12 @@ public final class ForeignImageVariable implements TemplateRule {
         .consequence(made + describeEffectiveValue(node, variable.name()))
         .help(equivalentVariable(node.image(), variable.name())
             .filter(name -> !isSet(node, name))
-            .map(name -> "rename it to %s, or use that image".formatted(name))
-            .orElse("remove it, or use that image"))
+            .map(name -> "rename it to %s".formatted(name))
+            .orElse("remove it"))
+        .movesDataIf(imageWithOtherNamingScheme(node.image())
+            .propertyForVariable(variable.name())
+            .filter(LogDirectory::isSetBy)
+            .isPresent())
         .about(node.image().propertyForVariable(variable.name()).orElse(variable.name()));
   }
 

@@ -61,7 +61,7 @@ public final class FrozenImage implements LintRule {
           .at(location, shown + (isChart ? " is" : " looks like") + " a Helm chart, not an image")
           .severity(isChart ? ERROR : WARNING)
           .consequence("a chart has no program to run: the container never starts")
-          .help("use " + suggestedImage(image) + "; a chart is installed by helm");
+          .help("use " + suggestedImage(image) + "; install a chart with helm");
       return;
     }
     Optional<String> withdrawn = findWithdrawalReason(image);
@@ -84,7 +84,7 @@ public final class FrozenImage implements LintRule {
 
   private static String suggestedImage(ImageRef image) {
     return image.repository().endsWith("/kafka")
-        ? "apache/kafka"
+        ? "apache/kafka with the same log directory and cluster id"
         : "another image of the same program";
   }
 

@@ -94,8 +94,6 @@ public final class JmxPortInEnv implements TemplateRule {
           .formatted(port.owner().displayName());
     }
     return "set it only in the command that starts Kafka"
-        + (node.image().mapsAllKafkaVariables()
-            ? ", or set the port by KAFKA_JMX_PORT instead"
-            : "");
+        + (node.image().mapsAllKafkaVariables() ? ", or use KAFKA_JMX_PORT instead" : "");
   }
 }

@@ -54,8 +54,8 @@ public final class OptionInTwoPlaces implements TemplateRule {
             variable.location(),
             "%s is set by %s and in a properties file, but only %s takes effect"
                 .formatted(entry.name(), variable.name(), isFile ? "the file" : "the variable"))
-        .consequence("editing the other one has no effect")
-        .help("keep one of them")
+        .consequence("editing the overridden value has no effect")
+        .help(isFile ? "remove " + variable.name() : "remove the line from the file")
         .related(entry.location(), isFile ? "the one that takes effect" : "the overridden value");
   }
 }

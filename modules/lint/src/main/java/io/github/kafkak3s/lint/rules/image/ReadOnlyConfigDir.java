@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * KK4004: reports a read-only mount at the path where the entrypoint writes the properties file.
+ * KK4004: reports a pod in which the entrypoint cannot write the properties file, because of a
+ * read-only mount or because the user has no write permission.
  */
 public final class ReadOnlyConfigDir implements TemplateRule {
   @Override
@@ -23,6 +24,7 @@ public final class ReadOnlyConfigDir implements TemplateRule {
         }
       }
     }
+    ImageUserCheck.check(node, reporter);
   }
 
   private static void report(Reporter reporter, KafkaNode node, Mount mount, String path) {

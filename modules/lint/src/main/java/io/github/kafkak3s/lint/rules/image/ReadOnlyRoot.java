@@ -40,10 +40,11 @@ public final class ReadOnlyRoot implements TemplateRule {
                       + "is not on a writable volume")
                   .formatted(node.container().name(), String.join(", ", paths)))
           .consequence("the container exits before Kafka starts (read-only file system)")
-          .help("mount an emptyDir at each path"
-              + (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.COMMAND
-                  ? ", or set LOG_DIR to a writable volume"
-                  : ""));
+          .help(findHelpForDataPath(node, paths)
+              .orElse("mount an emptyDir at each path"
+                  + (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.COMMAND
+                      ? ", or set LOG_DIR to a writable volume"
+                      : "")));
     }
     if (isReadOnly
         && !node.isDedicatedController()
@@ -79,8 +80,23 @@ public final class ReadOnlyRoot implements TemplateRule {
           .severity(isRecompressed ? Severity.ERROR : Severity.WARNING)
           .impact(Impact.CANNOT_SERVE)
           .consequence("the pod is ready, but rejects every batch with snappy or zstd compression")
-          .help("mount an emptyDir at " + path);
+          .help(findHelpForDataPath(node, List.of(path)).orElse("mount an emptyDir at " + path));
     }
+  }
+
+  /**
+   * Returns the help for a path on a volume with Kafka's data, which an emptyDir would hide. Such a
+   * path is unwritable only if the volume is mounted read-only.
+   */
+  private static Optional<String> findHelpForDataPath(KafkaNode node, List<String> paths) {
+    return paths.stream()
+        .flatMap(path -> node.container().mountOf(path).stream())
+        .filter(mount -> node.logDirectories().stream()
+            .flatMap(directory -> directory.mount().stream())
+            .anyMatch(mount::equals))
+        .findFirst()
+        .map(mount -> "remove readOnly from the mount at %s, which holds Kafka's data"
+            .formatted(mount.path()));
   }
 
   private static List<String> findUnwritablePaths(KafkaNode node) {
@@ -111,7 +127,7 @@ public final class ReadOnlyRoot implements TemplateRule {
    * Returns the directory in which {@code kafka-run-class} puts the GC log. The JVM exits if it
    * cannot write there.
    */
-  private static Optional<String> gcLogDirectory(KafkaNode node) {
+  static Optional<String> gcLogDirectory(KafkaNode node) {
     if (!node.environment().isDefinitelyUnset("LOG_DIR")) {
       Optional<String> path = node.environment().knownValue("LOG_DIR");
       return path.isPresent() && path.get().startsWith("/") ? path : Optional.empty();

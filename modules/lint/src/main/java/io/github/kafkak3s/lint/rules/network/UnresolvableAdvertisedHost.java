@@ -190,7 +190,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     reporter
         .at(
             node.advertisedListenersLocation(),
-            "advertised.listeners %s, so %s is advertised by %s"
+            "advertised.listeners %s, so %s is advertised as %s"
                 .formatted(
                     isUnset ? "is not set" : "has no host",
                     listener.name(),
@@ -314,6 +314,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
                 .formatted(listener.bindAddress().port(), port))
             : Optional.empty();
       case BARE_POD -> Problem.error("which resolves only inside that pod");
+      case MALFORMED -> Problem.error("but " + ResolvedHost.CLUSTER_NAME_FORM);
       case BELOW_OTHER_SERVICE, NO_SERVICE ->
         target.pod().isEmpty()
             ? Problem.error("but there is no Service " + host.split("\\.")[0])

@@ -83,7 +83,7 @@ final class TieredStorageCheck {
                           brokers == 1 ? "is one broker" : "are " + brokers + " brokers"))
               .consequence(
                   "Kafka cannot create it; after two minutes the brokers stop, and may hang")
-              .help("set %s%s to %s, or run as many brokers"
+              .help("set %s%s to %s, or add brokers"
                   .formatted(
                       options.value("remote.log.metadata.manager.impl.prefix").orElse(""),
                       METADATA_REPLICATION_FACTOR,

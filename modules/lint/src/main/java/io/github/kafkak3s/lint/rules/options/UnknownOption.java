@@ -7,6 +7,7 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.HashMap;
 import java.util.Locale;
@@ -16,7 +17,7 @@ import java.util.Set;
 
 /** KK3008: reports an unknown property, which Kafka ignores. */
 public final class UnknownOption implements LintRule {
-  private static final String CONSEQUENCE = "Kafka ignores it, and 4.4 does not even log a warning";
+  private static final String CONSEQUENCE = "Kafka ignores it, and since 4.4 logs no warning";
 
   /**
    * Variables that look like properties but are read by Kafka's start scripts. LOG_DIR is the
@@ -79,6 +80,7 @@ public final class UnknownOption implements LintRule {
                   node.environment().get(name).isPresent()
                       ? "remove it: " + name + " is set too"
                       : "rename it to " + name)
+              .movesDataIf(LogDirectory.isSetBy(option))
               .about(option);
         }
       }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.options;
 
+import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.OptionScope;
@@ -78,7 +79,11 @@ record UnreadOption(KafkaNode node, NodeProperty setting, OptionStatus status) {
     Reporter.FindingBuilder report = reporter
         .at(setting.keyLocation(), status.message())
         .about(setting.name())
-        .help(status.help());
+        .help(status.help())
+        .movesDataIf(status.status() == Status.UNKNOWN
+            && NearestName.findAmong(
+                    setting.name(), List.of("log.dirs", "log.dir", "metadata.log.dir"))
+                .isPresent());
     status.fix().ifPresent(report::fix);
     return report;
   }

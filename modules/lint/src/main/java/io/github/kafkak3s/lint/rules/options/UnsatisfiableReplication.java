@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** KK3006: reports a replication factor that exceeds the number of brokers. */
@@ -43,16 +42,14 @@ public final class UnsatisfiableReplication implements ClusterRule {
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    Optional<Set<Integer>> brokers = cluster.brokerIds();
-    if (cluster.nodesWithUnknownRoles().isEmpty()
-        && brokers.isPresent()
-        && !brokers.get().isEmpty()) {
-      checkReplicationFactorProperties(cluster, brokers.get().size(), reporter);
-      TieredStorageCheck.checkBrokerCount(cluster, brokers.get().size(), reporter);
+    Optional<Integer> brokers = cluster.maxBrokers();
+    if (brokers.isPresent() && !cluster.brokers().isEmpty()) {
+      checkReplicationFactorProperties(cluster, brokers.get(), reporter);
+      TieredStorageCheck.checkBrokerCount(cluster, brokers.get(), reporter);
       // Check scripts only if the bundle has a single cluster. Otherwise it is unknown which
       // cluster a script connects to.
       if (reporter.bundle().clusters().size() == 1) {
-        checkTopicCreationCalls(reporter.bundle(), cluster, brokers.get().size(), reporter);
+        checkTopicCreationCalls(reporter.bundle(), cluster, brokers.get(), reporter);
       }
     }
   }
@@ -74,7 +71,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
                         describeBrokerCount(cluster, brokers)))
             .consequence("kafka-topics fails with InvalidReplicationFactorException, and the topic "
                 + "is not created")
-            .help("lower the replication factor, or run as many brokers");
+            .help("lower the replication factor, or add brokers");
       }
     }
   }
@@ -126,7 +123,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
                     + (tooMany.containsKey(OFFSETS_REPLICATION_FACTOR)
                         ? "; without the offsets topic, consumers get no records and no error"
                         : ""))
-        .help("set %s to %s, or run as many brokers, each with its own node id"
+        .help("set %s to %s, or add brokers, each with its own node id"
             .formatted(String.join(" and ", tooMany.keySet()), brokers));
     for (NodeProperty option : tooMany.values()) {
       if (option.isExplicit()) {
@@ -139,6 +136,9 @@ public final class UnsatisfiableReplication implements ClusterRule {
   }
 
   private static String describeBrokerCount(KafkaCluster cluster, int brokers) {
+    if (!cluster.nodesWithUnknownRoles().isEmpty()) {
+      return "cluster has at most " + brokers + " brokers";
+    }
     int pods = cluster.brokers().size();
     if (pods == brokers) {
       return pods == 1 ? "cluster has one broker" : "cluster has " + pods + " brokers";

@@ -43,8 +43,8 @@ public final class ZooKeeperMode implements ClusterRule {
                   ? "Kafka exits with \"Missing required configuration process.roles\""
                   : "the container exits with \"Formatting is only supported for clusters in KRaft"
                       + " mode\"")
-          .help("set process.roles, node.id and controller.quorum.voters instead; a cluster that"
-              + " still needs ZooKeeper runs with confluentinc/cp-kafka:7.9.2");
+          .help(
+              "for a new cluster, set process.roles, node.id and controller.quorum.voters instead; keep an existing cluster on confluentinc/cp-kafka:7.9.2 until it is migrated");
       return;
     }
     reporter

@@ -47,7 +47,7 @@ public final class DuplicateNodeId implements WorkloadRule {
             .impact(starts ? Impact.CANNOT_SERVE : Impact.CANNOT_RUN)
             .consequence(
                 isOnlyVoter
-                    ? "each pod leads a quorum of its own: they are separate clusters, and clients get other topics and records from each"
+                    ? "each pod leads a quorum of its own: they are separate clusters, each with its own topics and records"
                     : starts
                         ? "only one of them can register as a broker, and the others exit"
                         : "the quorum elects no leader, port 9092 never opens, and each pod exits after about a minute")
@@ -68,7 +68,7 @@ public final class DuplicateNodeId implements WorkloadRule {
     }
     return node.workload().replicas() == 1 && !node.workload().object().hasKind("DaemonSet")
         ? "set " + id + " to a number"
-        : "run a single pod, or use a StatefulSet: only its pods have numbers to derive " + id
-            + " from";
+        : "run a single pod, or use a StatefulSet and derive " + id
+            + " from the ordinal of each pod";
   }
 }

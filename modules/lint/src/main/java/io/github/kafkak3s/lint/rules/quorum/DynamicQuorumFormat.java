@@ -58,7 +58,7 @@ public final class DynamicQuorumFormat implements LintRule {
                     + " formats a controller's disk without naming the initial voters")
             .consequence("kafka-storage format requires --standalone, --initial-controllers or"
                 + " --no-initial-controllers and fails: no controller starts")
-            .help("use controller.quorum.voters, or an init container: "
+            .help("use controller.quorum.voters, or add an init container and "
                 + initialVotersHelp(bundle, node));
         continue;
       }
@@ -100,7 +100,7 @@ public final class DynamicQuorumFormat implements LintRule {
         ? "format with --standalone"
         : "format with --standalone on the first controller and --no-initial-controllers on the"
             + " others, which " + joinHelp(node)
-            + "; or with the same --initial-controllers on all";
+            + "";
   }
 
   /**
@@ -163,8 +163,7 @@ public final class DynamicQuorumFormat implements LintRule {
               "each controller forms its own quorum and elects itself: they are separate clusters"
                   + " and share no metadata")
           .help("use --standalone on the first controller only and --no-initial-controllers on"
-              + " the others, which " + joinHelp(second) + "; or --initial-controllers with the"
-              + " same list on all");
+              + " the others, which " + joinHelp(second) + "");
     }
   }
 
@@ -177,7 +176,7 @@ public final class DynamicQuorumFormat implements LintRule {
         .markLatent()
         .consequence("while %s is down, there is no leader; if its disk is lost, so is the cluster"
             .formatted(voter.podName()))
-        .help("let the other controllers join: they " + joinHelp(observer));
+        .help("let the other controllers " + joinHelp(observer));
   }
 
   /**
@@ -193,7 +192,7 @@ public final class DynamicQuorumFormat implements LintRule {
   /** Returns the message fragment that explains how a controller becomes a voter. */
   private static String joinHelp(KafkaNode node) {
     return (node.declaredConfig().catalogue().findBrokerProperty(AUTO_JOIN).isPresent()
-            ? "join by " + AUTO_JOIN + "=true, or "
+            ? "join with " + AUTO_JOIN + "=true or "
             : "join ")
         + "with kafka-metadata-quorum add-controller";
   }

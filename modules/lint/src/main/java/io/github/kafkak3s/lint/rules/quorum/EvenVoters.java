@@ -40,9 +40,9 @@ public final class EvenVoters implements ClusterRule {
             voters == 2
                 ? "when either voter is down, the quorum has no majority: a single voter is more"
                     + " reliable"
-                : "the additional voter can fail, but tolerates no additional failure")
-        .help("run " + (voters + 1)
-            + (voters == 2 ? " voters, or 1" : " voters, or " + (voters - 1)));
+                : "the extra voter is one more node that can fail, and adds no fault tolerance")
+        .help("run %s voters, or %s; before you change a running quorum, read the page of KK2103"
+            .formatted(voters + 1, voters - 1));
     if (voters == 2) {
       report.markLatent();
     }

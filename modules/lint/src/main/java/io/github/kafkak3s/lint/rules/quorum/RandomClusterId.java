@@ -43,7 +43,8 @@ public final class RandomClusterId implements ClusterRule {
                   ? "with a new disk the node starts as a different cluster"
                   : "the nodes belong to different clusters and reject each other with"
                       + " INCONSISTENT_CLUSTER_ID")
-          .help("generate an id once with kafka-storage random-uuid, and use it for all pods");
+          .help(
+              "generate an id once with kafka-storage random-uuid, and use it for all pods; a running cluster must keep the id in its meta.properties");
     }
   }
 }

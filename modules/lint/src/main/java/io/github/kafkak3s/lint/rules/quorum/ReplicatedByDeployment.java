@@ -17,9 +17,7 @@ import java.util.List;
  */
 public final class ReplicatedByDeployment implements WorkloadRule {
   private static final String RECREATE_CONSEQUENCE =
-      "an update waits until the old pod has stopped, but a drain does not: the Deployment"
-          + " replaces an evicted or deleted pod before it has stopped, with the same node id and"
-          + " disk, and the new pod has another name";
+      "after an eviction, the Deployment starts a second broker with the same node id and disk before the first has stopped";
   private static final String EMPTY_DISK_CONSEQUENCE =
       "an update starts a second broker with the same node id and an empty disk before the first"
           + " has stopped: clients connect to either, and then all topics are lost";
@@ -42,13 +40,13 @@ public final class ReplicatedByDeployment implements WorkloadRule {
         .at(
             object.keyLocationOf("spec", "strategy"),
             object.displayName() + " runs a Kafka node"
-                + (stopsOldFirst ? "" : " by rolling updates"))
+                + (stopsOldFirst ? "" : " and uses rolling updates"))
         .severity(stopsOldFirst || startsEmpty ? WARNING : ERROR)
         .consequence(
             stopsOldFirst
                 ? RECREATE_CONSEQUENCE
                 : startsEmpty ? EMPTY_DISK_CONSEQUENCE : SHARED_DISK_CONSEQUENCE)
-        .help("use a StatefulSet");
+        .help("use a StatefulSet that mounts the same volume, if the pod has one");
   }
 
   /**

@@ -19,9 +19,10 @@ public final class SingleController implements ClusterRule {
               controller.workload().replicasLocation(),
               "%s brokers depend on a single controller, %s"
                   .formatted(brokers, controller.podName()))
-          .consequence("while the controller is down, Kafka elects no leader, creates no topic and"
-              + " shrinks no ISR: the next broker failure stops producers with acks=all")
-          .help("run three controllers");
+          .consequence(
+              "while the controller is down, Kafka cannot elect leaders, create topics or shrink ISRs, so the next broker failure stops producers with acks=all")
+          .help(
+              "run three controllers; adding them to a running static quorum can erase it, so first read the page of KK2103");
     }
   }
 }

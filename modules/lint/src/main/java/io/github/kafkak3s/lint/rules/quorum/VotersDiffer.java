@@ -101,8 +101,7 @@ public final class VotersDiffer implements ClusterRule {
             .related(first.clusterIdLocation(), "the other id")
             .impact(Impact.CANNOT_RUN)
             .consequence(
-                "the other nodes reject it with INCONSISTENT_CLUSTER_ID, and the quorum has one"
-                    + " voter less; its port 9093 stays open, so probes succeed")
+                "the other nodes reject it with INCONSISTENT_CLUSTER_ID, and the quorum loses a voter, although its probes still succeed")
             .help("set the same cluster id on all nodes");
         return;
       }

@@ -145,7 +145,7 @@ public final class VotersMismatch implements ClusterRule {
    */
   private static boolean isUnresolvable(ResolvedHost host) {
     return switch (host.kind()) {
-      case UNKNOWN_LABEL, BARE_POD -> true;
+      case UNKNOWN_LABEL, BARE_POD, MALFORMED -> true;
       case NO_SERVICE -> host.pod().isEmpty();
       default -> false;
     };
@@ -226,6 +226,10 @@ public final class VotersMismatch implements ClusterRule {
             && !K8sObject.mayBeSameNamespace(named.get().namespace(), node.namespace())) {
       return Optional.of("the voter %s is in the namespace %s, but %s is in %s"
           .formatted(voter, host.namespace(), node.podName(), node.namespace()));
+    }
+    if (host.kind() == ResolvedHost.Kind.MALFORMED) {
+      return Optional.of(
+          "the voter %s does not resolve: %s".formatted(voter, ResolvedHost.CLUSTER_NAME_FORM));
     }
     if (isUnresolvable(host)) {
       return Optional.of(

@@ -3,11 +3,13 @@ package io.github.kafkak3s.lint.rules.references;
 import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
+import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.PodIdentity;
@@ -28,6 +30,14 @@ import java.util.stream.Stream;
 record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
   /** The default namespace of KEDA's operator, which connects to the brokers. */
   static final String KEDA_NAMESPACE = "keda";
+
+  /** Matches a variable from which an application may take the port of its bootstrap server. */
+  private static final Pattern KAFKA_PORT_VARIABLE =
+      Pattern.compile("(?i).*(?:kafka|broker|bootstrap).*[._]port");
+
+  /** Matches the variables of frameworks and tools that use Kafka's Java client. */
+  private static final Pattern JAVA_CLIENT_VARIABLE = Pattern.compile(
+      "(?:SPRING|QUARKUS|MP_MESSAGING|CONNECT|KSQL|SCHEMA_REGISTRY|KAFKA_CLUSTERS|KAFKA_REST)_.*BOOTSTRAP.*");
 
   private record Problem(Severity severity, String description, String help) {}
 
@@ -60,6 +70,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
       if (bundle.nodesOf(client).isEmpty() && client.podSpec().at("dnsConfig") == null) {
         List<BrokerAddress> addresses = BrokerAddress.findBootstrapServers(bundle, client);
         checkSchemaRegistry(client, reporter);
+        checkPortIsSet(client, reporter);
         addresses.forEach(address -> checkSyntax(client, address, reporter));
         checkAddresses(
             client.object(),
@@ -99,6 +110,55 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
                 "the client cannot connect; the Java client exits with \"Invalid url in bootstrap.servers\"")
             .affectsKafka()
             .help(mistake.help));
+  }
+
+  /**
+   * Reports a bootstrap server that names the brokers but has no port. Kafka's Java client rejects
+   * it. Other clients, such as librdkafka, assume port 9092, so they get only a warning.
+   */
+  private void checkPortIsSet(Workload client, Reporter reporter) {
+    List<String> variables = client.allContainers().stream()
+        .flatMap(container -> container.env().stream())
+        .map(Container.EnvEntry::name)
+        .toList();
+    if (variables.stream().anyMatch(KAFKA_PORT_VARIABLE.asMatchPredicate())) {
+      return;
+    }
+    for (BrokerAddress address : BrokerAddress.findServersWithoutPort(bundle, client)) {
+      ResolvedHost host = bundle.dns().resolve(address.host(), client);
+      Optional<KafkaNode> broker = bundle.firstNodePerWorkload().stream()
+          .filter(node -> host.resolvesToServiceOrPod() && host.refersTo(node.workload()))
+          .findFirst();
+      if (broker.isPresent()) {
+        boolean isJava = variables.stream().anyMatch(JAVA_CLIENT_VARIABLE.asMatchPredicate())
+            || client.allContainers().stream()
+                .anyMatch(each -> each.image().kafkaImageFamily().hasKnownEntrypoint()
+                    && each.commandLine().contains(address.node()));
+        reporter
+            .at(
+                client.object(),
+                address.location(),
+                "the bootstrap server %s of %s has no port"
+                    .formatted(address.host(), client.displayName()))
+            .severity(isJava && address.use() == BrokerAddress.Usage.DIRECT ? ERROR : WARNING)
+            .impact(Impact.CANNOT_SERVE)
+            .consequence("the Java client exits with \"Invalid url in bootstrap.servers\"")
+            .affectsKafka()
+            .help("add the port: %s:%s".formatted(address.host(), clientPort(host, broker.get())));
+        return;
+      }
+    }
+  }
+
+  /** Returns the first port of a host that leads to a listener for clients. */
+  private static String clientPort(ResolvedHost host, KafkaNode broker) {
+    return host.service().stream()
+        .flatMap(service -> service.ports().stream())
+        .filter(
+            port -> broker.listenerAt(port).filter(each -> !each.isController()).isPresent())
+        .map(port -> Integer.toString(port.port()))
+        .findFirst()
+        .orElse("<port>");
   }
 
   /**
@@ -162,7 +222,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
                     .formatted(
                         client.displayName(), first.displayName(), faults.get(0).description()))
             .severity(faults.get(0).severity())
-            .consequence("it cannot connect to Kafka")
+            .consequence("the client cannot connect to Kafka")
             .affectsKafka()
             .help(faults.get(0).help());
         return;
@@ -177,10 +237,14 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
           ? Optional.of(new Problem(
               ERROR,
               client.hasKind("ScaledObject")
-                  ? "KEDA's operator connects, and no broker runs in its pod"
+                  ? "KEDA's operator makes the connection, and no broker runs in its pod"
                   : "no broker runs in its pods",
               "use the Service of the brokers"))
           : Optional.empty();
+    }
+    if (host.kind() == ResolvedHost.Kind.MALFORMED && isBrokerPort(port)) {
+      return Optional.of(new Problem(
+          ERROR, ResolvedHost.CLUSTER_NAME_FORM, "use <service>.<namespace>.svc as the host"));
     }
     if (mayHaveMoreServices) {
       return Optional.empty();
@@ -209,7 +273,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
     return new Problem(
         isShort && !client.hasKind("ScaledObject") ? ERROR : WARNING,
         client.hasKind("ScaledObject") && isShort
-            ? "KEDA resolves the Service in its own namespace, and it is in " + own
+            ? "KEDA looks for the Service in its own namespace instead of " + own
             : "the Service is in the namespace %s, not in %s".formatted(own, host.namespace()),
         "add the namespace of the Service: %s.%s.svc"
             .formatted(
@@ -249,8 +313,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
    * pods.
    */
   private boolean hasNoLocalBroker(Workload client) {
-    boolean hasSidecar = client.initContainers().stream()
-        .anyMatch(container -> container.node().textAt("restartPolicy").equals("Always"));
+    boolean hasSidecar = client.initContainers().stream().anyMatch(Container::isSidecar);
     if (client.containers().size() != 1 || client.isOnHostNetwork() || hasSidecar) {
       return false;
     }

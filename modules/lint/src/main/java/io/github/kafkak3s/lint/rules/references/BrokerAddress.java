@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
  * such as {@code KAFKA_BOOTSTRAP_SERVERS}, {@code --bootstrap-server} or {@code bootstrap.servers}.
  *
  * @param scheme the prefix before {@code ://}, or an empty string if there is none
+ * @param port the port, or -1 if the address has none
  * @param use how the client uses the address
  * @param node the YAML scalar that contains the address
  * @param line the 1-based line number within that scalar
@@ -63,6 +64,14 @@ public record BrokerAddress(
       "[, ]{0,4}(?:(?!(?:py)?amqp|redis|mqtt|nats|pulsar|stomp|wss?:)([A-Za-z][\\w+-]{0,19})://)?"
           + "([a-z0-9][a-z0-9.-]{0,252}):([0-9]{2,5})(?![0-9])");
 
+  /** Matches a host without a port at the start of a list, or after a comma. */
+  private static final Pattern HOST_WITHOUT_PORT = Pattern.compile(
+      "(?:(?<=[=: \"'])|, {0,4})(?:([A-Z_]{3,14})://)?([a-z0-9][a-z0-9.-]{0,252}+):?(?=[,\"'\\s]|$)");
+
+  /** Matches the keys whose value is a list of servers, as opposed to only a host. */
+  private static final Pattern SERVER_LIST_KEY =
+      Pattern.compile("(?i)(?!.*host).*(?:bootstrap|brokers|list|servers).*");
+
   private static final Pattern NETCAT_WAIT = Pattern.compile("\\b(?:nc|ncat|netcat)"
       + "(?: -[A-Za-z]{1,5}(?: ?[0-9]{1,4})?){1,5} ([a-z0-9][a-z0-9.-]{0,252}) ([0-9]{2,5})\\b");
 
@@ -74,11 +83,26 @@ public record BrokerAddress(
   /** The maximum number of addresses to collect. Further addresses are ignored. */
   private static final int MAX_ADDRESSES = 100;
 
+  private static final int NO_PORT = -1;
+
   /**
    * Returns the bootstrap servers in the environment variables and arguments of a workload's
    * containers, in order. If there are none, searches the workload's ConfigMaps.
    */
   public static List<BrokerAddress> findBootstrapServers(ManifestModel bundle, Workload client) {
+    return findAll(bundle, client).stream()
+        .filter(address -> address.port() != NO_PORT)
+        .toList();
+  }
+
+  /** Returns the bootstrap servers of a workload that lack a port. */
+  static List<BrokerAddress> findServersWithoutPort(ManifestModel bundle, Workload client) {
+    return findAll(bundle, client).stream()
+        .filter(address -> address.port() == NO_PORT)
+        .toList();
+  }
+
+  private static List<BrokerAddress> findAll(ManifestModel bundle, Workload client) {
     List<BrokerAddress> found = new ArrayList<>();
     for (Container container : client.allContainers()) {
       if (usesKubectl(container)) {
@@ -152,6 +176,7 @@ public record BrokerAddress(
         collectAddresses("bootstrapServers=", servers, Usage.DIRECT, found);
       }
     }
+    found.removeIf(address -> address.port() == NO_PORT);
     return List.copyOf(found);
   }
 
@@ -229,17 +254,24 @@ public record BrokerAddress(
           result.add(new BrokerAddress("", wait.group(1), port, Usage.WAIT, node, i + 1, ""));
         }
         Matcher key = BOOTSTRAP_SERVERS_KEY.matcher(line);
-        while (line.indexOf(':') >= 0 && key.find()) {
+        while (key.find()) {
           String literal = reachesClientUnchanged(keyPrefix, node, line, key)
               ? line.substring(key.start(1)).strip()
               : "";
           Matcher address = ADDRESS.matcher(line).region(key.end(), line.length());
-          while (result.size() < MAX_ADDRESSES && address.lookingAt()) {
-            int port = Ports.parsePort(address.group(3));
-            String scheme = address.group(1) == null ? "" : address.group(1);
-            result.add(
-                new BrokerAddress(scheme, address.group(2), port, use, node, i + 1, literal));
-            address.region(address.end(), line.length());
+          Matcher host = HOST_WITHOUT_PORT.matcher(line).useTransparentBounds(true);
+          while (result.size() < MAX_ADDRESSES) {
+            boolean hasPort = address.lookingAt();
+            if (!hasPort
+                && !(SERVER_LIST_KEY.matcher(key.group()).matches()
+                    && host.region(address.regionStart(), line.length()).lookingAt())) {
+              break;
+            }
+            Matcher found = hasPort ? address : host;
+            int port = hasPort ? Ports.parsePort(address.group(3)) : NO_PORT;
+            String scheme = found.group(1) == null ? "" : found.group(1);
+            result.add(new BrokerAddress(scheme, found.group(2), port, use, node, i + 1, literal));
+            address.region(found.end(), line.length());
           }
         }
       }

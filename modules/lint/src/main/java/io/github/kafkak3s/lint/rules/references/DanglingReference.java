@@ -226,7 +226,7 @@ public final class DanglingReference implements LintRule {
         "the image is pulled without credentials: ImagePullBackOff if the registry requires them";
       case ACCOUNT, PRIORITY -> "the API server rejects every pod (FailedCreate)";
       case STORAGE_CLASS ->
-        "in a cluster without it, the claims and the pods stay Pending; K3s provides only local-path";
+        "in a cluster without it, the PVCs and the pods stay Pending; K3s provides only local-path";
       case PEERS ->
         "the names of the pods do not resolve, and the brokers cannot connect to each other";
     };

@@ -82,7 +82,7 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
     if (!demands.exactlyOneOf().isEmpty() && count != 1) {
       errors.add(
           value.location(),
-          "%s must have one of %s, not %s"
+          "%s needs exactly one of %s, but has %s"
               .formatted(
                   describePath(value),
                   String.join(", ", demands.exactlyOneOf()),
@@ -93,7 +93,7 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
         && demands.atLeastOneOf().stream().noneMatch(each -> isSet(map, each))) {
       errors.add(
           value.location(),
-          "%s has none of %s"
+          "%s needs at least one of %s"
               .formatted(describePath(value), String.join(", ", demands.atLeastOneOf())),
           "");
     }
@@ -108,7 +108,9 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
         && !ValueTypeCheck.containsSubstitutionVariable(scalar)) {
       demand.syntax().ifPresent(each -> checkSyntax(scalar, each));
       Optional<String> fault = demand.validationError(scalar.text());
-      if (fault.isPresent()) {
+      if (fault.isPresent() && DeployToken.findIn(scalar).isPresent()) {
+        syntaxErrors.add(scalar, "not an allowed value");
+      } else if (fault.isPresent()) {
         errors.add(
             scalar.location(),
             "%s: %s %s"

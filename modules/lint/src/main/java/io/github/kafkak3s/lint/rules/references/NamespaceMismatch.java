@@ -72,7 +72,8 @@ public final class NamespaceMismatch implements LintRule {
         .consequence(
             "pods can use ConfigMaps, Secrets and service accounts only from their own namespace,"
                 + " and Services, PodDisruptionBudgets and NetworkPolicies select pods only there")
-        .help("set the same metadata.namespace in all of them");
+        .help(
+            "set the same metadata.namespace in all of them; keep the namespace of a running StatefulSet, because its PVCs do not move");
   }
 
   /** Returns the bundle's only Namespace object, if no workload is in that namespace. */

@@ -39,8 +39,9 @@ public final class NotUnderstood implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     Map<String, Map<String, K8sObject>> unseen = new LinkedHashMap<>();
     Set<SourceLocation> reported = new HashSet<>();
+    Set<K8sObject> unchecked = UncheckedBrokerCheck.report(bundle, reporter, reported);
     for (K8sObject object : bundle.set().objects()) {
-      if (mayCreateUncheckedPods(object)) {
+      if (mayCreateUncheckedPods(object) && !unchecked.contains(object)) {
         reported.add(object.location());
         unseen
             .computeIfAbsent(object.group(), group -> new LinkedHashMap<>())
@@ -62,7 +63,7 @@ public final class NotUnderstood implements LintRule {
     for (YamlNode stray : bundle.set().otherDocuments()) {
       if (NotAManifest.isHelmChartFile(stray)) {
         reporter
-            .at(stray.location(), "values of a Helm chart, not a manifest")
+            .at(stray.location(), "this file contains the values of a Helm chart, not a manifest")
             .consequence("the output of the chart is not checked")
             .help("run lint on the output of helm template");
       } else if (SopsDetector.isFullyEncrypted(stray)) {
@@ -125,7 +126,7 @@ public final class NotUnderstood implements LintRule {
           && reported.add(absent.location())) {
         String what = lost.isEmpty() ? "Kafka" : lost.get(0).displayName();
         reportUnresolvedAsWarning(
-            absent, what + " is not checked", "lint reports no errors of these brokers", reporter);
+            absent, what + " is not checked", "lint cannot check these brokers", reporter);
       }
     }
     return reported;
@@ -149,7 +150,7 @@ public final class NotUnderstood implements LintRule {
   private static void reportUnresolved(UnresolvedConstruct unknown, Reporter reporter) {
     Reporter.FindingBuilder report = reporter
         .at(unknown.workload(), unknown.location(), "lint cannot follow " + unknown.description())
-        .consequence("rules that depend on it report nothing");
+        .consequence("the rules that depend on it are skipped");
     if (FileNames.isKustomization(unknown.location().file())) {
       report.help(LINT_BUILD_OUTPUT_HELP);
     }

@@ -174,12 +174,12 @@ public final class PortMismatch implements LintRule {
                 first.location(),
                 connects + ", but Kafka listens on "
                     + OpenPorts.describeListenerPorts(closed.get(0)))
-            .consequence("it cannot connect to Kafka")
+            .consequence("the client cannot connect to Kafka")
             .help(CLIENT_PORT_HELP);
       } else if (isKnown && listeners.stream().allMatch(NodeListener::isController)) {
         report = reporter
             .at(client, first.location(), connects + ", which is the controller listener")
-            .consequence("controllers do not serve clients, and it times out")
+            .consequence("controllers do not serve clients, so the client times out")
             .help(CLIENT_PORT_HELP);
       } else if (isKnown && isPlain && listeners.stream().allMatch(PortMismatch::isSecured)) {
         report = reporter
@@ -253,7 +253,7 @@ public final class PortMismatch implements LintRule {
                       service.get().ports().stream()
                           .map(own -> Integer.toString(own.port()))
                           .collect(Collectors.joining(", "))))
-          .consequence("it cannot connect to Kafka")
+          .consequence("the client cannot connect to Kafka")
           .affectsKafka()
           .help("use a port of the Service, or add the port to the Service")
           .related(service.get().object().location(), "the Service");

@@ -17,17 +17,19 @@ public final class SecretNotBase64 implements LintRule {
     for (K8sObject secret : bundle.set().ofKind("Secret")) {
       for (YamlMap.Entry entry : entriesToCheck(secret)) {
         findBase64Error(entry)
-            .ifPresent(fault -> reporter
-                .at(
-                    secret,
-                    entry.keyLocation(),
-                    "data[\"%s\"] of %s is not base64: %s"
-                        .formatted(entry.name(), secret.displayName(), fault))
-                .consequence(
-                    "the API server rejects the Secret (illegal base64 data), the sync fails,"
-                        + " and pods that mount it never start")
-                .help("encode the value, or move it to stringData:")
-                .affectsKafka());
+            .ifPresent(fault -> DeployToken.adjustFinding(
+                entry.value(),
+                reporter
+                    .at(
+                        secret,
+                        entry.keyLocation(),
+                        "data[\"%s\"] of %s is not base64: %s"
+                            .formatted(entry.name(), secret.displayName(), fault))
+                    .consequence(
+                        "the API server rejects the Secret (illegal base64 data), the sync fails,"
+                            + " and pods that mount it never start")
+                    .help("encode the value, or move it to stringData:")
+                    .affectsKafka()));
       }
     }
   }
@@ -36,6 +38,7 @@ public final class SecretNotBase64 implements LintRule {
   static Optional<YamlMap.Entry> firstInvalidEntry(K8sObject secret) {
     return entriesToCheck(secret).stream()
         .filter(entry -> findBase64Error(entry).isPresent())
+        .filter(entry -> DeployToken.findIn(entry.value()).isEmpty())
         .findFirst();
   }
 

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 
 /** KK1006: reports a selector that matches no pods or the wrong pods. */
 public final class SelectorMismatch implements LintRule {
+  private static final int DEFAULT_KAFKA_PORT = 9092;
   private static final Set<String> KINDS_WITH_SELECTOR =
       Set.of("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet");
 
@@ -90,10 +91,10 @@ public final class SelectorMismatch implements LintRule {
               object,
               object.keyLocationOf(
                   "spec", object.hasKind("NetworkPolicy") ? "podSelector" : "selector"),
-              "%s selects %s, which no pod of the bundle has"
+              "%s selects %s, which matches no pod of the bundle"
                   .formatted(object.displayName(), formatLabels(selector)))
           .consequence(NO_MATCH_CONSEQUENCES.get(object.kind()))
-          .help("select by labels of the pods: " + formatLabels(workload.podLabels()))
+          .help("select labels that the pods have: " + formatLabels(workload.podLabels()))
           .related(workload.template().location(), "the pods of " + workload.displayName());
       if (!object.hasKind("Service")) {
         report.markLatent();
@@ -118,7 +119,9 @@ public final class SelectorMismatch implements LintRule {
         .toList();
     // Workloads of one Helm release share labels, so choose a workload by its name and its ports.
     return near.isEmpty()
-        ? Optional.empty()
+        ? inReach.stream()
+            .filter(each -> isKafkaServiceOf(bundle, object, each))
+            .findFirst()
         : inReach.stream()
             .filter(each -> listensOnServiceTargetPort(bundle, object, each))
             .findFirst()
@@ -126,6 +129,39 @@ public final class SelectorMismatch implements LintRule {
                 .filter(each -> hasRelatedName(each, object, selector))
                 .findFirst())
             .or(() -> near.stream().findFirst());
+  }
+
+  /**
+   * Returns whether a Service is meant for a workload's Kafka nodes, although neither its name nor
+   * its selector resembles the workload. The port alone is evidence only if it is Kafka's default,
+   * because other programs, such as Alertmanager, also use the ports next to it.
+   */
+  private static boolean isKafkaServiceOf(
+      ManifestModel bundle, K8sObject object, Workload workload) {
+    if (!object.hasKind("Service") || bundle.nodesOf(workload).isEmpty()) {
+      return false;
+    }
+    Service service = Service.of(object);
+    KafkaNode node = bundle.nodesOf(workload).get(0);
+    List<Integer> ports = service.ports().stream()
+        .flatMap(port -> node.listenerAt(port).stream())
+        .map(listener -> listener.bindAddress().port())
+        .toList();
+    boolean mentionsKafka = object.node().scalarsAt().stream()
+        .filter(text -> !text.pointer().endsWith("/namespace"))
+        .anyMatch(text -> text.text().contains("kafka") || text.text().contains("broker"));
+    return !ports.isEmpty()
+        && (ports.contains(DEFAULT_KAFKA_PORT)
+            || mentionsKafka
+            || isBootstrapServer(bundle, object))
+        && bundle.set().importingBundles().of(object).isEmpty();
+  }
+
+  private static boolean isBootstrapServer(ManifestModel bundle, K8sObject service) {
+    return bundle.workloads().stream()
+        .flatMap(client -> BrokerAddress.findBootstrapServers(bundle, client).stream()
+            .flatMap(address -> bundle.dns().resolve(address.host(), client).service().stream()))
+        .anyMatch(target -> target.object().equals(service));
   }
 
   private static boolean hasRelatedName(Workload workload, K8sObject object, Selector selector) {
@@ -202,12 +238,12 @@ public final class SelectorMismatch implements LintRule {
   }
 
   private static String formatLabels(Selector selector) {
-    return selector.labels().isEmpty() ? "by expressions" : formatLabels(selector.labels());
+    return selector.labels().isEmpty() ? "a label expression" : formatLabels(selector.labels());
   }
 
   private static String formatLabels(Map<String, String> labels) {
     return labels.isEmpty()
-        ? "with nothing"
+        ? "{}"
         : labels.entrySet().stream()
             .map(label -> label.getKey() + ": " + label.getValue())
             .collect(Collectors.joining(", "));

@@ -28,12 +28,16 @@ public final class WrongManifestType implements LintRule {
         Optional<String> fault = ValueTypeCheck.findTypeError(
             value.name(), value.node(), value.type().shape());
         if (fault.isPresent()) {
-          report(value.node(), fault.get(), object, reporter)
-              .help(helpText(value.node(), value.type().shape()));
+          DeployToken.adjustFinding(
+              value.node(),
+              report(value.node(), fault.get(), object, reporter)
+                  .help(helpText(value.node(), value.type().shape())));
         }
       }
       for (SyntaxError error : validated.syntaxErrors()) {
-        report(error.node(), error.message(), object, reporter).help(CORRECT_VALUE_HELP);
+        DeployToken.adjustFinding(
+            error.node(),
+            report(error.node(), error.message(), object, reporter).help(CORRECT_VALUE_HELP));
       }
     }
   }
@@ -59,13 +63,13 @@ public final class WrongManifestType implements LintRule {
   private static Reporter.FindingBuilder report(
       YamlNode node, String problem, K8sObject object, Reporter reporter) {
     String shown = node instanceof YamlScalar scalar
-        ? Texts.shortenForDisplay(scalar.text()) + ": it is "
+        ? "\"" + Texts.shortenForDisplay(scalar.text()) + "\", which is "
         : node.describeKind() + ", ";
     return reporter
         .at(
             object,
             node.location(),
-            "%s of %s is invalid: %s%s"
+            "%s of %s is %s%s"
                 .formatted(
                     Texts.shortenForDisplay(TypedValue.path(node)),
                     object.displayName(),

@@ -84,7 +84,7 @@ public final class GuaranteeBroken implements LintRule {
     if (cause.isQuorum()) {
       return promise == Capability.DURABILITY
           ? "voters with empty disks elect a leader with an empty log: all records are lost"
-          : "the quorum has no majority: no leader is elected and no topic is created";
+          : "the quorum has no majority, so Kafka cannot elect leaders or create topics";
     }
     return promise == Capability.WRITES
         ? "%s: an acknowledgement waits for %s of %s replicas"

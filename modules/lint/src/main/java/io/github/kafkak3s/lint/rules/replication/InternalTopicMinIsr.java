@@ -15,7 +15,7 @@ public final class InternalTopicMinIsr implements ClusterRule {
   public void check(KafkaCluster cluster, Reporter reporter) {
     // Count one broker per pod, even if ids are duplicated. If the ids are unknown, assume there
     // are enough brokers.
-    int brokers = cluster.brokerIds().isPresent() ? cluster.brokers().size() : Integer.MAX_VALUE;
+    int brokers = cluster.maxBrokers().isPresent() ? cluster.brokers().size() : Integer.MAX_VALUE;
     for (KafkaNode broker : cluster.brokers()) {
       Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofTopicDefaults(broker.declaredConfig());
       boolean hasSlack =

@@ -85,8 +85,7 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
         "the active controller rejects topics with remote.storage.enable=true, or accepts those "
             + "that no broker uploads";
       default ->
-        "topics that an admin client creates get the controllers' value, auto-created "
-            + "topics the brokers'";
+        "topics that an admin client creates get the controllers' value, but auto-created topics get the brokers' value";
     };
   }
 }

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * KK8012: reports an authorizer or a list of PLAIN users that locks out the cluster's own nodes.
+ * KK8012: reports an authorizer or a list of PLAIN users that locks out the cluster's own nodes,
+ * and an application whose settings do not match its user or the listeners.
  */
 public final class Lockout implements LintRule {
   private static final String STANDARD_AUTHORIZER =
@@ -29,6 +30,7 @@ public final class Lockout implements LintRule {
         checkAuthorizer(cluster, node, hasAcls, reporter);
       }
       new SaslPlainCredentialsCheck(cluster, reporter).check();
+      new ApplicationAccessCheck(bundle, cluster, reporter).check();
     }
   }
 

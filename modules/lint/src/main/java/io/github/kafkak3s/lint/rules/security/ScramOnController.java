@@ -102,9 +102,9 @@ public final class ScramOnController implements LintRule {
                   + " credentials (no --add-scram)")
           .impact(Impact.CANNOT_REPLICATE)
           .consequence("followers cannot fetch: the ISR of every partition shrinks to the leader")
-          .help("format every controller with --add-scram for the user of the listener "
+          .help("create the user of the listener "
               + peer.listener().name()
-              + ", or use SSL or PLAIN between brokers")
+              + " with kafka-configs, or with --add-scram if the disks are not formatted yet")
           .related(controller.get().formatCommand().location(), "the format command");
     }
   }

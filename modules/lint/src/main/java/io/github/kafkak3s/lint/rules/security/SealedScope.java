@@ -89,8 +89,9 @@ public final class SealedScope implements LintRule {
         && source.object().name().equals(reference.name())
         && K8sObject.mayBeSameNamespace(source.object().namespace(), namespace);
     if (isElsewhere || isRenamed) {
-      String created =
-          isElsewhere ? "in the namespace " + source.object().namespace() : "as " + source.name();
+      String created = isElsewhere
+          ? "in the namespace " + source.object().namespace()
+          : source.name().isEmpty() ? "without a name" : "as " + source.name();
       String needed = isElsewhere ? "in " + namespace : "as " + reference.name();
       reporter
           .at(
@@ -105,7 +106,9 @@ public final class SealedScope implements LintRule {
           .help(
               isElsewhere
                   ? "set metadata.namespace to the pods' namespace"
-                  : "set spec.target.name to the name that the pods use")
+                  : "set spec.%s to the name that the pods use"
+                      .formatted(
+                          source.object().hasKind("Certificate") ? "secretName" : "target.name"))
           .related(reference.location(), reference.referrer());
     }
   }

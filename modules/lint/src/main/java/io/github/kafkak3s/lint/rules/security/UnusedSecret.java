@@ -30,7 +30,7 @@ public final class UnusedSecret implements LintRule {
           .map(ConfigKey::keyLocation)
           .orElse(secret.location());
       reporter
-          .at(secret, location, "no option or program reads " + secret.displayName())
+          .at(secret, location, "no setting or program reads " + secret.displayName())
           .consequence("the Secret protects nothing, but can leak")
           .help("use its files in Kafka's ssl.* or sasl.* options, or delete the Secret");
     }

@@ -113,7 +113,9 @@ public final class EphemeralData implements ClusterRule {
       Reporter reporter) {
     String volume = directory.kind() == Kind.EMPTY_DIR
         ? "an emptyDir"
-        : directory.path().startsWith("/") ? "no volume" : "no persistent volume";
+        : directory.path().startsWith("/")
+            ? "the file system of the container"
+            : "no persistent volume";
     Optional<PersistentMount> claim = PersistentMount.findDataMount(node);
     if (claim.isEmpty()) {
       return reporter
@@ -122,25 +124,32 @@ public final class EphemeralData implements ClusterRule {
               directory.volumeLocation(),
               "%s, %s, is on %s".formatted(description, directory.path(), volume))
           .help((node.workload().object().hasKind("Deployment") ? "use a StatefulSet, and " : "")
-              + helpText(node, directory));
+              + helpText(node, directory))
+          .movesData();
     }
     String name = claim.get().displayName();
     String path = claim.get().mount().path();
+    boolean isHidden =
+        directory.mount().filter(mount -> mount.path().startsWith(path + "/")).isPresent();
+    String help = isHidden
+        ? "remove the mount at %s, which hides the PVC; if Kafka has already run with it, first follow the page of KK6010"
+            .formatted(directory.mount().get().path())
+        : directory.path().startsWith(BITNAMI_DATA_DIRECTORY + "/")
+            ? "mount %s at %s".formatted(name, BITNAMI_DATA_DIRECTORY)
+            : "set %s to a subdirectory of %s".formatted(propertyNameOf(directory), path);
     return reporter
         .at(
             directory.volumeLocation(),
             "%s is mounted at %s, but Kafka writes to %s, which is on %s"
                 .formatted(name, path, directory.path(), volume))
-        .help((claim.get().mount().readOnly() ? "remove readOnly from the mount, and " : "")
-            + (directory.path().startsWith(BITNAMI_DATA_DIRECTORY + "/")
-                ? "mount %s at %s".formatted(name, BITNAMI_DATA_DIRECTORY)
-                : "set %s to a subdirectory of %s".formatted(propertyNameOf(directory), path)))
+        .help((claim.get().mount().readOnly() ? "remove readOnly from the mount, and " : "") + help)
+        .movesDataIf(!isHidden)
         .related(claim.get().mount().location(), "the mount");
   }
 
   private static String helpText(KafkaNode node, LogDirectory directory) {
     if (directory.kind() == Kind.EMPTY_DIR) {
-      return "replace the emptyDir by " + recommendedPvcKind(node);
+      return "replace the emptyDir with " + recommendedPvcKind(node);
     }
     if (node.image() == KafkaImage.BITNAMI) {
       return "mount %s at %s".formatted(recommendedPvcKind(node), BITNAMI_DATA_DIRECTORY)
@@ -160,7 +169,7 @@ public final class EphemeralData implements ClusterRule {
         ? "mount %s at %s, and set %s to %s/logs"
             .formatted(
                 recommendedPvcKind(node), DATA_DIRECTORY, propertyNameOf(directory), DATA_DIRECTORY)
-        : "mount %s where the image has log.dirs".formatted(recommendedPvcKind(node));
+        : "mount %s at the log directory of the image".formatted(recommendedPvcKind(node));
   }
 
   private static String propertyNameOf(LogDirectory directory) {
@@ -175,9 +184,7 @@ public final class EphemeralData implements ClusterRule {
    * still using (KK2120).
    */
   private static String recommendedPvcKind(KafkaNode broker) {
-    return broker.workload().object().hasKind("Pod")
-        ? "a persistentVolumeClaim"
-        : "a claim of volumeClaimTemplates";
+    return broker.workload().object().hasKind("Pod") ? "a PVC" : "a PVC from volumeClaimTemplates";
   }
 
   /**

@@ -66,8 +66,8 @@ public final class HostPath implements LintRule {
                     + "because of the lock or node id of the first"
                 : "scheduled on another node, the pod finds an empty or outdated directory: the "
                     + "broker starts without its replicas")
-        .help("use a PersistentVolumeClaim; the class local-path also stores data on the node, and "
-            + "binds the pod to it");
+        .help("use a PVC of the class local-path, which binds the pod to the node with its data")
+        .movesData();
     if (isShared && nodes == 1) {
       report.severity(ERROR);
     } else if (isShared) {

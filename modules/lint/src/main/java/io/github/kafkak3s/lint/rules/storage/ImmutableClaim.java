@@ -20,7 +20,7 @@ public final class ImmutableClaim implements WorkloadRule {
               object.keyLocationOf("spec", "volumeClaimTemplates"),
               "volumeClaimTemplates of " + object.displayName() + " are immutable")
           .consequence("the API server rejects a new size, class or label, and the sync fails")
-          .help("set a size that lasts as long as the cluster");
+          .help("choose a size that is enough for the life of the cluster");
     }
   }
 }

@@ -48,10 +48,11 @@ public final class ImplicitStorageClass implements WorkloadRule {
     reporter
         .at(
             location,
-            "the claim %s of %s has no storageClassName".formatted(claim, object.displayName()))
+            "the PVC %s of %s has no storageClassName".formatted(claim, object.displayName()))
         .consequence(
             "on K3s the default is local-path: a directory on one node without a size limit, "
-                + "which is deleted with the claim")
-        .help("set storageClassName, preferably to a class with reclaimPolicy: Retain");
+                + "which is deleted with the PVC")
+        .help(
+            "for a new cluster, set storageClassName, preferably to a class with reclaimPolicy: Retain; for an existing one, name its current class");
   }
 }

@@ -42,24 +42,23 @@ public final class LocalPathDelete implements LintRule {
               directory.volume().filter(each -> each.at("spec") != null).isPresent();
           if (directory.isOnPvc()
               && isKnown
-              && storageClass.isNodeLocal()
+              && storageClass.pinsPodToNode()
               && storageClass.hasDeleteReclaimPolicy()) {
             Reporter.FindingBuilder report = reporter
                 .at(
                     storageClassLocation(broker, directory),
-                    "storage class %s%s deletes the volume with its claim, and %s"
+                    "storage class %s%s deletes the volume with its PVC, and %s"
                         .formatted(
                             storageClass.name(),
                             findStorageClassNameField(directory) == null ? " (by default)" : "",
                             why))
                 .consequence(
-                    "deleting the claim or its namespace deletes all replicas of the records, "
+                    "deleting the PVC or its namespace deletes all replicas of the records, "
                         + "and so does the loss of the node")
                 .help(
                     isSingle
-                        ? "use a storage class with reclaimPolicy: Retain, and back up the records"
-                        : "run the brokers on several nodes, or use a storage class with "
-                            + "reclaimPolicy: Retain");
+                        ? "set persistentVolumeReclaimPolicy: Retain on each PersistentVolume, and back up the records"
+                        : "add nodes for the brokers, or set persistentVolumeReclaimPolicy: Retain on each PersistentVolume");
             factor
                 .filter(fact -> isSingle && fact.isExplicit())
                 .ifPresent(fact -> report.related(fact.keyLocation(), "the replication factor"));

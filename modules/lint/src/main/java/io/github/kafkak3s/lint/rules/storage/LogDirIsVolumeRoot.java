@@ -76,10 +76,8 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
             .consequence("on a block device the directory contains lost+found, and Kafka exits: "
                 + "'lost+found' is not in the form of topic-partition")
             .help(
-                "set log.dirs to a subdirectory: " + directory.path() + "/kraft"
-                    + (isDisk
-                        ? ""
-                        : "; if the volume has records already, keep it, and remove lost+found in an init container"))
+                "if the volume already has records, remove lost+found in an init container; otherwise, set log.dirs to a subdirectory: "
+                    + directory.path() + "/kraft")
             .about(directory.path());
       }
     }

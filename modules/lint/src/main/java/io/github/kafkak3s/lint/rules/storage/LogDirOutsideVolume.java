@@ -6,6 +6,8 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
+import io.github.kafkak3s.manifests.start.BrokerDetector;
+import java.util.List;
 
 /** KK6010: reports a pod that mounts a PVC while Kafka writes to a directory outside it. */
 public final class LogDirOutsideVolume implements ClusterRule {
@@ -18,9 +20,32 @@ public final class LogDirOutsideVolume implements ClusterRule {
           directory
               .shadowingImageVolume()
               .ifPresent(volume -> reportHiddenByImageVolume(reporter, directory, volume));
+          checkMountsInside(reporter, node, directory);
         } else if (!isVoter && isMetadataLogDirectory(directory)) {
           reportEphemeralMetadataDirectory(reporter, node, directory);
         }
+      }
+    }
+  }
+
+  /** Reports a temporary or read-only volume that is mounted over a part of a log directory. */
+  private static void checkMountsInside(Reporter reporter, KafkaNode node, LogDirectory directory) {
+    List<Mount> persistent = BrokerDetector.persistentMounts(node.workload(), node.container());
+    for (Mount mount : node.container().mounts()) {
+      String source = node.workload().volumeSourceType(mount.volume());
+      if (directory.containsDataAt(mount.path())
+          && (!persistent.contains(mount) || source.equals("ephemeral"))) {
+        reporter
+            .at(
+                mount.location(),
+                "the volume %s is mounted at %s, where it hides data in the log directory %s"
+                    .formatted(mount.volume(), mount.path(), directory.path()))
+            .related(directory.property().keyLocation(), "the log directory")
+            .consequence(
+                "Kafka starts without that data; without the metadata log, it discards every partition")
+            .help(
+                "remove this mount; if Kafka has already run with it, first follow the page of KK6010")
+            .about(mount.path());
       }
     }
   }
@@ -41,14 +66,14 @@ public final class LogDirOutsideVolume implements ClusterRule {
     reporter
         .at(
             mount.node().locationOf("mountPath"),
-            ("the claim is mounted at %s, but the image has a VOLUME %s, which hides the log "
+            ("the PVC is mounted at %s, but the image has a VOLUME %s, which hides the log "
                     + "directory %s")
                 .formatted(mount.path(), volume, directory.path()))
         .related(directory.property().keyLocation(), "the log directory")
         .consequence(
             "the container runtime mounts an empty directory at the VOLUME and deletes it with "
                 + "the container: every restart loses all records")
-        .help(("add a second mount of the claim, {name: %s, mountPath: %s, %s: %s}, which keeps"
+        .help(("add a second mount of the PVC, {name: %s, mountPath: %s, %s: %s}, which keeps"
                 + " the existing data in place")
             .formatted(
                 mount.volume(),
@@ -71,7 +96,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
         .consequence(
             "after a restart the directory has no meta.properties, and Kafka exits until it is "
                 + "formatted")
-        .help("remove metadata.log.dir, or set it to a directory of the claim")
+        .help("remove metadata.log.dir, or set it to a directory on the PVC")
         .about(directory.path());
   }
 }

@@ -32,7 +32,8 @@ public final class NetworkFilesystem implements TemplateRule {
               .consequence(
                   "a stale file handle takes the log directory offline, and the broker exits "
                       + "when it has no other")
-              .help("use a block device or a local disk; Kafka replicates the records itself")
+              .help("use a block device or a local disk")
+              .movesData()
               .about(directory.path()));
     }
   }

@@ -32,7 +32,7 @@ record PersistentMount(Mount mount, String displayName) {
       String source = workload.volumeSourceType(mount.volume());
       if (workload.findClaimTemplate(mount.volume()).isPresent()
           || source.equals("persistentVolumeClaim")) {
-        return Optional.of(new PersistentMount(mount, "the claim " + mount.volume()));
+        return Optional.of(new PersistentMount(mount, "the PVC " + mount.volume()));
       }
       if (PERSISTENT_VOLUME_TYPES.contains(source)
           && DATA_MOUNT_PATH.matcher(mount.path()).find()

@@ -42,7 +42,8 @@ public final class SharedClaim implements LintRule {
                 .formatted(otherNode.podName(), node.podName(), directory.displayName()))
         .consequence("the second pod exits with \"Stored node id doesn't match previous node id\", "
             + "or stays Pending on another node")
-        .help("use volumeClaimTemplates of a StatefulSet, which create a claim for each pod");
+        .help("use volumeClaimTemplates of a StatefulSet, which create a PVC for each pod")
+        .movesData();
     if (!otherNode.workload().equals(node.workload())) {
       directory
           .findVolumeLocation(otherNode)

@@ -21,6 +21,9 @@ public final class UnboundedRetention implements LintRule {
   private static final String RETENTION_BYTES = "log.retention.bytes";
   private static final long BYTES_PER_MIB = 1L << 20;
 
+  private static final String DELETION_WARNING =
+      "; Kafka then deletes the oldest records of larger partitions";
+
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     // Consider the topics that scripts create only if the bundle has one cluster. With several
@@ -41,8 +44,9 @@ public final class UnboundedRetention implements LintRule {
             .consequence("a topic that grows faster than expected fills the disk before "
                 + "log.retention.ms deletes old records: the broker exits, and on local-path the "
                 + "node's disk is full")
-            .help("set log.retention.bytes and log.segment.bytes: their sum should be at most "
-                + "0.8 × disk size / partitions per broker")
+            .help(
+                "set log.retention.bytes and log.segment.bytes so that their sum is at most 0.8 × disk size / partitions per broker"
+                    + DELETION_WARNING)
             .about(RETENTION_BYTES);
       }
       if (!node.isBroker()) {
@@ -100,7 +104,7 @@ public final class UnboundedRetention implements LintRule {
                     .formatted(call.topic().orElse("a topic")))
             .consequence(
                 "if it grows faster than expected, it fills the disk, and the broker exits")
-            .help("set retention.bytes to the maximum size of a partition");
+            .help("set retention.bytes to the maximum size of a partition" + DELETION_WARNING);
       }
     }
     // Reserve space for at least one topic with default settings, because any client may create
@@ -134,7 +138,8 @@ public final class UnboundedRetention implements LintRule {
                       size))
           .consequence("the disk is full before the retention size applies, and the broker exits")
           .help(
-              hasOwn ? fit.help("") + " in each topic that has or inherits more" : fit.help("log."))
+              (hasOwn ? fit.help("") + " in each topic whose limits are higher" : fit.help("log."))
+                  + DELETION_WARNING)
           .about(RETENTION_BYTES);
     }
   }

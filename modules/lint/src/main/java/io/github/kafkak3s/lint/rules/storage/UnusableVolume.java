@@ -149,7 +149,7 @@ public final class UnusableVolume implements LintRule {
                       storageClass.provisioner(),
                       mode.isEmpty() ? ", the default" : ""))
           .consequence(
-              "a claim is bound before its pod is scheduled: local-path rejects it, and a local "
+              "a PVC is bound before its pod is scheduled: local-path rejects it, and a local "
                   + "volume may bind the pod to a node without free resources")
           .help("set volumeBindingMode: WaitForFirstConsumer");
     }
@@ -178,7 +178,7 @@ public final class UnusableVolume implements LintRule {
                 mode.location(),
                 "%s requests %s, but storage class %s provisions volumes on a single node"
                     .formatted(claim.displayName(), mode.textAt(), name))
-            .consequence("the provisioner rejects the claim: claim and pod stay Pending")
+            .consequence("the provisioner rejects the PVC, so the pod stays Pending")
             .help("set accessModes: [ReadWriteOnce]");
       }
     }
@@ -189,7 +189,7 @@ public final class UnusableVolume implements LintRule {
               claim.spec().keyLocationOf("selector"),
               "%s has a selector, but storage class %s provisions only new volumes"
                   .formatted(claim.displayName(), name))
-          .consequence("the provisioner rejects the claim: claim and pod stay Pending")
+          .consequence("the provisioner rejects the PVC, so the pod stays Pending")
           .help("remove the selector");
     }
     for (Workload workload : reporter.bundle().kafkaWorkloads()) {
@@ -202,7 +202,7 @@ public final class UnusableVolume implements LintRule {
                   "storage class %s cannot create volumes on nodes with the NoExecute taint %s"
                       .formatted(name, toleration.textAt("key")))
               .consequence("the kubelet rejects the provisioner's helper pod, which lacks the"
-                  + " toleration: new claims on such a node stay Pending")
+                  + " toleration: new PVCs on such a node stay Pending")
               .help("change the effect of the taint and of the toleration to NoSchedule"));
     }
   }
@@ -258,11 +258,11 @@ public final class UnusableVolume implements LintRule {
     reporter
         .at(claim.pvc(), at.location(), claim.displayName() + " " + fault)
         .related(volume.location(), "the volume")
-        .consequence("the claim does not bind: claim and pod stay Pending")
+        .consequence("the PVC does not bind, so the pod stays Pending")
         .help(
             isShared
                 ? "remove volumeName, and set claimRef in each volume"
-                : "change the claim or the volume so that they match");
+                : "change the PVC or the volume so that they match");
   }
 
   private static void checkUnusedClaimsAndVolumes(
@@ -289,8 +289,9 @@ public final class UnusableVolume implements LintRule {
                 claim.object(),
                 claim.object().keyLocationOf("metadata", "name"),
                 "no pod mounts " + claim.displayName())
-            .consequence("the claim occupies unused disk space, or stays Pending")
-            .help("mount the claim, or remove it");
+            .consequence("the PVC occupies unused disk space, or stays Pending")
+            .help(
+                "mount the PVC; remove it only if you no longer need its data, which is deleted with it");
       }
     }
     for (K8sObject volume : volumes) {
@@ -299,10 +300,10 @@ public final class UnusableVolume implements LintRule {
             .at(
                 volume,
                 volume.keyLocationOf("metadata", "name"),
-                "no claim can bind " + volume.displayName())
-            .consequence("the volume stays unused, and the claim gets another one")
-            .help("set the same storageClassName in both, and a capacity of at least the claim's "
-                + "request");
+                "no PVC can bind to " + volume.displayName())
+            .consequence("the volume stays unused, and the PVC gets a different volume")
+            .help(
+                "set the same storageClassName in both, and a capacity of at least the PVC's request");
       }
     }
   }

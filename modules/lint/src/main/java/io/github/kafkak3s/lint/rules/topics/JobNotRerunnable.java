@@ -141,7 +141,7 @@ public final class JobNotRerunnable implements LintRule {
               job,
               job.keyLocationOf("metadata", "name"),
               job.displayName()
-                  + " has its commands in its pod template, which is immutable, and a fixed name")
+                  + " has a fixed name, but its commands are in its pod template, which is immutable")
           .severity(WARNING)
           .consequence(
               "the API server rejects the first change of a command or image (field is immutable),"

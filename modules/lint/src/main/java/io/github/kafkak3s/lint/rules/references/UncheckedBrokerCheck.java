@@ -1,0 +1,141 @@
+package io.github.kafkak3s.lint.rules.references;
+
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
+import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.start.BrokerLookalike;
+import io.github.kafkak3s.manifests.start.KafkaStartMethod;
+import io.github.kafkak3s.manifests.start.ProcessLaunch;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reports brokers that lint cannot check at all. These findings of KK1015 are warnings. */
+final class UncheckedBrokerCheck {
+  private static final String CONSEQUENCE = "errors in these brokers go unnoticed";
+  private static final String START_HELP =
+      "start Kafka with the image's entrypoint, or with kafka-server-start in a script of the bundle";
+
+  private UncheckedBrokerCheck() {}
+
+  /**
+   * Reports the unchecked brokers, and returns the objects that define them but have no Kafka node
+   * in the model.
+   *
+   * @param reported receives the source locations that need no further finding
+   */
+  static Set<K8sObject> report(
+      ManifestModel bundle, Reporter reporter, Set<SourceLocation> reported) {
+    Set<K8sObject> objects = new HashSet<>();
+    for (BrokerLookalike lookalike :
+        BrokerLookalike.findAll(bundle.set(), bundle.kafkaWorkloads())) {
+      objects.add(lookalike.object());
+      reportLookalike(lookalike, reporter);
+    }
+    for (K8sObject object : bundle.set().objects()) {
+      if (installsKafkaChart(object)) {
+        objects.add(object);
+        reported.add(object.location());
+        warn(
+                object,
+                object.location(),
+                object.displayName()
+                    + " installs Kafka from a Helm chart, which lint cannot render",
+                reporter)
+            .help("run lint on the output of helm template");
+      }
+    }
+    for (KafkaNode node : bundle.firstNodePerWorkload()) {
+      reportIfStartIsUnknown(node, reporter, reported);
+    }
+    return objects;
+  }
+
+  private static void reportLookalike(BrokerLookalike lookalike, Reporter reporter) {
+    K8sObject object = lookalike.object();
+    Optional<Workload> workload = object.asWorkload().filter(each -> !each.isBatch());
+    String reason = "lint cannot find the command that starts it";
+    String help = START_HELP;
+    if (workload.isEmpty()) {
+      reason = "lint does not check brokers in a " + object.kind();
+      help = "run Kafka in a StatefulSet";
+    } else if (workload.get().replicas() == 0) {
+      reason = "it has 0 replicas, so lint has no pod to check";
+      help = "run lint on a copy with the number of replicas that you deploy";
+    } else if (lookalike.container().isSidecar()) {
+      reason = "lint does not check brokers in init containers";
+      help = "list the container under containers";
+    }
+    warn(
+            object,
+            lookalike.container().location(),
+            "%s looks like Kafka, but %s".formatted(object.displayName(), reason),
+            reporter)
+        .help(help);
+  }
+
+  /**
+   * Reports a node whose command replaces the entrypoint of a known image and cannot be analyzed.
+   * None of its settings are known. The settings of a custom image are instead inferred from its
+   * environment variables.
+   */
+  private static void reportIfStartIsUnknown(
+      KafkaNode node, Reporter reporter, Set<SourceLocation> reported) {
+    if (node.startMethod().mechanism() != KafkaStartMethod.Mechanism.UNKNOWN
+        || !node.image().hasKnownEntrypoint()
+        || !node.declaredConfig().allProperties().isEmpty()) {
+      return;
+    }
+    List<UnresolvedConstruct> gaps = node.resolvedPod().mainLaunch().unresolved();
+    if (gaps.isEmpty() && node.resolvedPod().mainLaunch().kind() == ProcessLaunch.Kind.UNKNOWN) {
+      // The script exits before it starts Kafka, which KK7024 reports.
+      return;
+    }
+    UnresolvedConstruct gap = gaps.isEmpty()
+        ? new UnresolvedConstruct(node.startMethod().location(), "how this command starts Kafka")
+        : gaps.get(0);
+    if (reported.add(gap.location())) {
+      warn(
+              node.workload().object(),
+              gap.location(),
+              "the Kafka settings of %s are not checked, because lint cannot follow %s"
+                  .formatted(node.workload().displayName(), gap.description()),
+              reporter)
+          .help(START_HELP);
+    }
+  }
+
+  /** Returns whether an object makes Flux, Argo CD or the Helm controller of K3s install Kafka. */
+  private static boolean installsKafkaChart(K8sObject object) {
+    YamlMap node = object.node();
+    Stream<String> charts = switch (object.kind()) {
+      case "HelmChart" -> Stream.of(node.textAt("spec", "chart"));
+      case "HelmRelease" ->
+        Stream.of(
+            node.textAt("spec", "chart", "spec", "chart"), node.textAt("spec", "chartRef", "name"));
+      case "Application" ->
+        Stream.concat(
+            Stream.of(node.textAt("spec", "source", "chart")),
+            node.itemsAt("spec", "sources").stream().map(source -> source.textAt("chart")));
+      default -> Stream.empty();
+    };
+    return charts.anyMatch(chart -> chart.matches("(.*/)?(cp-)?kafka(-kraft|-[0-9].*)?"));
+  }
+
+  private static Reporter.FindingBuilder warn(
+      K8sObject object, SourceLocation location, String message, Reporter reporter) {
+    return reporter
+        .at(object, location, message)
+        .severity(Severity.WARNING)
+        .consequence(CONSEQUENCE)
+        .affectsKafka();
+  }
+}

@@ -1,0 +1,255 @@
+package io.github.kafkak3s.lint.rules.security;
+
+import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kubernetes.Names;
+import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.references.BrokerAddress;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.NodeListener;
+import io.github.kafkak3s.manifests.objects.Container;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
+import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
+import io.github.kafkak3s.manifests.start.ConfigObjectCache;
+import io.github.kafkak3s.manifests.start.PodStartupTracer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Reports applications whose settings contradict the cluster: a group, topic or transactional id
+ * that their user may not use, or a protocol that no listener offers. The findings are warnings,
+ * because ACLs can also be granted by hand, and code can override a setting.
+ */
+record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
+  /** Matches the start of the settings that both frameworks pass to Kafka's clients. */
+  private static final String CLIENT_PREFIX =
+      "(?:spring\\.kafka(?:\\.consumer|\\.producer|\\.streams)?(?:\\.properties)?|kafka"
+          + "|mp\\.messaging\\.(?:incoming|outgoing|connector)\\..+)\\.";
+
+  private static final Pattern PROTOCOL_SETTING =
+      Pattern.compile(CLIENT_PREFIX + "security\\.protocol");
+  private static final Pattern MECHANISM_SETTING =
+      Pattern.compile(CLIENT_PREFIX + "sasl\\.mechanism");
+
+  /**
+   * The permissions that settings require, with the user's field in kafka.yaml that grants them.
+   */
+  private enum Access {
+    GROUP(
+        "read",
+        "group",
+        "join the consumer group",
+        "groups",
+        CLIENT_PREFIX + "group\\.?id|spring\\.cloud\\.stream\\.(?:default|bindings\\..+)\\.group"),
+    STREAMS(
+        "read",
+        "group",
+        "run the Streams application",
+        "streams",
+        "(?:spring\\.|quarkus\\.)?kafka\\.streams\\.application\\.?id"),
+    READ(
+        "read",
+        "topic",
+        "read the topic",
+        "reads",
+        "mp\\.messaging\\.incoming\\..+\\.topics?|spring\\.cloud\\.stream\\.bindings\\..+\\.in\\.[0-9]+\\.destination"),
+    WRITE(
+        "write",
+        "topic",
+        "write to the topic",
+        "writes",
+        "mp\\.messaging\\.outgoing\\..+\\.topic|spring\\.kafka\\.template\\.default\\.?topic"
+            + "|spring\\.cloud\\.stream\\.bindings\\..+\\.out\\.[0-9]+\\.destination"),
+    TRANSACTION(
+        "write",
+        "transactional-id",
+        "use the transactional id",
+        "transactions",
+        CLIENT_PREFIX + "transactional\\.id"),
+    TRANSACTION_PREFIX(
+        "write",
+        "transactional-id",
+        "use the transactional ids",
+        "transactions",
+        "spring\\.kafka\\.producer\\.transaction\\.?id\\.?prefix");
+
+    private final String operation;
+    private final String resource;
+    private final String action;
+    private final String field;
+    private final Pattern settings;
+
+    Access(String operation, String resource, String action, String field, String settings) {
+      this.operation = operation;
+      this.resource = resource;
+      this.action = action;
+      this.field = field;
+      this.settings = Pattern.compile(settings);
+    }
+  }
+
+  void check() {
+    String name = clusterLabel(cluster.workloads().get(0).podLabels());
+    StateFile state = StateFile.of(bundle.set().ofKind("ConfigMap").stream()
+        .filter(map -> !name.isEmpty() && clusterLabel(map.labels()).equals(name))
+        .toList());
+    PodStartupTracer tracer = new PodStartupTracer(new ConfigObjectCache(bundle.set()));
+    for (Workload client : bundle.workloads()) {
+      if (!bundle.nodesOf(client).isEmpty()) {
+        continue;
+      }
+      Optional<String> user = findUser(client, name, state);
+      if (user.isPresent() || connectsToCluster(client)) {
+        for (Container container : client.containers()) {
+          ApplicationSetting.readAll(tracer, client, container).forEach((key, setting) -> {
+            user.ifPresent(each -> checkPermission(client, each, state, key, setting));
+            checkProtocol(client, key, setting);
+          });
+        }
+      }
+    }
+  }
+
+  private static String clusterLabel(Map<String, String> labels) {
+    return labels.getOrDefault(KafkaCluster.CLUSTER_NAME_LABEL, "");
+  }
+
+  /** Returns the declared user whose Secret a workload uses, unless it uses several. */
+  private static Optional<String> findUser(Workload client, String clusterName, StateFile state) {
+    Set<String> secrets = ObjectReference.findAllIn(client).stream()
+        .filter(reference -> reference.kind().equals("Secret"))
+        .map(ObjectReference::name)
+        .collect(Collectors.toSet());
+    List<String> users = state.lines(StateLine.Kind.USER).stream()
+        .filter(line -> !line.isAbsent())
+        .map(StateLine::name)
+        .filter(user -> secrets.contains(Names.userSecretName(clusterName, user)))
+        .toList();
+    return users.size() == 1 ? Optional.of(users.get(0)) : Optional.empty();
+  }
+
+  private boolean connectsToCluster(Workload client) {
+    List<BrokerAddress> servers = BrokerAddress.findBootstrapServers(bundle, client);
+    return !servers.isEmpty()
+        && servers.stream()
+            .map(address -> bundle.dns().resolve(address.host(), client))
+            .allMatch(host -> cluster.workloads().stream().anyMatch(host::refersTo));
+  }
+
+  private void checkPermission(
+      Workload client, String user, StateFile state, String key, ApplicationSetting setting) {
+    boolean isSuperUser = new AuthorizerSettings(cluster.nodes().get(0).declaredConfig())
+        .superUsers()
+        .map(all -> all.contains(AuthorizerSettings.USER_PREFIX + user)
+            || all.contains(AuthorizerSettings.USER_PREFIX + "CN=" + user))
+        .orElse(true);
+    for (Access access : Access.values()) {
+      if (isSuperUser || !access.settings.matcher(key).matches()) {
+        continue;
+      }
+      for (String item : setting.literalItems()) {
+        String resource = access == Access.TRANSACTION_PREFIX ? item + "*" : item;
+        boolean isDenied = hasAcl(state, StateLine.Kind.DENY, user, access, resource);
+        if (isDenied || !hasAcl(state, StateLine.Kind.ALLOW, user, access, resource)) {
+          warn(
+                  client,
+                  setting,
+                  "%s sets %s, but its user %s may not %s %s"
+                      .formatted(
+                          client.displayName(), setting.name(), user, access.action, resource))
+              .consequence("the pod runs, but Kafka rejects these requests as not authorized")
+              .help(helpText(user, access, resource, isDenied));
+        }
+      }
+    }
+  }
+
+  private static String helpText(String user, Access access, String resource, boolean isDenied) {
+    if (isDenied) {
+      return "remove the deny entry from users.%s.acls, or correct the setting".formatted(user);
+    }
+    return (access == Access.STREAMS ? "set users.%2$s.%3$s to %1$s" : "add %s to users.%s.%s")
+            .formatted(resource, user, access.field)
+        + ", or correct the setting";
+  }
+
+  /** Returns whether an ACL line, {@code <user> <operation> <type> <pattern> [<host>]}, applies. */
+  private static boolean hasAcl(
+      StateFile state, StateLine.Kind kind, String user, Access access, String resource) {
+    return state.lines(kind).stream()
+        .map(StateLine::arguments)
+        // A denial for one host may not apply to the application's pods.
+        .filter(acl -> acl.size() == 4 || acl.size() > 4 && kind == StateLine.Kind.ALLOW)
+        .filter(acl -> acl.get(0).equals(user) && acl.get(2).equals(access.resource))
+        .filter(acl -> acl.get(1).equals(access.operation) || acl.get(1).equals("all"))
+        .map(acl -> acl.get(3))
+        .anyMatch(pattern -> pattern.endsWith("*")
+            ? resource.startsWith(pattern.substring(0, pattern.length() - 1))
+            : resource.equals(pattern));
+  }
+
+  private void checkProtocol(Workload client, String key, ApplicationSetting setting) {
+    boolean isProtocol = PROTOCOL_SETTING.matcher(key).matches();
+    if (!isProtocol && !MECHANISM_SETTING.matcher(key).matches()
+        || setting.literalItems().size() != 1
+        || cluster.brokers().isEmpty()) {
+      return;
+    }
+    Set<String> offered = new TreeSet<>();
+    for (KafkaNode broker : cluster.brokers()) {
+      for (NodeListener listener : clientListenersOf(broker)) {
+        Optional<List<String>> values = isProtocol
+            ? listener.protocol().map(protocol -> List.of(protocol.name()))
+            : listener.isSasl() ? broker.saslMechanisms(listener) : Optional.of(List.of());
+        if (values.isEmpty()) {
+          return;
+        }
+        offered.addAll(values.get());
+      }
+    }
+    if (!offered.isEmpty() && !offered.contains(setting.value().toUpperCase(Locale.ROOT))) {
+      warn(
+              client,
+              setting,
+              "%s sets %s to %s, but the brokers offer clients only %s"
+                  .formatted(
+                      client.displayName(),
+                      setting.name(),
+                      setting.value(),
+                      String.join(" and ", offered)))
+          .consequence("the pod runs, but cannot connect to Kafka with this setting")
+          .help("set it to " + String.join(" or ", offered));
+    }
+  }
+
+  /**
+   * Returns the listeners for clients. A generated cluster has separate listeners for its nodes.
+   */
+  private List<NodeListener> clientListenersOf(KafkaNode broker) {
+    return broker.listeners().stream()
+        .filter(listener -> !listener.isController())
+        .filter(
+            listener -> !bundle.context().isGenerated() || !broker.isInterBrokerListener(listener))
+        .toList();
+  }
+
+  private Reporter.FindingBuilder warn(
+      Workload client, ApplicationSetting setting, String message) {
+    return reporter
+        .at(client.object(), setting.location(), message)
+        .severity(Severity.WARNING)
+        .impact(Impact.DEGRADED)
+        .affectsKafka();
+  }
+}
