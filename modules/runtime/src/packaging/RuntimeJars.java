@@ -84,11 +84,31 @@ public final class RuntimeJars {
         if (name.equals(SHARED_PACKAGE)) {
           continue;
         }
-        Path jar = output.resolve(ROOT_PACKAGE).resolve(name).resolve(name + ".jar");
-        Files.createDirectories(jar.getParent());
-        Files.write(jar, zip(entries(name, classes, directory)));
+        Map<String, byte[]> entries = entries(classes, directory);
+        if (name.equals("backup")) {
+          // Together, these classes exceed the size of a ConfigMap that kubectl can apply.
+          Map<String, byte[]> placement = new TreeMap<>(entries);
+          placement.keySet().removeIf(entry -> !entry.startsWith(ROOT_PACKAGE + "/provision/"));
+          entries.keySet().removeAll(placement.keySet());
+          writeJar(output, "placement", placement);
+        }
+        writeJar(output, name, entries);
       }
     }
+  }
+
+  /**
+   * Writes the entries sorted by name, which puts the manifest first, as the jar format requires.
+   */
+  private static void writeJar(Path output, String name, Map<String, byte[]> classes)
+      throws IOException {
+    Map<String, byte[]> entries = new TreeMap<>(classes);
+    String manifest =
+        "Manifest-Version: 1.0\r\n" + MANIFEST_ATTRIBUTES.getOrDefault(name, "") + "\r\n";
+    entries.put("META-INF/MANIFEST.MF", manifest.getBytes(UTF_8));
+    Path jar = output.resolve(ROOT_PACKAGE).resolve(name).resolve(name + ".jar");
+    Files.createDirectories(jar.getParent());
+    Files.write(jar, zip(entries));
   }
 
   private static void compile(Path sources, Path classes) throws IOException {
@@ -103,16 +123,9 @@ public final class RuntimeJars {
     }
   }
 
-  /**
-   * Returns the entries of one jar, sorted by name. This order puts the manifest first, as the jar
-   * format requires.
-   */
-  private static Map<String, byte[]> entries(String name, Path classes, Path directory)
-      throws IOException {
+  /** Returns the classes of a package and the runtime classes that they use, by entry name. */
+  private static Map<String, byte[]> entries(Path classes, Path directory) throws IOException {
     Map<String, byte[]> entries = new TreeMap<>();
-    String manifest =
-        "Manifest-Version: 1.0\r\n" + MANIFEST_ATTRIBUTES.getOrDefault(name, "") + "\r\n";
-    entries.put("META-INF/MANIFEST.MF", manifest.getBytes(UTF_8));
     Deque<Path> pending = new ArrayDeque<>(files(directory));
     while (!pending.isEmpty()) {
       Path file = pending.remove();

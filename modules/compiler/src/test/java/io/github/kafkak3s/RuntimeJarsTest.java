@@ -47,6 +47,16 @@ class RuntimeJarsTest {
       throws IOException {
     Set<String> contained = new TreeSet<>();
     Set<String> used = new TreeSet<>();
+    readClasses(program, contained, used);
+    assertNotEquals(Set.of(), contained);
+    if (program == BundledProgram.BACKUP) {
+      readClasses(BundledProgram.PLACEMENT, contained, used);
+    }
+    assertEquals(used, contained);
+  }
+
+  private static void readClasses(BundledProgram program, Set<String> contained, Set<String> used)
+      throws IOException {
     try (JarInputStream jar = open(program)) {
       for (JarEntry entry = jar.getNextJarEntry(); entry != null; entry = jar.getNextJarEntry()) {
         String name = entry.getName();
@@ -59,8 +69,6 @@ class RuntimeJarsTest {
             .forEach(reference -> used.add(reference.group() + ".class"));
       }
     }
-    assertNotEquals(Set.of(), contained);
-    assertEquals(used, contained);
   }
 
   @ParameterizedTest

@@ -6,7 +6,18 @@ import java.io.IOException;
 final class BackupException extends IOException {
   private static final long serialVersionUID = 1L;
 
+  private final FailureKind kind;
+
   BackupException(String message) {
+    this(FailureKind.OTHER, message);
+  }
+
+  BackupException(FailureKind kind, String message) {
     super(message);
+    this.kind = kind;
+  }
+
+  FailureKind kind() {
+    return kind;
   }
 }

@@ -61,6 +61,22 @@ final class BatchReader implements Closeable {
     return Long.parseLong(segment.getFileName().toString().replace(".log", ""));
   }
 
+  /** Returns the name of the segment with the given base offset, without its file extension. */
+  static String segmentName(long baseOffset) {
+    String digits = Long.toString(baseOffset);
+    return "0".repeat(20 - digits.length()) + digits;
+  }
+
+  /** Writes a segment that has only an empty batch at the given offset, and returns its path. */
+  static Path writeEmptyBatch(Path directory, long offset) throws IOException {
+    ByteBuffer empty = ByteBuffer.allocate(HEADER_SIZE);
+    empty.putLong(0, offset);
+    empty.putInt(LENGTH_POSITION, HEADER_SIZE - LEADER_EPOCH_POSITION);
+    empty.put(MAGIC_POSITION, (byte) 2);
+    empty.putInt(CRC_POSITION, checksum(empty, HEADER_SIZE));
+    return Files.write(directory.resolve(segmentName(offset) + ".log"), empty.array());
+  }
+
   /** Moves to the next batch, and returns false if there is none. */
   boolean next() throws IOException {
     int read = nextOffset < endOffset ? in.readNBytes(batch.array(), 0, ATTRIBUTES_POSITION) : 0;
@@ -78,15 +94,21 @@ final class BatchReader implements Closeable {
     }
     requireIntact(in.readNBytes(batch.array(), ATTRIBUTES_POSITION, size - ATTRIBUTES_POSITION)
         == size - ATTRIBUTES_POSITION);
-    requireIntact(batch.getInt(CRC_POSITION) == checksum() && batch.getLong(0) >= nextOffset);
-    nextOffset = batch.getLong(0) + batch.getInt(LAST_OFFSET_DELTA_POSITION) + 1;
-    requireIntact(nextOffset <= endOffset);
+    requireIntact(
+        batch.getInt(CRC_POSITION) == checksum(batch, size) && batch.getLong(0) >= nextOffset);
+    long next = baseOffset() + batch.getInt(LAST_OFFSET_DELTA_POSITION) + 1;
+    requireIntact(next <= endOffset);
+    nextOffset = next;
     return true;
   }
 
   /** Returns the offset after the current batch, or the base offset before the first batch. */
   long nextOffset() {
     return nextOffset;
+  }
+
+  long baseOffset() {
+    return batch.getLong(0);
   }
 
   int size() {
@@ -147,11 +169,11 @@ final class BatchReader implements Closeable {
         (batch.getShort(ATTRIBUTES_POSITION) & ~TRANSACTIONAL_FLAG_MASK));
     // Set the producer id, producer epoch and base sequence to -1, which means "no producer".
     Arrays.fill(batch.array(), PRODUCER_ID_POSITION, RECORD_COUNT_POSITION, (byte) -1);
-    batch.putInt(CRC_POSITION, checksum());
+    batch.putInt(CRC_POSITION, checksum(batch, size));
     out.write(batch.array(), 0, size);
   }
 
-  private int checksum() {
+  private static int checksum(ByteBuffer batch, int size) {
     CRC32C crc = new CRC32C();
     crc.update(batch.array(), ATTRIBUTES_POSITION, size - ATTRIBUTES_POSITION);
     return (int) crc.getValue();
@@ -164,9 +186,10 @@ final class BatchReader implements Closeable {
   }
 
   private BackupException damagedSegmentException(String problem) {
-    return new BackupException("Segment " + file.getFileName() + " of partition "
-        + file.getParent().getFileName() + " " + problem + " near offset " + nextOffset
-        + ". Set restore.before to an earlier restore point, preferably that of another broker.");
+    return new BackupException(
+        FailureKind.DAMAGE,
+        "Segment " + file.getFileName() + " of partition " + file.getParent().getFileName() + " "
+            + problem + " near offset " + nextOffset + ".");
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,15 +14,27 @@ import java.util.stream.Stream;
  * because Kafka rejects unknown directories there.
  */
 final class Disk {
-  /** The percentage of a volume that must stay free, because a broker exits if its disk is full. */
-  private static final int RESERVED_PERCENT = 5;
+  /**
+   * The percentage of a volume below which a Job stops. A broker exits if its disk is full, and K3s
+   * evicts pods when 5% are free.
+   */
+  private static final int RESERVED_PERCENT = 10;
 
   private final Path volume;
   private final Path logDirectory;
+  private final LongSupplier spareBytes;
 
   Disk(Path volume, Path logDirectory) {
+    this(
+        volume,
+        logDirectory,
+        () -> spareBytes(volume.toFile().getUsableSpace(), volume.toFile().getTotalSpace()));
+  }
+
+  Disk(Path volume, Path logDirectory, LongSupplier spareBytes) {
     this.volume = volume;
     this.logDirectory = logDirectory;
+    this.spareBytes = spareBytes;
   }
 
   /** Parses a command-line argument of the form {@code <mount path>=<log directory>}. */
@@ -60,17 +73,24 @@ final class Disk {
    * negative if less than the reserved space is free.
    */
   long spareBytes() {
-    return spareBytes(volume.toFile().getUsableSpace(), volume.toFile().getTotalSpace());
+    return spareBytes.getAsLong();
   }
 
   static long spareBytes(long usable, long total) {
     return usable - total / 100 * RESERVED_PERCENT;
   }
 
+  /** Returns whether Kafka is about to delete replicas, which it does a minute after a move. */
+  boolean hasPendingDeletions() throws IOException {
+    return list(logDirectory).stream().anyMatch(each -> each.toString().endsWith("-delete"));
+  }
+
   void requireReservedSpaceFree() throws BackupException {
     if (spareBytes() < 0) {
-      throw new BackupException("Less than " + RESERVED_PERCENT + "% of the disk " + volume
-          + " is free. Stopped to keep the broker running. Free space or enlarge the disk.");
+      throw new BackupException(
+          FailureKind.NO_ROOM,
+          "Less than " + RESERVED_PERCENT + "% of the disk " + volume
+              + " is free. Stopped to keep the broker running. Free space or enlarge the disk.");
     }
   }
 

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.backup;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -8,8 +9,9 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
 /**
- * The table of contents of a snapshot. It lists every topic of the cluster, and the partitions
- * whose segments are in this snapshot.
+ * The table of contents of a snapshot. It lists every topic of the cluster, the position of every
+ * partition at one moment, and the partitions whose segments are in this snapshot. The first
+ * release recorded only the positions of those partitions.
  *
  * <p>This is a stored format: later releases must read it. Increase {@link #FORMAT_VERSION} for any
  * change that an earlier release would misread.
@@ -18,6 +20,9 @@ final class Manifest {
   static final String FILE = "manifest.properties";
 
   private static final String FORMAT_VERSION = "1";
+
+  /** The brokers create this topic for tiered storage, but list it like a user's topic. */
+  private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
 
   private final PropertyTree tree;
 
@@ -44,8 +49,24 @@ final class Manifest {
     return tree.toPropertiesText();
   }
 
+  /** Returns whether a topic belongs to one cluster, so that it is neither saved nor restored. */
+  static boolean isSystemTopic(String name) {
+    return name.equals(Ledger.TOPIC) || name.equals(REMOTE_LOG_METADATA);
+  }
+
+  /** Returns whether the manifest has the positions of the partitions of all brokers. */
+  boolean hasWholeCluster() {
+    return tree.has("wholeCluster");
+  }
+
+  void markWholeCluster() {
+    tree.put("wholeCluster", true);
+  }
+
   Set<String> topicNames() {
-    return tree.child("topic").childNames();
+    Set<String> names = tree.child("topic").childNames();
+    names.removeIf(Manifest::isSystemTopic);
+    return names;
   }
 
   Optional<Topic> topic(String name) {
@@ -60,6 +81,21 @@ final class Manifest {
     topic.put("replicas", replicas);
     config.forEach(topic.child("config")::put);
     return new Topic(topic);
+  }
+
+  /** The offsets of a partition and of its consumer groups at the moment of the backup. */
+  static final class Position {
+    final long startOffset;
+    final long endOffset;
+
+    /** The committed offsets by group, without leader epochs. */
+    final Map<String, OffsetAndMetadata> groupOffsets;
+
+    Position(long startOffset, long endOffset, Map<String, OffsetAndMetadata> groupOffsets) {
+      this.startOffset = startOffset;
+      this.endOffset = endOffset;
+      this.groupOffsets = groupOffsets;
+    }
   }
 
   /** A topic at the time of the backup. */
@@ -98,6 +134,64 @@ final class Manifest {
     Optional<Partition> partition(int number) {
       PropertyTree partition = tree.child(number);
       return partition.has("end") ? Optional.of(new Partition(partition)) : Optional.empty();
+    }
+
+    /** Returns whether the topic is compacted, by its own config or by the broker's default. */
+    boolean isCompacted() {
+      return tree.has("compacted");
+    }
+
+    void markCompacted() {
+      tree.put("compacted", true);
+    }
+
+    /** Returns the last restore point before the topic was created again or lost records. */
+    Optional<Instant> lastIntactRestorePoint() {
+      return tree.has("lastIntact")
+          ? Optional.of(Instant.parse(tree.getString("lastIntact")))
+          : Optional.empty();
+    }
+
+    void setLastIntactRestorePoint(Instant point) {
+      tree.put("lastIntact", point);
+    }
+
+    /** Returns the position of a partition, or empty if the backup did not record it. */
+    Optional<Position> position(int number) {
+      PropertyTree partition = tree.child(number);
+      if (!partition.has("position")) {
+        return partition(number)
+            .map(each ->
+                new Position(each.startOffset(), each.endOffset(), groupOffsets(partition)));
+      }
+      String[] range = partition.getString("position").split(" ", 2);
+      return Optional.of(new Position(
+          Long.parseLong(range[0]), Long.parseLong(range[1]), groupOffsets(partition)));
+    }
+
+    /** Returns the number of offsets in the partitions whose position is recorded. */
+    long offsetCount() {
+      long count = 0;
+      for (int number = 0; number < partitionCount(); number++) {
+        count += position(number).map(each -> each.endOffset - each.startOffset).orElse(0L);
+      }
+      return count;
+    }
+
+    private static Map<String, OffsetAndMetadata> groupOffsets(PropertyTree partition) {
+      Map<String, OffsetAndMetadata> offsets = new TreeMap<>();
+      partition.child("group").toMap().forEach((group, value) -> {
+        String[] fields = value.split(" ", 2);
+        offsets.put(group, new OffsetAndMetadata(Long.parseLong(fields[0]), fields[1]));
+      });
+      return offsets;
+    }
+
+    void addPosition(int number, Position position) {
+      PropertyTree partition = tree.child(number);
+      partition.put("position", position.startOffset + " " + position.endOffset);
+      position.groupOffsets.forEach((group, offset) ->
+          partition.child("group").put(group, offset.offset() + " " + offset.metadata()));
     }
 
     Partition addPartition(
@@ -146,18 +240,19 @@ final class Manifest {
       return tree.getLong("bytes");
     }
 
-    /** Returns the committed offsets by consumer group, without leader epochs. */
-    Map<String, OffsetAndMetadata> groupOffsets() {
-      Map<String, OffsetAndMetadata> offsets = new TreeMap<>();
-      tree.child("group").toMap().forEach((group, value) -> {
-        String[] fields = value.split(" ", 2);
-        offsets.put(group, new OffsetAndMetadata(Long.parseLong(fields[0]), fields[1]));
-      });
-      return offsets;
+    /** Returns the base offset of the first segment, which may be below the start offset. */
+    long firstSegmentOffset() {
+      return tree.has("first") ? tree.getLong("first") : startOffset();
     }
 
-    void addGroupOffset(String group, OffsetAndMetadata offset) {
-      tree.child("group").put(group, offset.offset() + " " + offset.metadata());
+    /** Returns the base offset of the active segment. Compaction has not read beyond it. */
+    long activeSegmentOffset() {
+      return tree.has("active") ? tree.getLong("active") : endOffset();
+    }
+
+    void setSegmentOffsets(long first, long active) {
+      tree.put("first", first);
+      tree.put("active", active);
     }
   }
 }

@@ -3,6 +3,9 @@ package io.github.kafkak3s.backup;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Properties;
@@ -32,6 +35,17 @@ final class PropertyTree {
     return tree;
   }
 
+  /** Reads a file that {@link #write} has written. A missing file has no entries. */
+  static PropertyTree read(Path file) throws IOException {
+    return parse(Files.exists(file) ? Files.readString(file) : "");
+  }
+
+  /** Replaces a file atomically. */
+  void write(Path file) throws IOException {
+    Path next = Files.writeString(Path.of(file + ".next"), toPropertiesText());
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
   /** Returns a view of the keys below a path segment. Changes write through. */
   PropertyTree child(Object name) {
     return new PropertyTree(entries, prefix + name + "/");
@@ -59,6 +73,10 @@ final class PropertyTree {
 
   void put(String key, Object value) {
     entries.put(prefix + key, value.toString());
+  }
+
+  void remove(String key) {
+    entries.remove(prefix + key);
   }
 
   /** Returns a copy of the entries, with keys relative to this view. */

@@ -12,58 +12,110 @@ import java.util.List;
  * transaction coordinator of the target cluster.
  */
 final class RebuiltLog {
-  private long bytes;
-  private long firstSegmentBytes;
-  private long firstSegmentTimestamp = SegmentWriter.NO_TIMESTAMP;
+  private final long startOffset;
+  private final long endOffset;
+  private final boolean skipsDamage;
+  private final TransactionTracker transactions = new TransactionTracker();
   private long maxTimestamp = SegmentWriter.NO_TIMESTAMP;
+  private long writtenUpTo;
+  private long missingOffsets;
+  private long firstMissingOffset = -1;
+  private long lastMissingOffset;
 
-  private RebuiltLog() {}
+  private RebuiltLog(long startOffset, long endOffset, boolean skipsDamage) {
+    this.startOffset = startOffset;
+    this.endOffset = endOffset;
+    this.skipsDamage = skipsDamage;
+  }
 
   /**
    * Verifies the backed-up segments and rewrites them into a new directory. Each input segment is
    * deleted as soon as it has been rewritten, so only one segment's worth of extra disk space is
    * needed.
+   *
+   * @param skipsDamage whether to leave out the rest of a damaged segment, instead of failing
    */
-  static RebuiltLog build(Path sourceDirectory, long endOffset, Path target) throws IOException {
-    List<Path> segments = Disk.list(sourceDirectory);
-    TransactionTracker transactions = new TransactionTracker();
+  static RebuiltLog build(
+      Path source, long startOffset, long endOffset, boolean skipsDamage, Path target)
+      throws IOException {
+    RebuiltLog log = new RebuiltLog(startOffset, endOffset, skipsDamage);
+    List<Path> segments = Disk.list(source);
+    long reached = log.findCommittedTransactions(segments);
+    if (reached < endOffset && startOffset < endOffset && !skipsDamage) {
+      throw new BackupException(
+          FailureKind.DAMAGE,
+          "The segments of partition " + source.getFileName() + " end at offset " + reached
+              + " instead of " + endOffset + ".");
+    }
+    log.write(source, segments, Files.createDirectories(target));
+    return log;
+  }
+
+  /** Reads all batches, and returns the offset at which they end. */
+  private long findCommittedTransactions(List<Path> segments) throws IOException {
     long reached = 0;
     for (Path segment : segments) {
+      abortTransactionsAtGap(reached, segment);
       try (BatchReader batch = new BatchReader(segment, endOffset)) {
-        while (batch.next()) {
+        while (next(batch)) {
           transactions.trackAndCheckCommitted(batch);
+          reached = batch.nextOffset();
         }
-        reached = batch.nextOffset();
+        reached = skipsDamage ? reached : batch.nextOffset();
       }
-    }
-    if (reached < endOffset) {
-      throw new BackupException("The segments of partition " + sourceDirectory.getFileName()
-          + " end at offset " + reached + " instead of " + endOffset
-          + ". Set restore.before to an earlier restore point.");
     }
     transactions.startSecondPass();
-    Files.createDirectories(target);
-    RebuiltLog log = new RebuiltLog();
+    return reached;
+  }
+
+  private void abortTransactionsAtGap(long previousEnd, Path segment) {
+    if (skipsDamage && BatchReader.baseOffsetOf(segment) > previousEnd) {
+      transactions.abortOpenTransactions();
+    }
+  }
+
+  private boolean next(BatchReader batch) throws IOException {
+    try {
+      return batch.next();
+    } catch (BackupException damage) {
+      if (skipsDamage) {
+        return false;
+      }
+      throw damage;
+    }
+  }
+
+  private void write(Path source, List<Path> segments, Path target) throws IOException {
+    long first = segments.isEmpty() ? endOffset : BatchReader.baseOffsetOf(segments.get(0));
+    first = Math.min(first, endOffset);
     for (Path segment : segments) {
       if (BatchReader.baseOffsetOf(segment) < endOffset) {
-        log.rewrite(segment, endOffset, transactions, target);
+        rewrite(segment, target);
       }
       Files.delete(segment);
+    }
+    if (skipsDamage) {
+      recordGapBefore(endOffset);
+    }
+    // End with a batch, because consumers and followers do not advance over a gap at the end.
+    if (first < endOffset && writtenUpTo < endOffset) {
+      writtenUpTo = endOffset;
+      Path padding = BatchReader.writeEmptyBatch(source, endOffset - 1);
+      rewrite(padding, target);
+      Files.delete(padding);
     }
     // Create an empty active segment, so that Kafka never appends to a rebuilt segment.
     new SegmentWriter(target, endOffset).close();
     // Write a leader epoch checkpoint file (format version 0) with a single entry: epoch 0 starts
     // at the base offset of the first segment.
-    long first = segments.isEmpty() ? 0 : BatchReader.baseOffsetOf(segments.get(0));
     Files.writeString(target.resolve("leader-epoch-checkpoint"), "0\n1\n0 " + first + "\n");
-    return log;
   }
 
-  private void rewrite(Path segment, long endOffset, TransactionTracker transactions, Path target)
-      throws IOException {
+  private void rewrite(Path segment, Path target) throws IOException {
+    abortTransactionsAtGap(writtenUpTo, segment);
     try (BatchReader batch = new BatchReader(segment, endOffset);
         SegmentWriter writer = new SegmentWriter(target, BatchReader.baseOffsetOf(segment))) {
-      while (batch.next()) {
+      while (next(batch)) {
         if (transactions.trackAndCheckCommitted(batch)) {
           maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp());
         } else {
@@ -71,33 +123,34 @@ final class RebuiltLog {
           // earlier records, an offset lookup by timestamp would stop at it.
           batch.removeRecords(maxTimestamp);
         }
+        if (skipsDamage) {
+          recordGapBefore(batch.baseOffset());
+        }
+        writtenUpTo = batch.nextOffset();
         writer.append(batch);
       }
-      if (firstSegmentTimestamp == SegmentWriter.NO_TIMESTAMP) {
-        firstSegmentTimestamp = writer.maxTimestamp();
-        firstSegmentBytes += writer.size();
-      }
-      bytes += writer.size();
+    }
+  }
+
+  private void recordGapBefore(long offset) {
+    long from = Math.max(startOffset, writtenUpTo);
+    if (from < offset) {
+      missingOffsets += offset - from;
+      firstMissingOffset = firstMissingOffset < 0 ? from : firstMissingOffset;
+      lastMissingOffset = offset - 1;
     }
   }
 
   /**
-   * Returns the age, in milliseconds, of the oldest segment that has records. Kafka compares this
-   * age with {@code retention.ms}.
+   * Returns the number of offsets that no batch covers, if damage was skipped. In a compacted
+   * topic, this includes the offsets that compaction has removed.
    */
-  long firstSegmentAge(long nowMillis) {
-    return firstSegmentTimestamp < 0 ? 0 : nowMillis - firstSegmentTimestamp;
+  long missingOffsets() {
+    return missingOffsets;
   }
 
-  /**
-   * Returns the number of bytes that would remain if retention deleted the oldest non-empty
-   * segment.
-   */
-  long bytesAfterFirstSegment() {
-    return bytes - firstSegmentBytes;
-  }
-
-  long sizeInBytes() {
-    return bytes;
+  /** Returns the range that contains the missing offsets, such as {@code 120 to 499}. */
+  String missingRange() {
+    return firstMissingOffset + " to " + lastMissingOffset;
   }
 }

@@ -1,48 +1,101 @@
 package io.github.kafkak3s.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Logs the progress of a backup or restore, and writes its status to a file on the broker's volume,
- * where the {@code status} goal reads it. The pod's log is not enough, because finished pods are
- * deleted quickly so that they do not block the deletion of the broker's PVC.
+ * Logs the progress of a command, and writes its status where the {@code status} goal reads it: to
+ * a file on the broker's volume, or to the container's termination log. The pod's log is not
+ * enough, because finished pods are deleted quickly so that they do not block the deletion of the
+ * broker's PVC.
  */
 final class Report {
+  private static final String RESTORE_POINTS = "restorePoints";
+  private static final String SUCCEEDED = "succeeded";
+
+  /** The kubelet's limit for a termination message. */
+  private static final int MAX_TERMINATION_BYTES = 4096;
+
   private final Path file;
+  private final boolean isTerminationLog;
   private final PrintStream out;
-  private final PropertyTree fields;
-  private final List<String> warnings = new ArrayList<>();
+  private final PropertyTree fields = new PropertyTree();
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  /** Whether the file has a result that this run must not replace. */
+  private boolean isProtected;
+
   private String lastMessage = "";
 
-  /** Opens the report file. The restore points that the previous run wrote to it are preserved. */
+  /**
+   * Opens the report file on a volume. The restore points of the previous run are preserved. If the
+   * file reports the success of the same restore, it stays unchanged until {@link #reopen}. For the
+   * automatic restore, so does the report of any other restore.
+   *
+   * @param restoreId the id of the restore, or an empty string for a backup
+   */
   Report(Path file, String restoreId, PrintStream out) throws IOException {
-    this.file = file;
-    this.out = out;
-    this.fields = PropertyTree.parse(Files.exists(file) ? Files.readString(file) : "");
-    fields.put("format", 1);
-    if (!fields.getString("restoreId").equals(restoreId)) {
-      fields.put("warnings", "");
+    this(file, false, out);
+    PropertyTree previous = PropertyTree.read(file);
+    if (previous.has(RESTORE_POINTS)) {
+      fields.put(RESTORE_POINTS, previous.getString(RESTORE_POINTS));
     }
+    String idInFile = previous.getString("restoreId");
+    // The automatic restore starts every few minutes, and usually finds nothing to do.
+    isProtected = idInFile.equals(restoreId)
+        ? !restoreId.isEmpty() && previous.getString("state").equals(SUCCEEDED)
+        : !idInFile.isEmpty() && restoreId.equals(Recovery.RESTORE_ID);
     fields.put("restoreId", restoreId);
+  }
+
+  private Report(Path file, boolean isTerminationLog, PrintStream out) {
+    this.file = file;
+    this.isTerminationLog = isTerminationLog;
+    this.out = out;
+    fields.put("format", 1);
+  }
+
+  /** Returns a report that is written to a termination log, if that file exists. */
+  static Report inTerminationLog(Path file, PrintStream out) {
+    return new Report(file, true, out);
+  }
+
+  /** Allows this run to replace a protected report. */
+  void reopen() {
+    isProtected = false;
+  }
+
+  /** Deletes the report of a restore that has turned out to be unnecessary. */
+  void discardUnlessProtected() throws IOException {
+    if (!isProtected) {
+      Files.deleteIfExists(file);
+    }
   }
 
   void log(String message) {
     out.println(message.strip());
   }
 
+  /** Sets a field, which is written with the next status. */
+  void put(String field, Object value) {
+    fields.put(field, value);
+  }
+
   /** Sets the points in time to which the whole cluster can be restored, newest first. */
   void setRestorePoints(List<Instant> points) {
-    fields.put(
-        "restorePoints", points.stream().map(Instant::toString).collect(Collectors.joining(" ")));
+    put(
+        RESTORE_POINTS,
+        points.stream().distinct().map(Instant::toString).collect(Collectors.joining(" ")));
   }
 
   void markRunning(String message) {
@@ -53,22 +106,31 @@ final class Report {
     writeStatus("waiting", message);
   }
 
-  /** Adds a warning that is reported when the command has succeeded. */
+  /** Adds a warning that is logged when the command ends. */
   void addWarning(String warning) {
     warnings.add(warning);
   }
 
-  void markSucceeded(String message) {
-    warnings.forEach(this::log);
-    // A restore that has already run keeps the warnings of its first run.
-    if (!warnings.isEmpty()) {
-      fields.put("warnings", String.join(" ", warnings));
-    }
-    writeStatus("succeeded", message);
+  boolean hasWarnings() {
+    return !warnings.isEmpty();
   }
 
-  void markFailed(String message) {
-    writeStatus("failed", message);
+  void markSucceeded(String message) {
+    warnings.forEach(this::log);
+    writeStatus(SUCCEEDED, message);
+  }
+
+  /** Reports the error that ended the run, and returns its description. */
+  Failure markFailed(Throwable error) {
+    Thread.interrupted(); // Clear the interrupt flag, which would abort writing the report.
+    Failure failure = Failure.of(error);
+    if (failure.isUnexpected) {
+      error.printStackTrace(out);
+    }
+    warnings.forEach(this::log);
+    put("kind", failure.kind.reportValue());
+    writeStatus("failed", failure.message);
+    return failure;
   }
 
   private void writeStatus(String state, String message) {
@@ -77,14 +139,32 @@ final class Report {
     }
     lastMessage = message;
     log(message);
-    fields.put("state", state);
-    fields.put("message", message);
-    fields.put("time", Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    if (isProtected) {
+      return;
+    }
+    put("state", state);
+    put("message", message);
+    put("warnings", String.join("\n", warnings));
+    put("time", Instant.now().truncatedTo(ChronoUnit.SECONDS));
     try {
-      Path next = Files.writeString(Path.of(file + ".next"), fields.toPropertiesText());
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+      if (!isTerminationLog) {
+        fields.write(file);
+      } else if (Files.exists(file)) {
+        Files.write(file, shortenedFields(message));
+      }
     } catch (IOException e) {
       log("Cannot write " + file + ": " + e.getMessage());
     }
+  }
+
+  private byte[] shortenedFields(String message) throws IOException {
+    byte[] bytes = fields.toPropertiesText().getBytes(UTF_8);
+    for (int length = message.length() * 3 / 4;
+        bytes.length > MAX_TERMINATION_BYTES && length > 0;
+        length = length * 3 / 4) {
+      put("message", message.substring(0, length) + "...");
+      bytes = fields.toPropertiesText().getBytes(UTF_8);
+    }
+    return bytes;
   }
 }

@@ -5,14 +5,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Runs restic, which takes its password and the storage credentials from the environment. */
 final class Restic {
   // The exit codes that restic uses since version 0.17.1.
+  private static final int EXIT_FAILED = 1;
   private static final int EXIT_NO_REPOSITORY = 10;
   private static final int EXIT_LOCKED = 11;
   private static final int EXIT_WRONG_PASSWORD = 12;
@@ -29,15 +34,29 @@ final class Restic {
    */
   private static final Duration NO_TIMEOUT = Duration.ofDays(365);
 
+  /** restic treats a lock as stale after 30 minutes, so a longer wait outlasts a killed process. */
+  private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(45);
+
+  private static final DateTimeFormatter TIME_FORMAT =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+
   private static final int MAX_ERROR_LINES = 3;
 
   private final Settings settings;
   private final List<Disk> disks;
+  private final Report report;
+  private final Duration lockTimeout;
 
   /** Creates a runner that stops restic when one of the given disks is nearly full. */
-  Restic(Settings settings, List<Disk> disks) {
+  Restic(Settings settings, List<Disk> disks, Report report) {
+    this(settings, disks, report, LOCK_TIMEOUT);
+  }
+
+  Restic(Settings settings, List<Disk> disks, Report report, Duration lockTimeout) {
     this.settings = settings;
     this.disks = disks;
+    this.report = report;
+    this.lockTimeout = lockTimeout;
   }
 
   /** Returns whether the repository exists. Fails if it is unreachable or the password is wrong. */
@@ -54,14 +73,42 @@ final class Restic {
     execute(List.of("init"), CONNECT_TIMEOUT).requireSuccess();
   }
 
-  /** Saves directories as one snapshot, and returns restic's summary. */
-  String backup(String broker, List<Path> directories) throws IOException, InterruptedException {
+  /**
+   * Saves directories as one snapshot, and returns restic's summary.
+   *
+   * @param parent the snapshot whose unchanged files are not read again. restic would choose it by
+   *     host name and path, which the clusters in a shared repository have in common.
+   */
+  String backup(
+      String broker,
+      String history,
+      Instant time,
+      Optional<Snapshot> parent,
+      List<Path> directories)
+      throws IOException, InterruptedException {
     // Ignore the ctime, because creating a hard link changes it, which would make restic read every
     // file again.
-    List<String> arguments = new ArrayList<>(
-        List.of("backup", "--ignore-ctime", "--host", broker, "--tag", settings.clusterTag()));
+    List<String> arguments = new ArrayList<>(List.of(
+        "backup",
+        "--ignore-ctime",
+        "--host=" + broker,
+        "--tag=" + settings.clusterTag() + "," + Snapshot.HISTORY_LABEL + "=" + history,
+        "--time=" + TIME_FORMAT.format(time),
+        parent.map(each -> "--parent=" + each.id()).orElse("--force")));
     directories.forEach(directory -> arguments.add(directory.toString()));
-    return runWithLock(arguments);
+    return executeWithLock(arguments).requireSuccess();
+  }
+
+  /** Saves a snapshot that has only a host name and tags, which are separated by commas. */
+  void saveMarker(String host, String tags) throws IOException, InterruptedException {
+    Path file = Files.writeString(Files.createTempFile("marker", ""), tags);
+    try {
+      executeWithLock(
+              List.of("backup", "--force", "--host=" + host, "--tag=" + tags, file.toString()))
+          .requireSuccess();
+    } finally {
+      Files.delete(file);
+    }
   }
 
   /** Returns the snapshots of all clusters in the repository, newest first. */
@@ -69,54 +116,102 @@ final class Restic {
     return Snapshot.parseAll(run(List.of("snapshots", "--json", "--no-lock")));
   }
 
+  /** Reads the manifest of a snapshot. Throws a {@link BackupException} if it is damaged. */
   Manifest readManifest(Snapshot snapshot) throws IOException, InterruptedException {
-    return Manifest.parse(
-        run(List.of("dump", "--no-lock", snapshot.id(), snapshot.manifestPath())));
+    Result result =
+        execute(List.of("dump", "--no-lock", snapshot.id(), snapshot.manifestPath()), NO_TIMEOUT);
+    if (isDamage(result)) {
+      throw new BackupException(
+          FailureKind.DAMAGE,
+          "The backup of " + snapshot + " cannot be read. restic reports: " + result.errors);
+    }
+    return Manifest.parse(result.requireSuccess());
   }
 
   /**
-   * Downloads the segments of the given partitions of one topic.
+   * Downloads directories of a snapshot. If some data is damaged, restic downloads the rest, and
+   * leaves the damaged files incomplete.
    *
-   * @param source the location to download from, as {@code <snapshot id>:<path>}, where the path is
-   *     the parent of the partition directories
+   * @param source the location to download from, as {@code <snapshot id>:<path>}
+   * @param directories the directories to download, relative to that path
+   * @return whether all files are complete
    */
-  void restore(String source, Collection<Integer> partitions, Path target)
+  boolean restore(String source, Collection<String> directories, Path target)
       throws IOException, InterruptedException {
     List<String> arguments =
         new ArrayList<>(List.of("restore", "--no-lock", source, "--target", target.toString()));
-    partitions.forEach(partition -> arguments.add("--include=/" + partition));
-    run(arguments);
+    directories.forEach(directory -> arguments.add("--include=/" + directory));
+    Result result = execute(arguments, NO_TIMEOUT);
+    if (isDamage(result)) {
+      report.log("restic could not download everything: " + result.errors);
+      return false;
+    }
+    result.requireSuccess();
+    return true;
   }
 
-  /**
-   * Deletes this cluster's expired snapshots, and checks the structure of the repository. Retention
-   * counts from each broker's own newest snapshot, so a broker whose backups fail keeps its last
-   * ones.
-   */
-  String pruneAndCheck() throws IOException, InterruptedException {
-    List<String> ofRemovedBrokers = Snapshot.expiredIdsOfRemovedBrokers(listSnapshots(), settings);
-    if (!ofRemovedBrokers.isEmpty()) {
-      List<String> arguments = new ArrayList<>(List.of("forget", "--quiet", "--prune"));
-      arguments.addAll(ofRemovedBrokers);
-      runWithLock(arguments);
+  /** Deletes the given snapshots and this cluster's expired snapshots, and frees their space. */
+  void forgetAndPrune(List<String> snapshotIds) throws IOException, InterruptedException {
+    if (!snapshotIds.isEmpty()) {
+      List<String> arguments = new ArrayList<>(List.of("forget", "--quiet"));
+      arguments.addAll(snapshotIds);
+      executeWithLock(arguments).requireSuccess();
     }
     String keep = "--keep-within=" + settings.retention().toHours() + "h";
     String tag = "--tag=" + settings.clusterTag();
-    return runWithLock(List.of("forget", "--quiet", "--prune", tag, "--group-by=host,tags", keep))
-        + runWithLock(List.of("check"));
+    executeWithLock(List.of("forget", "--quiet", tag, "--group-by=host", keep)).requireSuccess();
+    executeWithLock(List.of("prune", "--quiet")).requireSuccess();
   }
 
-  private String runWithLock(List<String> arguments) throws IOException, InterruptedException {
-    Result result = execute(arguments, NO_TIMEOUT);
-    if (result.exitCode != EXIT_LOCKED) {
-      return result.requireSuccess();
+  /**
+   * Checks the structure of the repository and a part of its data, and returns restic's errors if
+   * it finds damage.
+   *
+   * @param part the part to read, as {@code <number>/<count>}
+   */
+  Optional<String> check(String part) throws IOException, InterruptedException {
+    String subset = "--read-data-subset=" + part;
+    // A lock would block all backups while the data is read. Take it only to confirm an error,
+    // which a concurrent prune can also cause.
+    if (execute(List.of("check", "--no-lock", subset), NO_TIMEOUT).exitCode == 0) {
+      return Optional.empty();
     }
-    // "restic unlock" removes only stale locks, such as those left behind by a killed restic
-    // process.
-    run(List.of("unlock"));
+    Result result = executeWithLock(List.of("check", subset));
+    if (isDamage(result)) {
+      return Optional.of(result.errors);
+    }
+    result.requireSuccess();
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether a command that reads data has failed although the repository is reachable.
+   * restic has the same exit code for damage and for network errors.
+   */
+  private boolean isDamage(Result result) throws IOException, InterruptedException {
+    return result.exitCode == EXIT_FAILED && repositoryExists();
+  }
+
+  private Result executeWithLock(List<String> arguments) throws IOException, InterruptedException {
+    Instant deadline = Instant.now().plus(lockTimeout);
+    Result result = execute(arguments, NO_TIMEOUT);
     List<String> waiting = new ArrayList<>(arguments);
-    waiting.add("--retry-lock=30m");
-    return run(waiting);
+    waiting.add("--retry-lock=" + Math.min(60, lockTimeout.toSeconds()) + "s");
+    while (result.exitCode == EXIT_LOCKED) {
+      report.markWaiting("Waiting for the lock on the repository.");
+      // "restic unlock" removes only stale locks. Repeat it, because the lock of a process that was
+      // killed on another host becomes stale only with time.
+      run(List.of("unlock"));
+      result = execute(waiting, NO_TIMEOUT);
+      if (result.exitCode == EXIT_LOCKED && Instant.now().isAfter(deadline)) {
+        throw new RepositoryException(
+            FailureKind.LOCKED,
+            "Another process has locked the repository for more than " + lockTimeout.toMinutes()
+                + " minutes. Stop that process, or let it finish. restic reports: "
+                + result.errors);
+      }
+    }
+    return result;
   }
 
   private String run(List<String> arguments) throws IOException, InterruptedException {
@@ -129,10 +224,10 @@ final class Restic {
     command.addAll(0, List.of(settings.resticExecutable(), "--repo", settings.repository()));
     Path output = Files.createTempFile("restic", ".out");
     Path errors = Files.createTempFile("restic", ".err");
-    Process process = new ProcessBuilder(command)
-        .redirectOutput(output.toFile())
-        .redirectError(errors.toFile())
-        .start();
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile());
+    builder.environment().put("TZ", "UTC"); // restic parses --time in the local time zone.
+    Process process = builder.start();
     try {
       process.getOutputStream().close();
       Instant deadline = Instant.now().plus(timeout);
@@ -141,7 +236,8 @@ final class Restic {
           disk.requireReservedSpaceFree();
         }
         if (Instant.now().isAfter(deadline)) {
-          throw new IOException(unreachableRepositoryMessage() + readLastLines(errors));
+          throw new RepositoryException(
+              FailureKind.REPOSITORY, unreachableRepositoryMessage() + readLastLines(errors));
         }
       }
       return new Result(
@@ -194,14 +290,18 @@ final class Restic {
         return output;
       }
       if (exitCode == EXIT_WRONG_PASSWORD) {
-        throw new BackupException("The password does not open the repository "
-            + settings.repository() + ". Delete the Secret with the backup password, and create it"
-            + " again from your copy of the original.");
+        throw new BackupException(
+            FailureKind.PASSWORD,
+            "The password does not open the repository "
+                + settings.repository()
+                + ". Delete the Secret with the backup password, and create it"
+                + " again from your copy of the original.");
       }
-      boolean isOpening = command.equals("cat") || command.equals("init");
-      throw new IOException(
-          (isOpening ? unreachableRepositoryMessage() : "restic " + command + " failed: ")
-              + errors);
+      if (command.equals("cat") || command.equals("init")) {
+        throw new RepositoryException(
+            FailureKind.REPOSITORY, unreachableRepositoryMessage() + errors);
+      }
+      throw new IOException("restic " + command + " failed: " + errors);
     }
   }
 }

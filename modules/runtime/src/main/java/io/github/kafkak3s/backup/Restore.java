@@ -1,364 +1,302 @@
 package io.github.kafkak3s.backup;
 
+import io.github.kafkak3s.backup.Comparison.Outcome;
+import io.github.kafkak3s.backup.Comparison.Row;
+import io.github.kafkak3s.provision.BackupLedger;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.TopicListing;
-import org.apache.kafka.common.Node;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
-import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /**
- * Restores topics into a running cluster, one at a time, by writing their files to the disks of one
- * broker. Each step is recorded in the {@link Ledger} topic, so an interrupted restore resumes and
- * a repeated restore changes nothing.
+ * Restores topics into a running cluster, and compares the result with the backup. Each step is
+ * recorded in the {@link Ledger} topic, so an interrupted restore resumes and a repeated restore
+ * changes nothing.
  */
 final class Restore {
-  // The states that the ledger records for a topic during a restore, in the order in which they
-  // occur.
-  private static final String STATE_CREATING = "creating";
-  private static final String STATE_REPLICATING = "replicating";
-  private static final String STATE_DONE = "done";
-
-  private static final long POLL_MILLIS = 500;
-  private static final int MAX_ATTEMPTS = 60;
-
-  /** An operation that sends idempotent requests to Kafka, so it can be retried. */
-  private interface RetriableOperation {
-    void run() throws ExecutionException, InterruptedException;
-  }
-
   private final Admin admin;
   private final Settings settings;
+  private final Ledger ledger;
   private final List<Disk> disks;
   private final Report report;
   private final Restic restic;
-  private final String restoreKey;
-  private Ledger ledger;
-  private Map<String, String> progress;
+  private final RestoreProgress progress;
+  private final Retention retention;
+  private final boolean restoresAll;
+  private final Comparison comparison = new Comparison();
+  private final Map<TopicToRestore, Outcome> outcomes = new LinkedHashMap<>();
+  private final Map<String, BackupException> failures = new TreeMap<>();
 
-  Restore(Admin admin, Settings settings, List<Disk> disks, Report report) {
+  /** The topics to load, each with the number of partitions that an earlier attempt has created. */
+  private final Map<TopicToRestore, Integer> toLoad = new LinkedHashMap<>();
+
+  Restore(Admin admin, Settings settings, Ledger ledger, List<Disk> disks, Report report) {
     this.admin = admin;
     this.settings = settings;
+    this.ledger = ledger;
     this.disks = disks;
     this.report = report;
-    this.restoreKey = Ledger.restoreKey(settings.restoreId());
-    this.restic = new Restic(settings, disks);
+    this.restic = new Restic(settings, disks, report);
+    this.progress = new RestoreProgress(ledger, settings);
+    this.retention = new Retention(admin, settings, ledger);
+    this.restoresAll = settings.topicsToRestore().isEmpty();
   }
 
+  /** Runs the restore and reports its success. */
   void run() throws IOException, ExecutionException, InterruptedException {
-    awaitBrokers();
-    ledger = Ledger.open(admin, settings);
-    progress = ledger.readEntries();
-    if (STATE_DONE.equals(progress.get(restoreKey))) {
-      report.log("This restore has already run. To repeat it, change restore.before.");
+    if (progress.isComplete()) {
+      report.markSucceeded("This restore has already run. To repeat it, change restore.before.");
       return;
     }
-    PartitionAdoption.deleteOrphanedDirectories(
-        disks, admin.listTopics().names().get());
-    RestorePlan plan = createPlan();
-    Map<String, String> pending = new TreeMap<>(settings.topicsToRestore());
-    if (pending.isEmpty()) {
-      plan.topicNames().forEach(name -> pending.put(name, name));
-      pending.keySet().removeIf(settings::isDeclaredAbsent);
+    report.reopen();
+    Requests.awaitBrokers(admin, settings.brokerCount(), report);
+    RecentBackups backups = findBackups();
+    RestorePlan plan = new RestorePlan(backups, settings.topicsToRestore().keySet());
+    report.put("restoredTo", plan.moment().restorePoint());
+    Map<String, TopicDescription> live = Requests.retry(
+        () -> Requests.describeTopics(admin, admin.listTopics().names().get()));
+    Map<String, Integer> counts = new HashMap<>();
+    live.forEach((name, topic) -> counts.put(name, topic.partitions().size()));
+    PartitionAdoption.deleteOrphanedDirectories(disks, counts);
+
+    for (Map.Entry<String, String> names : selectTopics(plan).entrySet()) {
+      classify(plan, names.getKey(), names.getValue(), live);
     }
-    List<String> failures = new ArrayList<>();
-    while (!pending.isEmpty()) {
-      Set<String> blockingGroups = new TreeSet<>();
-      for (String savedName : List.copyOf(pending.keySet())) {
-        try {
-          TopicToRestore topic =
-              new TopicToRestore(savedName, pending.get(savedName), plan, settings);
-          if (restoreUnlessBlocked(topic, blockingGroups)) {
-            pending.remove(savedName);
-          }
-        } catch (BackupException e) {
-          failures.add("Topic " + savedName + " is not restored. " + e.getMessage());
-          pending.remove(savedName);
-        }
-      }
-      if (!pending.isEmpty()) {
-        waitForConsumers(pending.keySet(), blockingGroups);
-      }
+    new TopicLoader(admin, settings, ledger, disks, restic, report)
+        .load(toLoad)
+        .forEach(this::fail);
+
+    compare(plan);
+    warnAboutMoment(plan, backups);
+    requireSuccess();
+    progress.markComplete(restoresAll);
+    if (restoresAll) {
+      report.put("verdict", BackupLedger.OWN_HISTORY);
     }
-    if (!failures.isEmpty()) {
-      throw new BackupException(String.join("\n", failures));
-    }
-    ledger.write(Map.of(restoreKey, STATE_DONE));
+    report.markSucceeded(
+        report.hasWarnings()
+            ? "The restore is complete, with warnings."
+            : "The restore is complete.");
   }
 
-  private RestorePlan createPlan() throws IOException, InterruptedException {
+  private RecentBackups findBackups() throws IOException, InterruptedException {
     Instant before = settings.restoreBefore();
     if (before.isAfter(Instant.now())) {
-      // Reject a future time, because a retry could then select newer snapshots, even snapshots of
-      // the empty cluster.
+      // Reject a future time, because a retry could then select newer snapshots.
       throw new BackupException(
           "restore.before is in the future: " + before + ". Set it to a past time, in UTC.");
     }
     if (!restic.repositoryExists()) {
-      throw new BackupException("There is no repository at " + settings.repository()
-          + ". Check the repository in kafka.yaml.");
+      throw new BackupException(
+          FailureKind.REPOSITORY,
+          "There is no repository at " + settings.repository()
+              + ". Check the repository in kafka.yaml.");
     }
-    return new RestorePlan(
+    return new RecentBackups(
         restic.listSnapshots(), settings.clusterTag(), before, restic::readManifest);
   }
 
-  /**
-   * Restores a topic and returns true. If consumers of the topic are running, adds their groups to
-   * {@code blockingGroups} and returns false instead.
-   */
-  private boolean restoreUnlessBlocked(TopicToRestore topic, Set<String> blockingGroups)
+  /** Returns a map from each topic's name in the backup to the name to restore it under. */
+  private Map<String, String> selectTopics(RestorePlan plan)
+      throws IOException, InterruptedException {
+    Map<String, String> names = new TreeMap<>(settings.topicsToRestore());
+    if (restoresAll) {
+      plan.topicNames().forEach(name -> names.put(name, name));
+    }
+    if (names.isEmpty()) {
+      throw new BackupException("The backup of " + plan.moment() + " has no topics. Set"
+          + " restore.before to a time before the topics were lost."
+          + (settings.isAutomaticRestore() ? " To start empty, set backup.startOver." : ""));
+    }
+    return names;
+  }
+
+  private void classify(
+      RestorePlan plan, String savedName, String name, Map<String, TopicDescription> live)
       throws IOException, ExecutionException, InterruptedException {
-    String key = restoreKey + "/" + topic.name();
-    String state = progress.get(key);
-    if (STATE_DONE.equals(state)) {
-      warnAboutGap(topic);
-      return true;
+    TopicToRestore topic;
+    try {
+      topic = new TopicToRestore(savedName, name, plan, settings);
+    } catch (BackupException e) {
+      failures.put(name, e);
+      Row row = new Row(Outcome.FAILED, 0, 0, Optional.empty());
+      row.messages.add(e.getMessage());
+      comparison.add(name, row);
+      return;
     }
-    TopicListing existing = admin.listTopics().namesToListings().get().get(topic.name());
-    if (existing != null && state == null) {
-      skipExistingTopic(existing, topic);
-      return true;
+    try {
+      outcomes.put(topic, classify(topic, Optional.ofNullable(live.get(name))));
+    } catch (BackupException e) {
+      fail(topic, e);
     }
-    PartitionAdoption adoption = new PartitionAdoption(admin, topic, disks);
-    if (existing == null) {
-      Set<String> running = findActiveConsumerGroups(topic);
-      if (!running.isEmpty()) {
-        blockingGroups.addAll(running);
-        return false;
-      }
-      createTopicFromBackup(topic, adoption, key);
-    }
-    if (existing == null || STATE_CREATING.equals(state)) {
-      adoption.awaitPartitionsAdopted(settings.allowsPartialRestore());
-      runWithRetries(adoption::restoreStartOffsets);
-      runWithRetries(() -> commitGroupOffsets(topic));
-      ledger.write(Map.of(key, STATE_REPLICATING));
-    }
-    adoption.removeMarkers();
-    replicate(topic);
-    Uuid id = admin.listTopics().namesToListings().get().get(topic.name()).topicId();
-    long endOffsetSum = topic.partitions().stream().mapToLong(topic::endOffset).sum();
-    ledger.write(Map.of(
-        key, STATE_DONE, Ledger.restoredTopicKey(id), settings.restoreId() + " " + endOffsetSum));
-    warnAboutGap(topic);
-    report.log("Restored topic " + topic.name() + " from "
-        + String.join(", ", topic.snapshotDescriptions())
-        + (topic.snapshotDescriptions().size() > 1
-            ? ". These backups differ in time, so a transaction may be missing from a partition."
-            : "."));
-    return true;
   }
 
-  private void warnAboutGap(TopicToRestore topic) {
-    topic.gap().ifPresent(gap -> report.addWarning("Topic " + topic.name() + ": " + gap));
-  }
-
-  /**
-   * Skips a topic that already exists, or throws an exception if that would hide a loss. Only a
-   * restore of all topics may skip a topic: one that was never lost, or one that an earlier,
-   * unfinished restore has created.
-   */
-  private void skipExistingTopic(TopicListing existing, TopicToRestore topic)
+  /** Returns the outcome that a topic will have, and schedules it for loading if necessary. */
+  private Outcome classify(TopicToRestore topic, Optional<TopicDescription> live)
       throws BackupException, ExecutionException, InterruptedException {
-    boolean restoresAll = settings.topicsToRestore().isEmpty();
-    if (restoresAll && takeOverFromUnfinishedRestore(existing, topic)) {
+    if (restoresAll && settings.isDeclaredAbsent(topic.name())) {
+      return Outcome.SKIPPED;
+    }
+    int count = live.map(each -> each.partitions().size()).orElse(0);
+    if (live.isPresent() && progress.hasStarted(topic)) {
+      if (!progress.isDone(topic)) {
+        toLoad.put(topic, Math.min(count, topic.partitions().size()));
+      } else if (count < topic.partitions().size()) {
+        throw topicExists(topic);
+      }
+      return Outcome.RESTORED;
+    }
+    if (live.isPresent()) {
+      Optional<Outcome> outcome = classifyExisting(topic, live.get());
+      if (outcome.isPresent()) {
+        return outcome.get();
+      }
+    }
+    topic.requireWaivers();
+    if (live.isPresent()) {
+      deleteEmptyTopic(topic.name());
+    }
+    toLoad.put(topic, 0);
+    return Outcome.RESTORED;
+  }
+
+  /**
+   * Decides about a topic that exists. Only a restore of all topics accepts it: if an earlier
+   * restore has created it, or if it was never lost. Returns empty if the topic is to be replaced.
+   */
+  private Optional<Outcome> classifyExisting(TopicToRestore topic, TopicDescription live)
+      throws BackupException, ExecutionException, InterruptedException {
+    if (!restoresAll) {
+      throw topicExists(topic);
+    }
+    List<TopicPartition> partitions = new ArrayList<>();
+    live.partitions()
+        .forEach(each -> partitions.add(new TopicPartition(live.name(), each.partition())));
+    Map<TopicPartition, Long> ends = Requests.endOffsets(admin, partitions);
+    long endOffsetSum = ends.values().stream().mapToLong(Long::longValue).sum();
+    String id = live.topicId().toString();
+    if (partitions.containsAll(topic.partitions()) && progress.takeOver(id, endOffsetSum)) {
+      if (retention.isSuspended(topic)) {
+        retention.resume(List.of(topic));
+      }
       report.addWarning("Topic " + topic.name() + " keeps the records of the previous attempt.");
-    } else if (restoresAll && wasNeverLost(existing, topic)) {
+      return Optional.of(Outcome.RESTORED);
+    }
+    // The id alone proves nothing, because a topic keeps its id when its disks are lost.
+    if (id.equals(topic.backedUpTopic().id())
+        && topic.partitions().stream()
+            .allMatch(each -> ends.getOrDefault(each, -1L) >= topic.endOffset(each))) {
       report.log("Topic " + topic.name() + " still exists and is left unchanged.");
-    } else {
-      throw new BackupException("A topic " + topic.name() + " exists, and a restore never"
-          + " overwrites a topic. Delete it first, or set another name in restore.topics with"
-          + " \"as\".");
+      return Optional.of(Outcome.KEPT);
+    }
+    if (endOffsetSum == 0 && settings.isAutomaticRestore()) {
+      return Optional.empty();
+    }
+    throw topicExists(topic);
+  }
+
+  /** Deletes a topic that has never had a record, and waits until the broker has released it. */
+  private void deleteEmptyTopic(String name) throws ExecutionException, InterruptedException {
+    report.log("Replacing topic " + name + ", which has never had a record.");
+    admin.deleteTopics(List.of(name)).all().get();
+    while (admin.listTopics().names().get().contains(name)) {
+      Thread.sleep(Requests.POLL_MILLIS);
     }
   }
 
-  /**
-   * If an unfinished restore created the topic and the topic still has those records, assigns it to
-   * this restore and returns true.
-   */
-  private boolean takeOverFromUnfinishedRestore(TopicListing existing, TopicToRestore topic)
-      throws ExecutionException, InterruptedException {
-    String key = Ledger.restoredTopicKey(existing.topicId());
-    if (!progress.containsKey(key)) {
-      return false;
-    }
-    String[] entry = progress.get(key).split(" ", 2);
-    if (progress.containsKey(Ledger.restoreKey(entry[0]))) {
-      return false;
-    }
-    long endOffsetSum =
-        fetchEndOffsets(topic).values().stream().mapToLong(Long::longValue).sum();
-    if (endOffsetSum < Long.parseLong(entry[1])) {
-      return false;
-    }
-    ledger.write(Map.of(key, settings.restoreId() + " " + entry[1]));
-    return true;
+  private static BackupException topicExists(TopicToRestore topic) {
+    return new BackupException(
+        FailureKind.TOPIC_EXISTS,
+        "A topic " + topic.name() + " exists, and a restore never overwrites a topic. Delete it"
+            + " first, or set another name in restore.topics with \"as\".");
   }
 
-  /**
-   * Returns whether the topic is the one in the backup and reaches the backup's end offsets. The id
-   * alone proves nothing, because a topic keeps its id when its disks are lost.
-   */
-  private boolean wasNeverLost(TopicListing existing, TopicToRestore topic)
-      throws ExecutionException, InterruptedException {
-    if (!existing.topicId().toString().equals(topic.backedUpTopic().id())) {
-      return false;
-    }
-    return fetchEndOffsets(topic).entrySet().stream()
-        .allMatch(end -> end.getValue() >= topic.endOffset(end.getKey()));
+  private void fail(TopicToRestore topic, BackupException cause) {
+    outcomes.put(topic, Outcome.FAILED);
+    failures.put(topic.name(), cause);
   }
 
-  private Map<TopicPartition, Long> fetchEndOffsets(TopicToRestore topic)
-      throws ExecutionException, InterruptedException {
-    return PartitionCapture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest());
-  }
-
-  private void createTopicFromBackup(TopicToRestore topic, PartitionAdoption adoption, String key)
+  private void compare(RestorePlan plan)
       throws IOException, ExecutionException, InterruptedException {
-    if (topic.gap().isPresent() && !settings.allowsPartialRestore()) {
+    ServedRecords served = new ServedRecords(admin, progress, retention, outcomes);
+    for (Map.Entry<TopicToRestore, Outcome> each : outcomes.entrySet()) {
+      String name = each.getKey().name();
+      Row row = served.compare(each.getKey(), each.getValue());
+      if (each.getValue() == Outcome.SKIPPED && row.backupRecords > 0) {
+        row.messages.add("It is not restored, because kafka.yaml declares it absent.");
+      } else if (each.getValue() == Outcome.FAILED) {
+        row.messages.add(failures.get(name).getMessage());
+      }
+      comparison.add(name, row);
+    }
+    if (restoresAll) {
+      plan.laterTopics().forEach((name, topic) -> {
+        Optional<Instant> time = Optional.of(plan.newest().restorePoint());
+        Row row = new Row(Outcome.SKIPPED, topic.offsetCount(), 0, time);
+        row.messages.add("It is not restored, because it was created after the restore point.");
+        comparison.add(name, row);
+      });
+    }
+    comparison.publish(report, Instant.now());
+  }
+
+  private void warnAboutMoment(RestorePlan plan, RecentBackups backups) {
+    backups.describeUnreadable().forEach(report::addWarning);
+    Instant point = plan.moment().restorePoint();
+    Set<Snapshot> moments = outcomes.keySet().stream()
+        .filter(topic -> outcomes.get(topic) == Outcome.RESTORED)
+        .flatMap(topic -> topic.moments().stream())
+        .collect(Collectors.toSet());
+    if (moments.size() > 1) {
+      report.addWarning("The partitions come from backups of different times: "
+          + moments.stream().map(Snapshot::toString).sorted().collect(Collectors.joining(", "))
+          + ". Input may count as consumed although its output is missing, and a transaction may be"
+          + " missing from a partition. Reset the offsets of groups that write to other topics to"
+          + " the earliest of these times.");
+    }
+    if (point.plus(RestorePlan.ROUND).isBefore(plan.newest().restorePoint())) {
+      report.addWarning("The topics go back to " + point + ", because the later backups, up to "
+          + plan.newest().restorePoint() + ", lack the partitions of a broker.");
+    }
+    if (restoresAll
+        && settings.restoreBefore().plus(RestorePlan.ROUND).isBefore(backups.lastRestorePoint())) {
+      report.addWarning("The repository has newer backups than restore.before, up to "
+          + backups.lastRestorePoint() + ".");
+    }
+    if (settings.isAutomaticRestore()
+        && point.plus(RecentBackups.MAX_AGE).isBefore(Instant.now())) {
+      report.addWarning("The latest backup is more than two days old: " + point + ".");
+    }
+  }
+
+  private void requireSuccess() throws BackupException {
+    if (!failures.isEmpty()) {
+      List<String> lines = new ArrayList<>();
+      failures.forEach(
+          (name, cause) -> lines.add("Topic " + name + " is not restored. " + cause.getMessage()));
       throw new BackupException(
-          topic.gap().get() + " To restore it anyway, set restore.allowPartial: true.");
+          failures.values().iterator().next().kind(), String.join("\n", lines));
     }
-    Config config = adoption.validateTopicCreation();
-    for (Disk disk : disks) {
-      Disk.deleteRecursively(disk.downloadsDirectory());
+    if (comparison.has(Outcome.RESTORED)) {
+      return;
     }
-    new ReplicaAssignment(admin, topic, awaitBrokers()).requireDiskSpace();
-    TopicDownload download = new TopicDownload(topic, disks);
-    report.markRunning("Downloading topic " + topic.name() + ".");
-    download.run(restic);
-    if (!settings.allowsPartialRestore()) {
-      RetentionCheck.run(
-          topic.name(),
-          download.rebuiltLogs(),
-          config,
-          topic.backedUpTopic().config(),
-          System.currentTimeMillis());
+    if (comparison.lacksRecordsOfKeptTopic()) {
+      throw new BackupException(
+          FailureKind.TOPIC_EXISTS,
+          "Nothing was restored, because all topics exist, but some lack records of the backup."
+              + " Delete those topics, or restore them under other names with restore.topics.");
     }
-    awaitStoppedConsumers(topic);
-    if (admin.listTopics().names().get().contains(topic.name())) {
-      throw new BackupException("A client created the topic during the download. Stop that client,"
-          + " delete the topic, and run the restore again.");
-    }
-    ledger.write(Map.of(key, STATE_CREATING));
-    adoption.createTopic(download);
-  }
-
-  /**
-   * Runs a step and retries it on retriable errors, because other brokers reject requests about a
-   * new topic until they have received its metadata.
-   */
-  private static void runWithRetries(RetriableOperation step)
-      throws ExecutionException, InterruptedException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        step.run();
-        return;
-      } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof RetriableException) || attempt == MAX_ATTEMPTS) {
-          throw e;
-        }
-        Thread.sleep(POLL_MILLIS);
-      }
-    }
-  }
-
-  private void commitGroupOffsets(TopicToRestore topic)
-      throws ExecutionException, InterruptedException {
-    for (var group : topic.groupOffsets().entrySet()) {
-      while (true) {
-        try {
-          admin
-              .alterConsumerGroupOffsets(group.getKey(), group.getValue())
-              .all()
-              .get();
-          break;
-        } catch (ExecutionException e) {
-          if (!(e.getCause() instanceof UnknownMemberIdException)) {
-            throw e;
-          }
-          // The commit was rejected because a consumer has joined the group since the last check.
-          waitForConsumers(Set.of(topic.name()), Set.of(group.getKey()));
-        }
-      }
-    }
-  }
-
-  private void replicate(TopicToRestore topic) throws ExecutionException, InterruptedException {
-    ReplicaAssignment assignment = new ReplicaAssignment(admin, topic, awaitBrokers());
-    assignment.start();
-    report.markRunning("Replicating topic " + topic.name() + ".");
-    while (!assignment.isComplete()) {
-      Thread.sleep(POLL_MILLIS);
-    }
-  }
-
-  private void awaitStoppedConsumers(TopicToRestore topic)
-      throws ExecutionException, InterruptedException {
-    for (Set<String> groups = findActiveConsumerGroups(topic);
-        !groups.isEmpty();
-        groups = findActiveConsumerGroups(topic)) {
-      waitForConsumers(Set.of(topic.name()), groups);
-    }
-  }
-
-  /**
-   * Returns the topic's consumer groups that have active members. A running consumer would keep its
-   * current position, which may be beyond the end of the backup.
-   */
-  private Set<String> findActiveConsumerGroups(TopicToRestore topic)
-      throws ExecutionException, InterruptedException {
-    Set<String> running = new TreeSet<>();
-    var groups = admin.describeConsumerGroups(topic.groupOffsets().keySet()).describedGroups();
-    for (var group : groups.entrySet()) {
-      try {
-        if (!group.getValue().get().members().isEmpty()) {
-          running.add(group.getKey());
-        }
-      } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof GroupIdNotFoundException)) {
-          throw e;
-        }
-      }
-    }
-    return running;
-  }
-
-  private void waitForConsumers(Set<String> topics, Set<String> groups)
-      throws InterruptedException {
-    report.markWaiting("Waiting to restore " + String.join(", ", topics)
-        + ". Stop the consumers of these groups: " + String.join(", ", groups) + ".");
-    Thread.sleep(4 * POLL_MILLIS);
-  }
-
-  private Collection<Node> awaitBrokers() throws ExecutionException, InterruptedException {
-    while (true) {
-      try {
-        Collection<Node> brokers = admin.describeCluster().nodes().get();
-        if (brokers.size() >= settings.brokerCount()) {
-          return brokers;
-        }
-      } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof RetriableException)) {
-          throw e;
-        }
-      }
-      report.markWaiting("Waiting until all " + settings.brokerCount() + " brokers are running.");
-      Thread.sleep(POLL_MILLIS);
-    }
+    report.addWarning("Nothing was restored, because no topic of the backup is lost.");
   }
 }

@@ -1,161 +1,230 @@
 package io.github.kafkak3s.backup;
 
+import io.github.kafkak3s.backup.PartitionBackup.Fit;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
- * Selects the snapshot to restore each partition from: the newest snapshot that contains the
- * partition and was taken before the requested time.
+ * Selects the moment to restore, and the snapshot to take each partition from.
+ *
+ * <p>Every manifest has the positions of all partitions at one moment, but only the segments of one
+ * broker. The plan restores the newest moment for which all partitions are in some snapshot, and
+ * cuts the segments of later snapshots at that moment.
  */
 final class RestorePlan {
-  /** Loads the manifest of a snapshot. */
-  interface ManifestSource {
-    Manifest load(Snapshot snapshot) throws IOException, InterruptedException;
+  /** The time within which all brokers start the backups of one schedule. */
+  static final Duration ROUND = Duration.ofMinutes(5);
+
+  /** How well the snapshots can reproduce a moment, best first. */
+  private enum Coverage {
+    EXACT,
+    /** All partitions have segments, but Kafka has compacted or deleted some since that moment. */
+    INEXACT,
+    /** Some partitions are in no recent snapshot. */
+    PARTIAL,
+    /** The recent snapshots of some partitions end before that moment. */
+    TOO_NEW
   }
 
-  /** The backup of one partition, and the snapshot that contains it. */
-  static final class PartitionBackup {
-    final Snapshot snapshot;
-    final Manifest.Partition partition;
+  private final RecentBackups backups;
+  private final Snapshot newest;
+  private final Snapshot moment;
 
-    private PartitionBackup(Snapshot snapshot, Manifest.Partition partition) {
-      this.snapshot = snapshot;
-      this.partition = partition;
-    }
+  /**
+   * Creates a plan.
+   *
+   * @param selected the names of the topics to restore, or an empty set for all topics
+   */
+  RestorePlan(RecentBackups backups, Set<String> selected)
+      throws IOException, InterruptedException {
+    this.backups = backups;
+    this.newest = backups.newestReadable();
+    this.moment = selectMoment(selected);
   }
 
-  private static final int MAX_MISSED_BACKUPS = 2;
-
-  /** Twice the longest backup interval that kafka.yaml allows. */
-  private static final Duration MAX_AGE = Duration.ofDays(2);
-
-  private final List<Snapshot> candidates = new ArrayList<>();
-  private final Map<String, Manifest> manifests = new HashMap<>();
-  private final ManifestSource source;
-
-  /** Creates a plan. The list must contain all snapshots in the repository, newest first. */
-  RestorePlan(List<Snapshot> snapshots, String clusterTag, Instant before, ManifestSource source)
-      throws BackupException {
-    this.source = source;
-    Snapshot oldest = null;
-    for (Snapshot snapshot : snapshots) {
-      if (snapshot.clusterTag().equals(clusterTag)) {
-        oldest = snapshot;
-        if (!snapshot.restorePoint().isAfter(before)) {
-          candidates.add(snapshot);
-        }
+  private Snapshot selectMoment(Set<String> selected) throws IOException, InterruptedException {
+    Map<Coverage, Snapshot> newestByCoverage = new EnumMap<>(Coverage.class);
+    for (Snapshot snapshot : backups.snapshots()) {
+      Snapshot inexact = newestByCoverage.get(Coverage.INEXACT);
+      if (newestByCoverage.containsKey(Coverage.EXACT)
+          || backups.isBehindOthers(snapshot)
+          || (inexact != null
+              && snapshot.restorePoint().plus(ROUND).isBefore(inexact.restorePoint()))) {
+        break;
+      }
+      if (!snapshot.history().equals(newest.history())) {
+        continue;
+      }
+      Optional<Manifest> manifest = backups.manifest(snapshot);
+      if (manifest.isPresent() && !manifest.get().hasWholeCluster()) {
+        break;
+      }
+      if (manifest.isPresent() && hasSameTopicsAsNewest(snapshot, selected)) {
+        Set<String> names = selected.isEmpty() ? manifest.get().topicNames() : selected;
+        newestByCoverage.putIfAbsent(coverageOf(snapshot, names), snapshot);
       }
     }
-    Set<String> otherTags = snapshots.stream()
-        .map(Snapshot::clusterTag)
-        .filter(tag -> !tag.equals(clusterTag))
-        .collect(Collectors.toCollection(TreeSet::new));
-    if (oldest == null) {
-      throw new BackupException("The repository has no backup of the cluster " + clusterTag
-          + (otherTags.isEmpty() ? "." : ". Set restore.from to one of " + otherTags + "."));
-    }
-    if (candidates.isEmpty()) {
-      throw new BackupException("There is no backup before " + before + ". Set restore.before to "
-          + oldest.restorePoint() + " or later"
-          + (otherTags.isEmpty() ? "." : ", or set restore.from to one of " + otherTags + "."));
-    }
+    return newestByCoverage.values().stream().findFirst().orElse(newest);
   }
 
-  /** Returns the topics that existed at the time of the newest selected snapshot. */
-  Set<String> topicNames() throws IOException, InterruptedException {
-    Set<String> names = loadManifest(candidates.get(0)).topicNames();
-    if (names.isEmpty()) {
-      throw new BackupException("The backup of " + candidates.get(0) + " has no topics. Set"
-          + " restore.before to a time before the topics were lost.");
+  private boolean hasSameTopicsAsNewest(Snapshot snapshot, Set<String> names)
+      throws IOException, InterruptedException {
+    for (String name : names) {
+      Optional<String> id = topicIn(newest, name).map(Manifest.Topic::id);
+      if (id.isPresent() && !id.equals(topicIn(snapshot, name).map(Manifest.Topic::id))) {
+        return false;
+      }
     }
-    return names;
+    return true;
+  }
+
+  private Coverage coverageOf(Snapshot snapshot, Set<String> names)
+      throws IOException, InterruptedException {
+    Coverage worst = Coverage.EXACT;
+    for (String name : names) {
+      int count = topicIn(snapshot, name).map(Manifest.Topic::partitionCount).orElse(0);
+      for (int number = 0; number < count && worst != Coverage.TOO_NEW; number++) {
+        Coverage coverage = coverageOf(findBest(snapshot, name, number));
+        worst = coverage.compareTo(worst) > 0 ? coverage : worst;
+      }
+    }
+    return worst;
+  }
+
+  private Coverage coverageOf(Optional<PartitionBackup> backup) {
+    if (backup.isEmpty()) {
+      return Coverage.PARTIAL;
+    }
+    if (backup.get().fit == Fit.OTHER_MOMENT) {
+      return backups.isBehindOthers(backup.get().snapshot) ? Coverage.PARTIAL : Coverage.TOO_NEW;
+    }
+    return backup.get().fit == Fit.EXACT ? Coverage.EXACT : Coverage.INEXACT;
+  }
+
+  private Optional<PartitionBackup> findBest(Snapshot at, String name, int number)
+      throws IOException, InterruptedException {
+    return findBackups(at, name, number, false).stream().findFirst();
+  }
+
+  /**
+   * Returns the backups that bring a partition to its position in a snapshot, best first. If there
+   * is none, returns the partition's newest backup, with that backup's own position.
+   *
+   * @param findsAll whether to read more manifests than the best backup needs
+   */
+  private List<PartitionBackup> findBackups(Snapshot at, String name, int number, boolean findsAll)
+      throws IOException, InterruptedException {
+    Manifest.Topic topic = topicIn(at, name).orElseThrow();
+    Optional<Manifest.Position> position = topic.position(number);
+    if (position.filter(each -> each.startOffset >= each.endOffset).isPresent()) {
+      return List.of(PartitionBackup.withoutRecords(at, position.get()));
+    }
+    List<PartitionBackup> matching = new ArrayList<>();
+    List<PartitionBackup> others = new ArrayList<>();
+    boolean isOlder = false;
+    for (Snapshot snapshot : backups.snapshots()) {
+      if (isOlder && !findsAll && !(matching.isEmpty() && others.isEmpty())) {
+        break; // The remaining snapshots end even earlier.
+      }
+      Optional<Manifest.Topic> same =
+          topicIn(snapshot, name).filter(each -> each.id().equals(topic.id()));
+      Optional<Manifest.Partition> segments = same.flatMap(each -> each.partition(number));
+      if (segments.isPresent()
+          && position
+              .filter(each -> each.endOffset <= segments.get().endOffset())
+              .isPresent()) {
+        // Among equal fits, prefer the snapshot that is closest to the moment.
+        matching.add(
+            isOlder ? matching.size() : 0,
+            PartitionBackup.of(snapshot, segments.get(), position.get(), topic.isCompacted()));
+      } else if (segments.isPresent()) {
+        Manifest.Position own = same.get().position(number).orElseThrow();
+        others.add(PartitionBackup.of(snapshot, segments.get(), own, topic.isCompacted())
+            .atOtherMoment());
+      }
+      isOlder |= snapshot.equals(at);
+    }
+    matching.sort(Comparator.comparing(each -> each.fit));
+    return matching.isEmpty() && !others.isEmpty() ? others.subList(0, 1) : matching;
+  }
+
+  private Optional<Manifest.Topic> topicIn(Snapshot snapshot, String name)
+      throws IOException, InterruptedException {
+    return backups.manifest(snapshot).flatMap(manifest -> manifest.topic(name));
+  }
+
+  /** Returns the snapshot whose manifest has the moment that is restored. */
+  Snapshot moment() {
+    return moment;
+  }
+
+  /** Returns the newest snapshot before the requested time, which may be too new to restore. */
+  Snapshot newest() {
+    return newest;
+  }
+
+  /** Returns the topics that existed at the restored moment. */
+  Set<String> topicNames() throws IOException, InterruptedException {
+    return backups.manifest(moment).orElseThrow().topicNames();
+  }
+
+  /** Returns the topics of the newest snapshot that were created after the restored moment. */
+  Map<String, Manifest.Topic> laterTopics() throws IOException, InterruptedException {
+    Set<String> names = new TreeSet<>(backups.manifest(newest).orElseThrow().topicNames());
+    names.removeAll(topicNames());
+    Map<String, Manifest.Topic> topics = new TreeMap<>();
+    for (String name : names) {
+      topics.put(name, topicIn(newest, name).orElseThrow());
+    }
+    return topics;
   }
 
   Manifest.Topic topic(String name) throws IOException, InterruptedException {
-    return loadManifest(candidates.get(0))
-        .topic(name)
-        .orElseThrow(() -> new BackupException("The backup of " + candidates.get(0)
+    return topicIn(moment, name)
+        .orElseThrow(() -> new BackupException("The backup of " + moment
             + " does not contain this topic. Check its name, and set restore.before to a time"
             + " before it was deleted."));
   }
 
   /**
-   * Returns the snapshot to restore each partition from, keyed by partition number. Partitions that
-   * are in no snapshot are omitted.
+   * Returns the best backup of each partition, keyed by partition number. Partitions that are in no
+   * recent snapshot are omitted.
    */
   Map<Integer, PartitionBackup> findPartitionBackups(String name)
       throws IOException, InterruptedException {
-    Manifest.Topic newest = topic(name);
     Map<Integer, PartitionBackup> sources = new TreeMap<>();
-    for (Snapshot snapshot : candidates) {
-      Optional<Manifest.Topic> topic = loadManifest(snapshot).topic(name);
-      if (topic.isEmpty() || !topic.get().id().equals(newest.id())) {
-        break; // This snapshot and all older ones predate the topic.
-      }
-      for (int number = 0; number < newest.partitionCount(); number++) {
-        Optional<Manifest.Partition> partition = topic.get().partition(number);
-        if (partition.isPresent()) {
-          sources.putIfAbsent(number, new PartitionBackup(snapshot, partition.get()));
-        }
-      }
-      if (sources.size() == newest.partitionCount()) {
-        break;
+    int count = topic(name).partitionCount();
+    for (int number = 0; number < count; number++) {
+      Optional<PartitionBackup> best = findBest(moment, name, number);
+      if (best.isPresent()) {
+        sources.put(number, best.get());
       }
     }
     return sources;
   }
 
-  /** Describes the partitions of a topic that have no backup or only an outdated one. */
-  Optional<String> describeGap(Manifest.Topic topic, Map<Integer, PartitionBackup> sources) {
-    List<String> gaps = new ArrayList<>();
-    int partitionCount = topic.partitionCount();
-    if (sources.size() < partitionCount) {
-      gaps.add(
-          "Only the partitions " + sources.keySet() + " of " + partitionCount + " have a backup.");
-    }
-    Map<String, List<Integer>> outdated = new TreeMap<>();
-    sources.forEach((number, each) -> {
-      if (isOutdated(each.snapshot)) {
-        outdated
-            .computeIfAbsent(each.snapshot.toString(), key -> new ArrayList<>())
-            .add(number);
-      }
-    });
-    outdated.forEach((snapshot, numbers) -> gaps.add(
-        "The last backup of the partitions " + numbers + " is outdated: " + snapshot + "."));
-    return gaps.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", gaps));
+  /** Returns the other snapshots that have the same offsets, to replace a damaged backup. */
+  List<PartitionBackup> findReplacements(String name, int number, PartitionBackup damaged)
+      throws IOException, InterruptedException {
+    List<PartitionBackup> all = new ArrayList<>(findBackups(moment, name, number, true));
+    all.removeIf(each -> each.snapshot.equals(damaged.snapshot)
+        || each.startOffset != damaged.startOffset
+        || each.endOffset != damaged.endOffset);
+    return all;
   }
 
-  /**
-   * Returns whether the backups of a snapshot's broker must have failed since that snapshot. All
-   * brokers use the same interval, so this is the case if some broker has made several newer
-   * backups. Those may have been pruned, so the snapshot's age counts too.
-   */
-  private boolean isOutdated(Snapshot snapshot) {
-    if (snapshot.restorePoint().plus(MAX_AGE).isBefore(candidates.get(0).restorePoint())) {
-      return true;
-    }
-    return candidates.subList(0, candidates.indexOf(snapshot)).stream()
-        .collect(Collectors.groupingBy(Snapshot::broker, Collectors.counting()))
-        .values()
-        .stream()
-        .anyMatch(newer -> newer > MAX_MISSED_BACKUPS);
-  }
-
-  private Manifest loadManifest(Snapshot snapshot) throws IOException, InterruptedException {
-    if (!manifests.containsKey(snapshot.id())) {
-      manifests.put(snapshot.id(), source.load(snapshot));
-    }
-    return manifests.get(snapshot.id());
+  /** Returns whether a backup needs the waiver for outdated backups. */
+  boolean isOutdated(PartitionBackup backup) {
+    // An old snapshot that reaches the restored moment has every record.
+    return backups.isOutdated(backup.fit == Fit.OTHER_MOMENT ? backup.snapshot : moment);
   }
 }

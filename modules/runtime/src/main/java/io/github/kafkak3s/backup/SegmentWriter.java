@@ -32,8 +32,7 @@ final class SegmentWriter implements Closeable {
 
   SegmentWriter(Path directory, long baseOffset) throws IOException {
     this.baseOffset = baseOffset;
-    String digits = Long.toString(baseOffset);
-    String name = "0".repeat(20 - digits.length()) + digits;
+    String name = BatchReader.segmentName(baseOffset);
     log = open(directory.resolve(name + ".log"));
     offsetIndex = open(directory.resolve(name + ".index"));
     timeIndex = open(directory.resolve(name + ".timeindex"));
@@ -59,14 +58,6 @@ final class SegmentWriter implements Closeable {
       indexMaxTimestamp();
     }
     batch.writeWithoutProducer(log);
-  }
-
-  long maxTimestamp() {
-    return maxTimestamp;
-  }
-
-  int size() {
-    return log.size();
   }
 
   private void indexMaxTimestamp() throws IOException {

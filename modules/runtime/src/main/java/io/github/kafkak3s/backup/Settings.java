@@ -8,12 +8,34 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The {@code backup} and {@code restore} settings from kafka.yaml, read from the properties files
  * that the generated manifests provide.
  */
 final class Settings {
+  /** A risk that a restore takes only if kafka.yaml allows it. */
+  enum Waiver {
+    MISSING_PARTITIONS("missingPartitions"),
+    OUTDATED_BACKUPS("outdatedBackups"),
+    EXPIRED_RECORDS("expiredRecords");
+
+    private final String yamlName;
+
+    Waiver(String yamlName) {
+      this.yamlName = yamlName;
+    }
+
+    String yamlName() {
+      return yamlName;
+    }
+  }
+
+  private static final int DEFAULT_VERIFY_DAYS = 7;
+
   private final PropertyTree tree;
   private final Map<String, String> client;
 
@@ -93,8 +115,59 @@ final class Settings {
     return Instant.parse(tree.getString("restore/before"));
   }
 
-  boolean allowsPartialRestore() {
-    return Boolean.parseBoolean(tree.getString("restore/allowPartial"));
+  boolean allows(Waiver waiver) {
+    return Boolean.parseBoolean(tree.getString("restore/allowPartial"))
+        || Boolean.parseBoolean(tree.getString("restore/allow/" + waiver.yamlName()));
+  }
+
+  /** Returns the end of a sentence that tells the user how to allow risks. */
+  String describeHowToAllow(Set<Waiver> waivers) {
+    String names = waivers.stream().map(Waiver::yamlName).collect(Collectors.joining(" and "));
+    return isAutomaticRestore()
+        ? "add restore to kafka.yaml, with before: " + restoreBefore() + " and with " + names
+            + " in allowPartial."
+        : "add " + names + " to restore.allowPartial.";
+  }
+
+  /**
+   * Returns the settings for restoring all topics without a {@code restore} in kafka.yaml.
+   * Retention cannot stay suspended then, because no later commit would resume it.
+   */
+  Settings forAutomaticRestore(Instant restorePoint) {
+    PropertyTree copy = new PropertyTree();
+    tree.toMap().forEach(copy::put);
+    copy.put("restore/id", Recovery.RESTORE_ID);
+    copy.put("restore/before", restorePoint);
+    copy.put("restore/allow/" + Waiver.EXPIRED_RECORDS.yamlName(), true);
+    return new Settings(copy, client);
+  }
+
+  boolean isAutomaticRestore() {
+    return restoreId().equals(Recovery.RESTORE_ID);
+  }
+
+  /** Returns the time up to which the backups of a lost cluster are abandoned on purpose. */
+  Optional<Instant> startOver() {
+    return Optional.of(tree.getString("startOver"))
+        .filter(time -> !time.isEmpty())
+        .map(Instant::parse);
+  }
+
+  /** Returns the number of runs of {@code verify} that together read all data. */
+  int verifyDays() {
+    return tree.has("verifyDays") ? (int) tree.getLong("verifyDays") : DEFAULT_VERIFY_DAYS;
+  }
+
+  /** Returns the ids of the brokers that must not receive replicas. */
+  Set<Integer> drainingBrokers() {
+    return tree.child("drain").childNames().stream()
+        .map(Integer::valueOf)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the replication throttle in bytes per second, if kafka.yaml sets one. */
+  OptionalLong throttle() {
+    return tree.has("throttle") ? OptionalLong.of(tree.getLong("throttle")) : OptionalLong.empty();
   }
 
   /**

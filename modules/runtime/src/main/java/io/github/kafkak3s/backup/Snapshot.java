@@ -6,6 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,17 +15,31 @@ import java.util.stream.Collectors;
 final class Snapshot {
   private static final Pattern SNAPSHOT_START = Pattern.compile("\\{\\s*(?=\"time\"\\s*:)");
 
+  private static final Pattern TAGS = Pattern.compile("\"tags\"\\s*:\\s*\\[([^\\]]*)\\]");
+
+  /** The label whose value is the {@link History#idOf id} of the cluster that made a snapshot. */
+  static final String HISTORY_LABEL = "history";
+
   private final String id;
   private final Instant time;
   private final String broker;
   private final String clusterTag;
+  private final List<String> labels = new ArrayList<>();
   private final String path;
 
-  Snapshot(String id, Instant time, String broker, String clusterTag, String path) {
+  /**
+   * Creates a snapshot.
+   *
+   * @param tags the restic tags, separated by commas: the cluster's tag, and labels of the form
+   *     {@code name=value}
+   */
+  Snapshot(String id, Instant time, String broker, String tags, String path) {
     this.id = id;
     this.time = time;
     this.broker = broker;
-    this.clusterTag = clusterTag;
+    List<String> all = List.of(tags.split(",", -1));
+    this.clusterTag = all.stream().filter(tag -> !tag.contains("=")).findFirst().orElse("");
+    all.stream().filter(tag -> tag.contains("=")).forEach(labels::add);
     this.path = path;
   }
 
@@ -56,12 +71,42 @@ final class Snapshot {
         .collect(Collectors.toList());
   }
 
+  /**
+   * Returns the snapshot that restic compares a broker's files with, to skip the unchanged files.
+   *
+   * @param snapshots the snapshots under the cluster's tag, newest first
+   */
+  static Optional<Snapshot> findParent(List<Snapshot> snapshots, String broker, String history) {
+    return snapshots.stream()
+        .filter(each -> each.broker.equals(broker))
+        .filter(each -> each.history().equals(history) || each.history().isEmpty())
+        .findFirst();
+  }
+
+  /**
+   * Returns whether another cluster has made a backup since a broker's previous backup.
+   *
+   * @param snapshots the snapshots under the cluster's tag, newest first
+   */
+  static boolean hasOtherWriter(List<Snapshot> snapshots, String broker, String history) {
+    boolean hasSeenOther = false;
+    for (Snapshot snapshot : snapshots) {
+      if (!snapshot.history().equals(history)) {
+        hasSeenOther = true;
+      } else if (snapshot.broker.equals(broker)) {
+        return hasSeenOther;
+      }
+    }
+    return false;
+  }
+
   private static Snapshot parse(String object) {
+    Matcher tags = TAGS.matcher(object);
     return new Snapshot(
         firstStringValue(object, "id"),
         OffsetDateTime.parse(firstStringValue(object, "time")).toInstant(),
         firstStringValue(object, "hostname"),
-        firstStringValue(object, "tags"),
+        tags.find() ? tags.group(1).replaceAll("[\"\\s]", "") : "",
         firstStringValue(object, "paths"));
   }
 
@@ -76,6 +121,10 @@ final class Snapshot {
 
   /** Returns the earliest value of {@code restore.before} that selects this snapshot. */
   Instant restorePoint() {
+    return restorePointOf(time);
+  }
+
+  static Instant restorePointOf(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
   }
 
@@ -85,6 +134,23 @@ final class Snapshot {
 
   String clusterTag() {
     return clusterTag;
+  }
+
+  Optional<String> label(String name) {
+    return labels.stream()
+        .filter(label -> label.startsWith(name + "="))
+        .map(label -> label.substring(name.length() + 1))
+        .findFirst();
+  }
+
+  /** Returns the id of the cluster that made the snapshot. The first release recorded none. */
+  String history() {
+    return label(HISTORY_LABEL).orElse("");
+  }
+
+  /** Returns whether this snapshot only records the progress of verification. */
+  boolean isMarker() {
+    return clusterTag.equals(Maintenance.MARKER_TAG);
   }
 
   String manifestPath() {

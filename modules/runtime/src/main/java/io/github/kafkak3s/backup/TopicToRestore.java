@@ -1,13 +1,16 @@
 package io.github.kafkak3s.backup;
 
+import io.github.kafkak3s.backup.PartitionBackup.Fit;
+import io.github.kafkak3s.backup.Settings.Waiver;
 import java.io.IOException;
-import java.util.HashMap;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -18,42 +21,113 @@ import org.apache.kafka.common.TopicPartition;
  * in kafka.yaml.
  */
 final class TopicToRestore {
+  private final String savedName;
   private final String name;
-  private final boolean isRenamed;
   private final Manifest.Topic saved;
-  private final Map<Integer, RestorePlan.PartitionBackup> sources;
+  private final Map<Integer, PartitionBackup> sources;
+  private final RestorePlan plan;
   private final Settings settings;
-  private final Optional<String> gap;
 
   TopicToRestore(String savedName, String name, RestorePlan plan, Settings settings)
       throws IOException, InterruptedException {
+    this.savedName = savedName;
     this.name = name;
-    this.isRenamed = !name.equals(savedName);
     this.saved = plan.topic(savedName);
     this.sources = plan.findPartitionBackups(savedName);
+    this.plan = plan;
     this.settings = settings;
-    this.gap = plan.describeGap(saved, sources);
   }
 
-  /** Describes the partitions that have no backup or only an outdated one, if there are any. */
-  Optional<String> gap() {
-    return gap;
+  /** Describes the partitions that have no backup or only an outdated one, by the needed waiver. */
+  Map<Waiver, String> gaps() {
+    Map<Waiver, String> gaps = new EnumMap<>(Waiver.class);
+    if (sources.size() < saved.partitionCount()) {
+      gaps.put(
+          Waiver.MISSING_PARTITIONS,
+          "Only the partitions " + sources.keySet() + " of " + saved.partitionCount()
+              + " have a backup.");
+    }
+    List<Integer> outdated = numbersWhere(plan::isOutdated);
+    if (!outdated.isEmpty()) {
+      gaps.put(
+          Waiver.OUTDATED_BACKUPS,
+          "The last backup of the partitions " + outdated + " is outdated: " + backupTime() + ".");
+    }
+    return gaps;
+  }
+
+  /** Fails if the topic has a gap that kafka.yaml does not allow. */
+  void requireWaivers() throws BackupException {
+    Map<Waiver, String> gaps = gaps();
+    gaps.keySet().removeIf(settings::allows);
+    if (!gaps.isEmpty()) {
+      throw new BackupException(
+          FailureKind.INCOMPLETE,
+          String.join(" ", gaps.values()) + " To restore it anyway, "
+              + settings.describeHowToAllow(gaps.keySet()));
+    }
+  }
+
+  /** Describes everything in which the restored topic differs from the expected topic. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>(gaps().values());
+    List<Integer> purged = numbersWhere(each -> each.fit == Fit.PURGED);
+    if (!purged.isEmpty()) {
+      warnings.add("Kafka deleted records of the partitions " + purged + " before their broker's"
+          + " backup started, and a consumer group had not yet read them at the restore point.");
+    }
+    List<Integer> ahead = numbersWhere(each -> each.fit == Fit.AHEAD);
+    if (!ahead.isEmpty()) {
+      warnings.add("The partitions " + ahead + " also have records from after the restore point,"
+          + " because compaction may have removed the earlier records with the same keys.");
+    }
+    saved.lastIntactRestorePoint().map(TopicContinuity::describe).ifPresent(warnings::add);
+    return warnings;
+  }
+
+  private List<Integer> numbersWhere(Predicate<PartitionBackup> condition) {
+    return sources.keySet().stream()
+        .filter(number -> condition.test(sources.get(number)))
+        .collect(Collectors.toList());
+  }
+
+  /** Returns the moments to which the partitions go back. There is usually only one. */
+  List<Snapshot> moments() {
+    return sources.values().stream()
+        .map(each -> each.fit == Fit.OTHER_MOMENT ? each.snapshot : plan.moment())
+        .distinct()
+        .collect(Collectors.toList());
+  }
+
+  /** Returns the restore point of the partition with the oldest backup. */
+  Instant backupTime() {
+    return moments().stream()
+        .map(Snapshot::restorePoint)
+        .min(Comparator.naturalOrder())
+        .orElse(plan.moment().restorePoint());
   }
 
   String name() {
     return name;
   }
 
+  String savedName() {
+    return savedName;
+  }
+
   Manifest.Topic backedUpTopic() {
     return saved;
   }
 
-  /**
-   * Returns the snapshot to restore each partition from, keyed by partition number. Partitions
-   * without a backup are omitted.
-   */
-  Map<Integer, RestorePlan.PartitionBackup> partitionBackups() {
-    return sources;
+  Optional<PartitionBackup> backupOf(TopicPartition partition) {
+    return Optional.ofNullable(sources.get(partition.partition()));
+  }
+
+  /** Returns the other backups that can replace the damaged backup of a partition. */
+  List<PartitionBackup> replacementsOf(TopicPartition partition)
+      throws IOException, InterruptedException {
+    return plan.findReplacements(
+        savedName, partition.partition(), backupOf(partition).orElseThrow());
   }
 
   List<TopicPartition> partitions() {
@@ -71,46 +145,41 @@ final class TopicToRestore {
   }
 
   int replicationFactor() {
-    return settings
-        .declaredReplicationFactor(name)
-        .orElse(Math.min(saved.replicationFactor(), settings.brokerCount()));
+    int available = settings.brokerCount() - settings.drainingBrokers().size();
+    return Math.min(
+        settings.declaredReplicationFactor(name).orElse(saved.replicationFactor()),
+        Math.max(1, available));
   }
 
   long startOffset(TopicPartition partition) {
-    RestorePlan.PartitionBackup source = sources.get(partition.partition());
-    return source == null ? 0 : source.partition.startOffset();
+    return backupOf(partition).map(each -> each.startOffset).orElse(0L);
   }
 
   long endOffset(TopicPartition partition) {
-    RestorePlan.PartitionBackup source = sources.get(partition.partition());
-    return source == null ? 0 : source.partition.endOffset();
+    return backupOf(partition).map(each -> each.endOffset).orElse(0L);
+  }
+
+  /** Returns the number of offsets in the backup, including those of partitions that it lacks. */
+  long offsetCount(TopicPartition partition) {
+    long recorded = saved
+        .position(partition.partition())
+        .map(each -> each.endOffset - each.startOffset)
+        .orElse(0L);
+    return backupOf(partition)
+        .filter(each -> each.fit == Fit.EXACT || each.fit == Fit.AHEAD || recorded == 0)
+        .map(each -> each.endOffset - each.startOffset)
+        .orElse(Math.max(recorded, endOffset(partition) - startOffset(partition)));
   }
 
   long sizeInBytes(TopicPartition partition) {
-    RestorePlan.PartitionBackup source = sources.get(partition.partition());
-    return source == null ? 0 : source.partition.sizeInBytes();
+    return backupOf(partition).map(PartitionBackup::sizeInBytes).orElse(0L);
   }
 
-  /**
-   * Returns the offsets to commit, by consumer group. The result is empty if the topic is restored
-   * under a different name.
-   */
-  Map<String, Map<TopicPartition, OffsetAndMetadata>> groupOffsets() {
-    Map<String, Map<TopicPartition, OffsetAndMetadata>> groups = new TreeMap<>();
-    if (!isRenamed) {
-      sources.forEach((number, source) -> source
-          .partition
-          .groupOffsets()
-          .forEach((group, offset) -> groups
-              .computeIfAbsent(group, key -> new HashMap<>())
-              .put(new TopicPartition(name, number), offset)));
-    }
-    return groups;
-  }
-
-  Set<String> snapshotDescriptions() {
-    Set<String> snapshots = new TreeSet<>();
-    sources.values().forEach(source -> snapshots.add(source.snapshot.toString()));
-    return snapshots;
+  /** Returns the offsets to commit, by group. A topic that gets another name has none. */
+  Map<String, OffsetAndMetadata> groupOffsets(TopicPartition partition) {
+    return backupOf(partition)
+        .filter(each -> name.equals(savedName))
+        .map(each -> each.position.groupOffsets)
+        .orElse(Map.of());
   }
 }

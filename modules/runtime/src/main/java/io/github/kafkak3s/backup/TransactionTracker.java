@@ -35,6 +35,11 @@ final class TransactionTracker {
         || committed.get(openByProducer.computeIfAbsent(batch.producerId(), id -> count++));
   }
 
+  /** Treats the open transactions as aborted, because their markers may be in unreadable data. */
+  void abortOpenTransactions() {
+    openByProducer.clear();
+  }
+
   /** Starts the second pass. Transactions that are still open count as aborted. */
   void startSecondPass() {
     openByProducer.clear();

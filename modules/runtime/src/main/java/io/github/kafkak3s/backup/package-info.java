@@ -4,6 +4,7 @@
  *
  * <p>{@link io.github.kafkak3s.backup.Main} is the entry point. A backup is one restic snapshot
  * that contains the broker's segment files and a manifest. A restore rebuilds the directory of each
- * partition and then creates the topic on that broker, which loads the rebuilt directories.
+ * partition as of one moment, creates the partition on the first broker, which loads the rebuilt
+ * directory, and then moves its replicas.
  */
 package io.github.kafkak3s.backup;

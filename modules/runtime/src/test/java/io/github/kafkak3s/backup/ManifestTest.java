@@ -43,7 +43,15 @@ class ManifestTest {
         List.of(
             saved.parentDirectory(), saved.startOffset(), saved.endOffset(), saved.sizeInBytes()));
     assertEquals(
-        Map.of("billing", new OffsetAndMetadata(42, "some metadata")), saved.groupOffsets());
+        Map.of("billing", new OffsetAndMetadata(42, "some metadata")),
+        topic.position(1).orElseThrow().groupOffsets);
+    assertEquals(Optional.empty(), topic.position(0));
+  }
+
+  @Test
+  void ignoresTieredStorageMetadataThatFirstReleaseSaved() throws IOException {
+    Manifest manifest = Manifest.parse(VERSION_1 + "topic/__remote_log_metadata/id=other\n");
+    assertEquals(Set.of("orders"), manifest.topicNames());
   }
 
   @Test
@@ -62,12 +70,11 @@ class ManifestTest {
         "", new OffsetAndMetadata(3, "€"));
     Manifest manifest = new Manifest();
     manifest.addTopic("a.b", "other", 1, 1, Map.of());
-    offsets.forEach(
-        manifest.addTopic("a", "id", 1, 1, Map.of()).addPartition(0, "/", 0, 9, 0, 1)
-            ::addGroupOffset);
+    manifest
+        .addTopic("a", "id", 1, 1, Map.of())
+        .addPosition(0, new Manifest.Position(0, 9, offsets));
     Manifest read = Manifest.parse(manifest.toPropertiesText());
     assertEquals(Set.of("a", "a.b"), read.topicNames());
-    assertEquals(
-        offsets, read.topic("a").orElseThrow().partition(0).orElseThrow().groupOffsets());
+    assertEquals(offsets, read.topic("a").orElseThrow().position(0).orElseThrow().groupOffsets);
   }
 }

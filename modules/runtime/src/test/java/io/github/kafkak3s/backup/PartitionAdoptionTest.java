@@ -6,17 +6,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PartitionAdoptionTest {
-  /** The cluster has only the topic {@code orders-1}. */
+  /** The cluster has only the topic {@code orders-1}, with one partition. */
   @ParameterizedTest
   @CsvSource({
     "orders-1, kafka-k3s-restore, false",
     "orders-1-0, kafka-k3s-restore, true",
+    "orders-1-1, kafka-k3s-restore, false",
     "orders-1, kafka-k3s-restore partition.metadata, true",
     "orders-1, leader-epoch-checkpoint, true",
     "__cluster_metadata-0, partition.metadata, true",
@@ -29,7 +30,8 @@ class PartitionAdoptionTest {
     for (String file : files.split(" ", -1)) {
       Files.createFile(partition.resolve(file));
     }
-    PartitionAdoption.deleteOrphanedDirectories(List.of(new Disk(logs, logs)), Set.of("orders-1"));
+    PartitionAdoption.deleteOrphanedDirectories(
+        List.of(new Disk(logs, logs)), Map.of("orders-1", 1));
     assertEquals(isKept, Files.exists(segment));
     assertEquals(isKept, Files.exists(partition));
   }

@@ -14,9 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.ControlRecordType;
 import org.apache.kafka.common.record.EndTransactionMarker;
@@ -110,9 +107,7 @@ class RebuiltLogTest {
 
   @Test
   void namesSegmentAndOffsetOfDamagedBatch() throws IOException {
-    byte[] damaged = plainBatch(8, "b");
-    damaged[damaged.length - 2] ^= 1;
-    writeSegment(7, plainBatch(7, "a"), damaged);
+    writeSegment(7, plainBatch(7, "a"), damaged(plainBatch(8, "b")));
     assertRefused(
         "Segment 00000000000000000007.log of partition 0 is damaged near offset 8.",
         () -> rebuildLog(9));
@@ -132,30 +127,45 @@ class RebuiltLogTest {
   }
 
   @Test
-  void refusesOnlyRecordsThatRetentionWouldDelete() throws IOException {
-    writeSegment(0, plainBatch(0, "a"));
-    writeSegment(1, plainBatch(1, "b"));
-    List<RebuiltLog> logs = List.of(rebuildLog(2));
-    long now = 11 * DAY_MILLIS;
-    RetentionCheck.run("t", logs, retentionConfig("delete", 10 * DAY_MILLIS, -1), Map.of(), now);
-    RetentionCheck.run("t", logs, retentionConfig("delete", -1, 1000), Map.of(), now);
-    RetentionCheck.run("t", logs, retentionConfig("compact", DAY_MILLIS, 1), Map.of(), now);
-    RetentionCheck.run(
-        "t", logs, retentionConfig("delete", -1, 1), Map.of("retention.bytes", "1"), now);
-    assertRefused(
-        "Set retention.ms: " + 12 * DAY_MILLIS,
-        () -> RetentionCheck.run(
-            "t", logs, retentionConfig("compact,delete", DAY_MILLIS, -1), Map.of(), now));
-    assertRefused(
-        "Set retention.bytes: " + logs.get(0).sizeInBytes(),
-        () -> RetentionCheck.run("t", logs, retentionConfig("delete", -1, 1), Map.of(), now));
+  void skipsOnlyTheRestOfDamagedSegmentIfAllowed() throws IOException {
+    writeSegment(0, plainBatch(0, "a"), damaged(plainBatch(1, "b")), plainBatch(2, "c"));
+    writeSegment(3, plainBatch(3, "d"));
+    RebuiltLog log = rebuildSkippingDamage(4);
+    assertEquals(List.of("0 a", "3 d"), readRebuiltRecords());
+    assertEquals(2, log.missingOffsets());
+    assertEquals("1 to 2", log.missingRange());
   }
 
-  private static Config retentionConfig(String policy, long millis, long bytes) {
-    return new Config(List.of(
-        new ConfigEntry("cleanup.policy", policy),
-        new ConfigEntry("retention.ms", Long.toString(millis)),
-        new ConfigEntry("retention.bytes", Long.toString(bytes))));
+  @Test
+  void neverCommitsTransactionWhoseAbortMarkerIsDamaged() throws IOException {
+    writeSegment(
+        0,
+        transactionalBatch(0, 1, "aborted"),
+        damaged(markerBatch(1, 1, ControlRecordType.ABORT)));
+    writeSegment(
+        2, transactionalBatch(2, 1, "retried"), markerBatch(3, 1, ControlRecordType.COMMIT));
+    rebuildSkippingDamage(4);
+    assertEquals(List.of("2 retried"), readRebuiltRecords());
+  }
+
+  @Test
+  void endsWithBatchIfTheLastRecordsAreDamaged() throws IOException {
+    writeSegment(0, plainBatch(0, "a"), damaged(plainBatch(1, "b")), plainBatch(2, "c"));
+    assertEquals(2, rebuildSkippingDamage(3).missingOffsets());
+    assertEquals(List.of("0 a"), readRebuiltRecords());
+    byte[] last = Files.readAllBytes(directory.resolve("rebuilt/00000000000000000002.log"));
+    assertEquals(
+        3, MemoryRecords.readableRecords(ByteBuffer.wrap(last)).firstBatch().nextOffset());
+  }
+
+  private static byte[] damaged(byte[] batch) {
+    batch[batch.length - 2] ^= 1;
+    return batch;
+  }
+
+  private RebuiltLog rebuildSkippingDamage(long endOffset) throws IOException {
+    return RebuiltLog.build(
+        directory.resolve("0"), 0, endOffset, true, directory.resolve("rebuilt"));
   }
 
   private static void assertRefused(String expected, Executable action) {
@@ -164,7 +174,8 @@ class RebuiltLogTest {
   }
 
   private RebuiltLog rebuildLog(long endOffset) throws IOException {
-    return RebuiltLog.build(directory.resolve("0"), endOffset, directory.resolve("rebuilt"));
+    return RebuiltLog.build(
+        directory.resolve("0"), 0, endOffset, false, directory.resolve("rebuilt"));
   }
 
   /**

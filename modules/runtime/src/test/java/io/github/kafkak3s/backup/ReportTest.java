@@ -25,8 +25,9 @@ class ReportTest {
     Report previous = open("");
     previous.setRestorePoints(List.of(Instant.ofEpochSecond(2), Instant.ofEpochSecond(1)));
     previous.markSucceeded("Complete.");
-    open("").markFailed("Wrong password.");
+    open("").markFailed(new BackupException(FailureKind.PASSWORD, "Wrong password."));
     assertEquals("failed", field("state"));
+    assertEquals("password", field("kind"));
     assertEquals("1970-01-01T00:00:02Z 1970-01-01T00:00:01Z", field("restorePoints"));
   }
 
@@ -37,9 +38,65 @@ class ReportTest {
     first.addWarning("Payments has a gap.");
     first.markSucceeded("Complete.");
     open("first").markSucceeded("Complete.");
-    assertEquals("Orders has a gap. Payments has a gap.", field("warnings"));
+    assertEquals("Orders has a gap.\nPayments has a gap.", field("warnings"));
     open("second").markRunning("Starting.");
     assertEquals("", field("warnings"));
+  }
+
+  @Test
+  void repeatedRunOfFinishedRestoreLeavesItsReportUnchanged() throws IOException {
+    Report first = open("first");
+    first.put("table/orders/servedRecords", 3);
+    first.markSucceeded("Complete.");
+    String text = Files.readString(directory.resolve("report"));
+    Report second = open("first");
+    second.markWaiting("Waiting until a broker is running.");
+    second.markFailed(new InterruptedException());
+    second.discardUnlessProtected();
+    assertEquals(text, Files.readString(directory.resolve("report")));
+  }
+
+  @Test
+  void idleAutomaticRestoreDeletesOnlyItsOwnReport() throws IOException {
+    Report own = open(Recovery.RESTORE_ID);
+    own.markWaiting("Waiting until a broker is running.");
+    own.discardUnlessProtected();
+    assertTrue(Files.notExists(directory.resolve("report")));
+
+    open("first").markFailed(new BackupException("A topic exists."));
+    Report idle = open(Recovery.RESTORE_ID);
+    idle.markWaiting("Waiting until a broker is running.");
+    idle.discardUnlessProtected();
+    assertEquals("A topic exists.", field("message"));
+  }
+
+  @Test
+  void backupDropsWarningsAndKindOfPreviousRun() throws IOException {
+    Report previous = open("");
+    previous.addWarning("Orders was created again.");
+    previous.markFailed(new BackupException(FailureKind.DAMAGE, "Damaged."));
+    open("").markSucceeded("Complete.");
+    assertEquals(List.of("", ""), List.of(field("warnings"), field("kind")));
+  }
+
+  @Test
+  void reportsErrorsWithTheirCause() throws IOException {
+    assertEquals(2, open("").markFailed(new OutOfMemoryError("Java heap space")).exitCode);
+    assertEquals("memory", field("kind"));
+    assertEquals(1, open("").markFailed(new NoClassDefFoundError("org/apache/Missing")).exitCode);
+    assertEquals(
+        "Unexpected error: java.lang.NoClassDefFoundError: org/apache/Missing", field("message"));
+    assertTrue(log.toString(UTF_8).contains("\tat " + getClass().getName()));
+  }
+
+  @Test
+  void shortensMessageToFitTerminationLog() throws IOException {
+    Path file = Files.createFile(directory.resolve("report"));
+    Report.inTerminationLog(file, new PrintStream(log, true, UTF_8))
+        .markFailed(new BackupException(FailureKind.DAMAGE, "Damaged: " + "ü=".repeat(5_000)));
+    assertTrue(Files.size(file) <= 4096);
+    assertEquals("damage", field("kind"));
+    assertTrue(field("message").startsWith("Damaged: ü="));
   }
 
   @Test
@@ -59,7 +116,7 @@ class ReportTest {
     Report report = open("first");
     report.markRunning("Starting.");
     Files.createDirectory(directory.resolve("report.next"));
-    report.markFailed("The disk is full.");
+    report.markFailed(new BackupException("The disk is full."));
     List<String> lines = log.toString(UTF_8).lines().toList();
     assertEquals("The disk is full.", lines.get(1));
     assertTrue(lines.get(2).startsWith("Cannot write "), lines::toString);

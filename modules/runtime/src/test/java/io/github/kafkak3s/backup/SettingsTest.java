@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,20 @@ class SettingsTest {
     assertEquals(Optional.of(Map.of()), settings.declaredConfig("orders"));
     assertEquals(Optional.of(Map.of("retention.ms", "1")), settings.declaredConfig("orders-eu"));
     assertEquals(Optional.empty(), settings.declaredConfig("order"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "restore/allowPartial=true, '[MISSING_PARTITIONS, OUTDATED_BACKUPS, EXPIRED_RECORDS]'",
+    "restore/allowPartial=false, []",
+    "restore/allow/missingPartitions=true, [MISSING_PARTITIONS]",
+    "restore/allow/outdatedBackups=true, [OUTDATED_BACKUPS]",
+    "restore/allow/expiredRecords=true, [EXPIRED_RECORDS]"
+  })
+  void waivesOnlyTheNamedRisks(String line, String waived) throws IOException {
+    assertEquals(
+        waived,
+        Stream.of(Settings.Waiver.values()).filter(parse(line)::allows).toList().toString());
   }
 
   private static Settings parse(String... lines) throws IOException {

@@ -29,8 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -41,6 +39,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.DynamicTest;
@@ -91,9 +90,11 @@ final class BackupCases {
             "keeps the provisioner from creating empty topics",
             cases::provisionerDoesNotRecreateBackedUpTopic),
         dynamicTest("never overwrites a topic", cases::neverOverwritesTopic),
-        dynamicTest("refuses expired records", cases::refusesExpiredRecords),
+        dynamicTest(
+            "suspends retention of expired records", cases::suspendsRetentionUntilRestoreIsRemoved),
         dynamicTest("finishes a failed restore from another time", cases::finishesFailedRestore),
         dynamicTest("makes no backup during a restore", cases::makesNoBackupDuringRestore),
+        dynamicTest("restores backups of the first release", cases::restoresFirstRelease),
         dynamicTest("reports a wrong password", cases::reportsWrongPassword),
         dynamicTest("reports an unreachable repository", cases::reportsUnreachableRepository),
         dynamicTest("removes the links when stopped", cases::removesLinksWhenStopped),
@@ -175,7 +176,7 @@ final class BackupCases {
   private void restoresOffsetsAndGroups() throws Exception {
     deleteTopics(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC, HISTORY_TOPIC);
     String log = startRestore("all").awaitExit(0);
-    assertContains("so a transaction may be missing from a partition", log);
+    assertFalse(log.contains("backups of different times"), log);
     RestoreAudit audit = auditRestoredTopics(TOPICS);
     System.out.println("Kafka " + release + ": " + audit);
     assertTrue(audit.abortedRecords() > 0, audit::toString);
@@ -287,24 +288,32 @@ final class BackupCases {
     assertEquals(0, audit.matchingCommittedOffsets());
   }
 
-  private void refusesExpiredRecords() throws Exception {
-    String selection = "restore/topic/history=history";
-    String declared = "declared/history/state=present";
-    String retention = "declared/history/config/retention.ms=";
-    String log = startRestore("old", selection, declared, retention + 3_600_000)
-        .awaitExit(EXIT_PERMANENT_FAILURE);
-    Matcher advice =
-        Pattern.compile("Set retention.ms: ([0-9]+) in topics.history.config").matcher(log);
-    assertTrue(advice.find(), log);
-    assertFalse(listTopics().contains(HISTORY_TOPIC));
-    startRestore("old", selection, declared, retention + advice.group(1)).awaitExit(0);
+  private void suspendsRetentionUntilRestoreIsRemoved() throws Exception {
+    String log = startRestore(
+            "old",
+            "restore/topic/history=history",
+            "declared/history/state=present",
+            "declared/history/config/retention.ms=3600000")
+        .awaitExit(0);
+    assertContains("900 records are older than retention.ms. Its retention is suspended", log);
+    String topic = "topic history retention.ms=3600000";
+    cluster.startProvisioner("backup enabled", "restore old", topic).awaitExit(0);
+    assertEquals("-1", retentionOfHistoryTopic());
     assertEquals(100, fetchHistoryTopicOffset(OffsetSpec.earliest()));
+    cluster.startProvisioner("backup enabled").awaitExit(0);
+    await("the retention", () -> retentionOfHistoryTopic().equals("3600000"));
+  }
+
+  private String retentionOfHistoryTopic() throws Exception {
+    ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, HISTORY_TOPIC);
+    var configs = cluster.admin().describeConfigs(List.of(topic)).all().get();
+    return configs.get(topic).get("retention.ms").value();
   }
 
   private void finishesFailedRestore() throws Exception {
     deleteTopics(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC, HISTORY_TOPIC);
-    String retention = "declared/history/config/retention.ms=3600000";
-    startRestore("first", "declared/history/state=present", retention)
+    String invalid = "declared/history/config/compression.type=zip";
+    startRestore("first", "declared/history/state=present", invalid)
         .awaitExit(EXIT_PERMANENT_FAILURE);
     assertContains(
         "Topic orders keeps the records of the previous attempt",
@@ -321,6 +330,22 @@ final class BackupCases {
             .startBackupProgram("backup", 0, PASSWORD, "awaitRestore=third")
             .awaitExit(EXIT_PERMANENT_FAILURE));
     cluster.startBackupProgram("backup", 0, PASSWORD, "awaitRestore=second").awaitExit(0);
+  }
+
+  private void restoresFirstRelease() throws Exception {
+    String tag = "cluster=test/first-release";
+    cluster.withFirstRelease(() -> {
+      cluster.startBackupProgram("backup", 0, PASSWORD, tag).awaitExit(0);
+      return cluster.startBackupProgram("backup", 1, PASSWORD, tag).awaitExit(0);
+    });
+    deleteTopics(listTopics().toArray(String[]::new));
+    assertContains(
+        "backups of a lost cluster",
+        cluster.startBackupProgram("check", 0, PASSWORD, tag).awaitExit(0));
+    assertContains(
+        "The partitions come from backups of different times",
+        cluster.startBackupProgram("recover", 0, PASSWORD, tag).awaitExit(0));
+    auditRestoredTopics(TOPICS);
   }
 
   /** Removes a segment from the snapshots, as if restic had been unable to read it. */
@@ -373,9 +398,10 @@ final class BackupCases {
     }
     cluster.restic(
         "backup", "--tag=test/kafka", "--host=kafka-0", "--time=2019-01-01 00:00:00", file);
+    cluster.startBackupProgram("prune", 0, PASSWORD, "broker/failing=true").awaitExit(0);
     assertContains(
         "no errors were found",
-        cluster.startBackupProgram("prune", 0, PASSWORD, "broker/failing=true").awaitExit(0));
+        cluster.startBackupProgram("verify", 0, PASSWORD).awaitExit(0));
     String snapshots = cluster.restic("snapshots");
     assertContains("failing", snapshots);
     assertFalse(snapshots.contains("removed") || snapshots.contains("2019-01-01"), snapshots);

@@ -16,16 +16,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
- * A test cluster for backups: two brokers on loopback addresses with two disks each, a restic
+ * A test cluster for backups: brokers on loopback addresses with two disks each, a restic
  * repository, and the backup and provisioner jars.
  */
 final class BackupCluster implements AutoCloseable {
@@ -38,6 +43,8 @@ final class BackupCluster implements AutoCloseable {
   private final List<BareNode> brokers = new ArrayList<>();
   private final Admin admin;
   private int runs;
+  private Path backupJar = Path.of(
+      System.getProperty("kafka-k3s.backupJar", CaseFiles.runtimeJar("backup").toString()));
 
   /** A started child process and the file that receives its output. */
   record ChildProcess(Process process, Path log) {
@@ -68,15 +75,22 @@ final class BackupCluster implements AutoCloseable {
     }
   }
 
+  /** Starts two brokers. */
   BackupCluster(String release) throws Exception {
+    this(release, List.of("a", "b"));
+  }
+
+  /** Starts one broker in each of the given racks. */
+  BackupCluster(String release, List<String> racks) throws Exception {
     this.release = release;
     nodes = BareNodes.of(release);
-    for (int id = 0; id < 2; id++) {
+    for (int id = 0; id < racks.size(); id++) {
       PropertiesLines options = (id == 0
               ? nodes.combinedNodeConfig(0, 0)
               : nodes.brokerConfig(id, 0))
           .with("advertised.listeners", nodes.formatListener("PLAINTEXT", id))
           .with("log.dirs", logDirectory(id, 0) + "," + logDirectory(id, 1))
+          .with("broker.rack", racks.get(id))
           .with("auto.create.topics.enable", "false")
           .with("log.cleaner.backoff.ms", "500")
           .with("broker.session.timeout.ms", "18000")
@@ -89,7 +103,7 @@ final class BackupCluster implements AutoCloseable {
       broker.awaitPort(BareNodes.CLIENT_PORT);
     }
     admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()));
-    await("both brokers", () -> admin.describeCluster().nodes().get().size() == 2);
+    await("all brokers", () -> admin.describeCluster().nodes().get().size() == racks.size());
   }
 
   static Optional<Path> findRestic() {
@@ -105,6 +119,49 @@ final class BackupCluster implements AutoCloseable {
       assertTrue(Instant.now().isBefore(deadline), "timed out waiting for " + description);
       Thread.sleep(100);
     }
+  }
+
+  /** Runs an action with the backup program of the first release, from a committed bundle. */
+  void withFirstRelease(Callable<?> action) throws Exception {
+    Path configMap = CaseFiles.groupDirectory("released")
+        .resolve("backup/deploy/kafka/kafka-backup-program-configmap.yaml");
+    Matcher jar =
+        Pattern.compile("backup\\.jar: \\W*?(UEsD[\\w+/=]+)").matcher(Files.readString(configMap));
+    assertTrue(jar.find());
+    Path current = backupJar;
+    backupJar = Files.write(
+        nodes.workingDirectory().resolve("released.jar"), Base64.getDecoder().decode(jar.group(1)));
+    try {
+      action.call();
+    } finally {
+      backupJar = current;
+    }
+  }
+
+  /**
+   * Compiles and starts a class that uses Kafka Streams. Its first argument is the client config.
+   */
+  ChildProcess startStreamsApplication(String name, String source) throws IOException {
+    Path directory = createRunDirectory();
+    Path file = Files.writeString(directory.resolve(name + ".java"), source);
+    List<Path> classpath = new ArrayList<>(Classpath.of("companions").jars());
+    classpath.add(directory);
+    assertEquals(
+        0,
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, "-proc:none", "-cp", join(classpath), file.toString()));
+    return startJava(
+        directory,
+        "",
+        classpath,
+        name,
+        List.of(directory.resolve("client.properties").toString()));
+  }
+
+  private static String join(List<Path> classpath) {
+    return classpath.stream()
+        .map(each -> each.toAbsolutePath().toString())
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   Admin admin() {
@@ -139,7 +196,7 @@ final class BackupCluster implements AutoCloseable {
         "repository=" + nodes.workingDirectory().resolve("repository"),
         "cluster=test/kafka",
         "firstBroker=kafka-0",
-        "brokers=2",
+        "brokers=" + brokers.size(),
         "broker/kafka-0=true",
         "broker/kafka-1=true",
         "keepHours=24"));
@@ -150,7 +207,7 @@ final class BackupCluster implements AutoCloseable {
     for (int disk = 0; disk < 2; disk++) {
       arguments.add(volume(broker, disk) + "=" + logDirectory(broker, disk));
     }
-    return startJava(directory, password, "io.github.kafkak3s.backup.Main", arguments);
+    return startJava(directory, password, Main.class.getName(), arguments);
   }
 
   /** Runs restic on the cluster's repository, and returns its output. */
@@ -196,13 +253,23 @@ final class BackupCluster implements AutoCloseable {
   private ChildProcess startJava(
       Path directory, String password, String mainClass, List<String> arguments)
       throws IOException {
-    List<String> classpath = new ArrayList<>();
-    for (String program : List.of("backup", "provision")) {
-      Path jar = CaseFiles.runtimeJar(program);
-      classpath.add(jar.toAbsolutePath().toString());
-    }
-    classpath.add(Classpath.locationOf(BackupWorkload.class).toString());
-    Classpath.of("kafka-" + release).jars().forEach(jar -> classpath.add(jar.toString()));
+    List<Path> classpath = new ArrayList<>();
+    classpath.addAll(
+        mainClass.equals(Main.class.getName())
+            ? List.of(backupJar, CaseFiles.runtimeJar("placement"))
+            : List.of(CaseFiles.runtimeJar("provision")));
+    classpath.add(Classpath.locationOf(BackupWorkload.class));
+    classpath.addAll(Classpath.of("kafka-" + release).jars());
+    return startJava(directory, password, classpath, mainClass, arguments);
+  }
+
+  private ChildProcess startJava(
+      Path directory,
+      String password,
+      List<Path> classpath,
+      String mainClass,
+      List<String> arguments)
+      throws IOException {
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx128m",
@@ -210,7 +277,7 @@ final class BackupCluster implements AutoCloseable {
         "-XX:TieredStopAtLevel=1",
         "-Djava.io.tmpdir=" + directory,
         "-cp",
-        String.join(File.pathSeparator, classpath)));
+        join(classpath)));
     command.addAll(Coverage.jvmOptions());
     command.add(mainClass);
     command.addAll(arguments);

@@ -2,6 +2,7 @@ package io.github.kafkak3s.backup;
 
 import static io.github.kafkak3s.backup.BackupCluster.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,6 +11,7 @@ import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -33,6 +35,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.function.Executable;
@@ -51,18 +54,23 @@ final class InProcessBackups implements AutoCloseable {
   private final Path restic;
   private final List<BareNode> brokers = new ArrayList<>();
   private final Admin admin;
+  private Path reportFile;
 
   /** Creates the environment without starting a broker. Skips the test if restic is missing. */
   InProcessBackups() throws Exception {
     assumeTrue(BackupCluster.findRestic().isPresent(), "restic is not on the PATH");
     nodes = BareNodes.of(SampleBundles.RELEASE);
-    // restic reads its password from the environment, which a JVM cannot change for itself.
-    restic = Files.writeString(
-        nodes.workingDirectory().resolve("restic"),
+    restic = writeResticScript(nodes.workingDirectory());
+    admin = Admin.create(clientConfig());
+  }
+
+  /** Writes a script that sets restic's password, since a JVM cannot change its own environment. */
+  static Path writeResticScript(Path directory) throws IOException {
+    Path script = Files.writeString(
+        directory.resolve("restic"),
         "#!/bin/sh\nRESTIC_PASSWORD=" + BackupCluster.PASSWORD + " exec '"
             + BackupCluster.findRestic().orElseThrow() + "' --no-cache \"$@\"\n");
-    Files.setPosixFilePermissions(restic, PosixFilePermissions.fromString("rwx------"));
-    admin = Admin.create(clientConfig());
+    return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
   }
 
   void startBrokers(int count) throws Exception {
@@ -75,6 +83,8 @@ final class InProcessBackups implements AutoCloseable {
           .with("metadata.log.dir", nodes.workingDirectory() + "/metadata-" + id)
           .with("auto.create.topics.enable", "false")
           .with("offsets.topic.replication.factor", "1")
+          .with("log.segment.delete.delay.ms", "1000")
+          .with("log.initial.task.delay.ms", "1000")
           .with("broker.session.timeout.ms", "18000")
           // Followers fetch one batch at a time, so that a replication throttle can hold them back.
           .with("replica.fetch.max.bytes", "1");
@@ -109,13 +119,18 @@ final class InProcessBackups implements AutoCloseable {
     Report report = createReport(log, line -> {});
     try {
       new Backup(admin, settings(settings), "kafka-" + broker, List.of(disk(broker)), report).run();
+      report.markSucceeded("The backup is complete.");
     } finally {
       Disk.deleteRecursively(disk(broker).linksDirectory());
     }
+    awaitRestorePoint();
+    return log.toString();
+  }
+
+  static void awaitRestorePoint() throws Exception {
     // A restore point is the next full second after its snapshot, and must not be in the future.
     long second = Instant.now().getEpochSecond();
     await("the restore point", () -> Instant.now().getEpochSecond() > second);
-    return log.toString();
   }
 
   /** Restores the newest backups through broker 0, and returns the log with its warnings. */
@@ -124,14 +139,66 @@ final class InProcessBackups implements AutoCloseable {
   }
 
   String restore(LogListener listener, String... settings) throws Exception {
+    return restoreThrough(disk(0), listener, settings);
+  }
+
+  String restoreThrough(Disk disk, LogListener listener, String... overrides) throws Exception {
     StringBuilder log = new StringBuilder();
     Report report = createReport(log, listener);
-    new Restore(admin, settings(settings), List.of(disk(0)), report).run();
-    report.markSucceeded("The restore is complete.");
+    Settings settings = settings(overrides);
+    try (Ledger ledger = Ledger.openWhenBrokersRun(admin, settings, report)) {
+      new Restore(admin, settings, ledger, List.of(disk), report).run();
+    } catch (BackupException e) {
+      report.markFailed(e);
+      throw e;
+    }
     return log.toString();
   }
 
-  private Settings settings(String... overrides) throws IOException {
+  /** Runs a command through broker 0 as a pod would, asserts its exit code, and returns its log. */
+  String run(int exitCode, String command, String... overrides) throws Exception {
+    Path pod = Files.createTempDirectory(nodes.workingDirectory(), "pod");
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(log, true, UTF_8);
+    int actual;
+    if (BrokerJob.COMMANDS.contains(command)) {
+      String name = command.equals("backup") ? "backup" : "restore";
+      reportFile = disk(0).workDirectory().resolve(name + ".report");
+      actual =
+          new BrokerJob(command, settings(overrides), "kafka-0", List.of(disk(0)), pod, out).run();
+    } else {
+      settingsTree(overrides).write(pod.resolve("backup.properties"));
+      Files.writeString(
+          pod.resolve("client.properties"), "bootstrap.servers=" + bootstrapServers());
+      reportFile = Files.createFile(pod.resolve("termination-log"));
+      actual = Main.run(List.of(command, pod.toString()), reportFile, out);
+    }
+    assertEquals(exitCode, actual, log.toString(UTF_8));
+    return log.toString(UTF_8);
+  }
+
+  /** Returns a field of the last command's report. */
+  String reportField(String name) throws IOException {
+    return PropertyTree.read(reportFile).getString(name);
+  }
+
+  /** Returns the outcome, the records in the backup and the served records of a topic. */
+  String tableRow(String topic) throws IOException {
+    PropertyTree row = PropertyTree.read(reportFile).child("table").child(topic);
+    return row.getString("outcome") + " " + row.getString("backupRecords") + " "
+        + row.getString("servedRecords");
+  }
+
+  /** Returns the directory of a repository other than the default one. */
+  Path repository(String name) {
+    return nodes.workingDirectory().resolve(name);
+  }
+
+  Settings settings(String... overrides) throws IOException {
+    return new Settings(settingsTree(overrides), Map.of("bootstrap.servers", bootstrapServers()));
+  }
+
+  private PropertyTree settingsTree(String... overrides) throws IOException {
     PropertyTree tree = new PropertyTree();
     tree.put("restic", restic);
     tree.put("repository", nodes.workingDirectory().resolve("repository"));
@@ -142,7 +209,7 @@ final class InProcessBackups implements AutoCloseable {
     tree.put("restore/id", UUID.randomUUID());
     tree.put("restore/before", Instant.now());
     PropertyTree.parse(String.join("\n", overrides)).toMap().forEach(tree::put);
-    return new Settings(tree, Map.of("bootstrap.servers", bootstrapServers()));
+    return tree;
   }
 
   private Report createReport(StringBuilder log, LogListener listener) throws IOException {
@@ -157,7 +224,8 @@ final class InProcessBackups implements AutoCloseable {
         }
       }
     };
-    return new Report(nodes.workingDirectory().resolve("report"), "", out);
+    reportFile = nodes.workingDirectory().resolve("report");
+    return new Report(reportFile, "", out);
   }
 
   /** Creates a topic, and writes {@link #records} to each partition, one record per batch. */
@@ -176,13 +244,19 @@ final class InProcessBackups implements AutoCloseable {
   }
 
   void write(TopicPartition partition, List<String> values) throws Exception {
+    write(partition, values, Instant.now());
+  }
+
+  void write(TopicPartition partition, List<String> values, Instant time) throws Exception {
+    long timestamp = time.toEpochMilli();
     Map<String, Object> config = clientConfig();
     config.put("enable.idempotence", "false");
     try (Producer<String, String> producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       for (String value : values) {
         producer
-            .send(new ProducerRecord<>(partition.topic(), partition.partition(), null, value))
+            .send(new ProducerRecord<>(
+                partition.topic(), partition.partition(), timestamp, value, value))
             .get();
       }
     }
@@ -209,6 +283,13 @@ final class InProcessBackups implements AutoCloseable {
     config.put("enable.auto.commit", "false");
     config.putAll(overrides);
     return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+  }
+
+  /** Returns the config overrides of a topic. */
+  Map<String, String> topicConfig(String topic) throws Exception {
+    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    return PartitionCapture.topicLevelOverrides(
+        admin.describeConfigs(List.of(resource)).all().get().get(resource));
   }
 
   Set<String> topicNames() throws Exception {

@@ -105,12 +105,13 @@ class LaggingBrokerTest {
     String gap = "Only the partitions [0] of 2 have a backup.";
 
     assertRefused(
-        gap + " To restore it anyway, set restore.allowPartial: true.",
+        gap + " To restore it anyway, add missingPartitions to restore.allowPartial.",
         () -> cluster.restore(tag, id, selection));
     assertFalse(cluster.topicNames().contains("partial"));
 
-    String log = cluster.restore(tag, id, selection, "restore/allowPartial=true");
-    assertContains("Topic partial: " + gap, log);
+    String log = cluster.restore(tag, id, selection, "restore/allow/missingPartitions=true");
+    assertContains("Topic partial: 100 of 200 records are missing. " + gap, log);
+    assertEquals("restored 200 100", cluster.tableRow("partial"));
     assertEquals(records(RECORDS), cluster.read("partial", 0));
     cluster.write(new TopicPartition("partial", 1), List.of("new"));
     assertEquals(List.of("new"), cluster.read("partial", 1));

@@ -14,13 +14,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -38,9 +44,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(600)
 class RestoreTest {
-  private static final List<String> TOPICS =
-      List.of("intact", "wiped", "consumed", "misconfigured", "contested");
+  private static final List<String> TOPICS = List.of(
+      "intact",
+      "wiped",
+      "consumed",
+      "misconfigured",
+      "contested",
+      "emptied",
+      "aged",
+      "purged",
+      "large");
   private static final int RECORDS = 3;
+  private static final Map<String, String> AGED_CONFIG = Map.of(
+      "retention.ms", "3600000", "cleanup.policy", "compact,delete", "max.message.bytes", "5000");
   private static final String GROUP = "billing";
   private static final TopicPartition CONSUMED = new TopicPartition("consumed", 0);
 
@@ -50,9 +66,25 @@ class RestoreTest {
   static void backUpSingleBroker() throws Exception {
     cluster = new InProcessBackups();
     cluster.startBrokers(1);
-    for (String topic : TOPICS) {
+    for (String topic : TOPICS.subList(0, TOPICS.indexOf("aged"))) {
       cluster.createTopic(new NewTopic(topic, 2, (short) 1), RECORDS);
     }
+    // Kafka keeps the expired records, because they share a segment with a new record.
+    cluster.createTopic(new NewTopic("aged", 1, (short) 1).configs(AGED_CONFIG), 0);
+    cluster.write(new TopicPartition("aged", 0), records(2), Instant.now().minusSeconds(7_200));
+    cluster.write(new TopicPartition("aged", 0), List.of("new"));
+    cluster.createTopic(new NewTopic("purged", 1, (short) 1), RECORDS);
+    deleteRecords(new TopicPartition("purged", 0), 2);
+    AlterConfigOp compact =
+        new AlterConfigOp(new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET);
+    ConfigResource purged = new ConfigResource(ConfigResource.Type.TOPIC, "purged");
+    cluster
+        .admin()
+        .incrementalAlterConfigs(Map.of(purged, List.of(compact)))
+        .all()
+        .get();
+    cluster.createTopic(new NewTopic("large", 3, (short) 1), RECORDS);
+    cluster.createTopic(new NewTopic("__remote_log_metadata", 1, (short) 1), 1);
     commitOffset(1);
     cluster.backUp(0);
   }
@@ -71,6 +103,10 @@ class RestoreTest {
     String log = cluster.restore(declareAllAbsentExcept("intact"));
 
     assertContains("Topic intact still exists and is left unchanged.", log);
+    assertContains("Nothing was restored, because no topic of the backup is lost.", log);
+    assertEquals("kept 6 6", cluster.tableRow("intact"));
+    assertEquals("skipped 6 0", cluster.tableRow("wiped"));
+    assertFalse(log.contains("__remote_log_metadata"), log);
     assertEquals(
         List.of("record 0", "record 1", "record 2", "after the backup"), cluster.read("intact", 0));
   }
@@ -160,6 +196,71 @@ class RestoreTest {
   }
 
   @Test
+  void failsIfNothingIsRestoredAlthoughExistingTopicLacksItsRecords() throws Exception {
+    deleteRecords(new TopicPartition("emptied", 0), RECORDS);
+    assertRefused(
+        "Nothing was restored, because all topics exist, but some lack records of the backup.",
+        () -> cluster.restore(declareAllAbsentExcept("emptied")));
+    assertEquals("kept 6 3", cluster.tableRow("emptied"));
+    assertContains("no longer has 3 of the 6 records", cluster.reportField("warnings"));
+  }
+
+  @Test
+  void suspendsOnlyRetentionOfTopicAtItsLimitAndBacksUpItsOwnConfig() throws Exception {
+    cluster.restore("restore/topic/aged=held");
+
+    assertEquals("restored 3 3", cluster.tableRow("held"));
+    assertContains(
+        "2 records are older than retention.ms. Its retention is suspended",
+        cluster.reportField("warnings"));
+    Map<String, String> suspended = new HashMap<>(AGED_CONFIG);
+    suspended.putAll(Map.of("retention.ms", "-1", "retention.bytes", "-1"));
+    assertEquals(suspended, cluster.topicConfig("held"));
+
+    String tag = "cluster=test/while-held";
+    cluster.backUp(0, tag);
+    cluster.restore(tag, "restore/topic/held=expiring", "restore/allow/expiredRecords=true");
+
+    assertEquals(AGED_CONFIG, cluster.topicConfig("expiring"));
+    assertEquals("restored 3 1", cluster.tableRow("expiring"));
+    assertContains("Topic expiring: 2 of 3 records are missing.", cluster.reportField("warnings"));
+  }
+
+  @Test
+  void keepsPurgedRecordsOfCompactedTopicHidden() throws Exception {
+    cluster.restore("restore/topic/purged=purged.copy");
+    assertEquals(List.of("record 2"), cluster.read("purged.copy", 0));
+    assertEquals(Map.of("cleanup.policy", "compact"), cluster.topicConfig("purged.copy"));
+    assertEquals("", cluster.reportField("warnings"));
+  }
+
+  @Test
+  void restoresTopicInBatchesAndResumesAfterLackOfRoom() throws Exception {
+    Path logs = cluster.disk(0).logDirectory();
+    long partitionBytes = Files.size(logs.resolve("large-0/00000000000000000000.log"));
+    AtomicLong spare = new AtomicLong(2 * partitionBytes);
+    Disk small = new Disk(logs.getParent(), logs, spare::get);
+    String[] settings = {"restore/id=batches", "restore/topic/large=large.copy"};
+    InProcessBackups.LogListener fillDisk = line -> {
+      if (line.startsWith("Replicating")) {
+        spare.set(0);
+      }
+    };
+    assertRefused("no room", () -> cluster.restoreThrough(small, fillDisk, settings));
+    assertEquals("no-room", cluster.reportField("kind"));
+
+    spare.set(2 * partitionBytes);
+    String log = cluster.restoreThrough(small, line -> {}, settings);
+
+    assertEquals(2, log.lines().filter(line -> line.startsWith("Downloading")).count(), log);
+    assertEquals("restored 9 9", cluster.tableRow("large.copy"));
+    for (int partition = 0; partition < 3; partition++) {
+      assertEquals(records(RECORDS), cluster.read("large.copy", partition));
+    }
+    assertEquals(Map.of(), cluster.topicConfig("large.copy"));
+  }
+
+  @Test
   void refusesTimeInTheFuture() {
     Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
     assertRefused(
@@ -198,6 +299,14 @@ class RestoreTest {
     try (Consumer<String, String> consumer = joinGroup()) {
       consumer.commitSync(Map.of(CONSUMED, new OffsetAndMetadata(offset)));
     }
+  }
+
+  private static void deleteRecords(TopicPartition partition, long before) throws Exception {
+    cluster
+        .admin()
+        .deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(before)))
+        .all()
+        .get();
   }
 
   private static Uuid topicId(String topic) throws Exception {

@@ -26,6 +26,12 @@ public enum BundledProgram {
       "backup",
       "runs in the backup and restore Jobs, on a broker's volumes. It links segment files for",
       "restic, and rebuilds deleted topics from them."),
+
+  PLACEMENT(
+      "placement",
+      "has the provisioner's classes that backup.jar uses, mainly to place restored replicas.",
+      "It is a separate jar because both would not fit into one ConfigMap."),
+
   RESTARTER(
       "restarter",
       "replaces outdated Kafka pods one at a time, through Kubernetes' Eviction API.",

@@ -1,0 +1,112 @@
+package io.github.kafkak3s.backup;
+
+import io.github.kafkak3s.program.FatalErrors;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TimeoutException;
+
+/** The Admin API requests that backups and restores share. */
+final class Requests {
+  static final long POLL_MILLIS = 500;
+
+  private static final int MAX_ATTEMPTS = 120;
+
+  /** Idempotent requests to Kafka, which can be retried. */
+  interface Retriable<T> {
+    T send() throws ExecutionException, InterruptedException;
+  }
+
+  private Requests() {}
+
+  static Admin connect(Settings settings) {
+    Admin admin = Admin.create(settings.clientConfig());
+    FatalErrors.watchClientThreads();
+    return admin;
+  }
+
+  /**
+   * Sends requests and repeats them on retriable errors, because brokers reject requests about a
+   * new topic until they have received its metadata. The client has already retried a request that
+   * timed out.
+   */
+  static <T> T retry(Retriable<T> requests) throws ExecutionException, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return requests.send();
+      } catch (ExecutionException e) {
+        if (!(e.getCause() instanceof RetriableException)
+            || e.getCause() instanceof TimeoutException
+            || attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+        Thread.sleep(POLL_MILLIS);
+      }
+    }
+  }
+
+  static void awaitBrokers(Admin admin, int count, Report report)
+      throws ExecutionException, InterruptedException {
+    while (true) {
+      try {
+        if (admin.describeCluster().nodes().get().size() >= count) {
+          return;
+        }
+      } catch (ExecutionException e) {
+        if (!(e.getCause() instanceof RetriableException)) {
+          throw e;
+        }
+      }
+      report.markWaiting(
+          count == 1
+              ? "Waiting until a broker is running."
+              : "Waiting until all " + count + " brokers are running.");
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  static Map<String, TopicDescription> describeTopics(Admin admin, Collection<String> topics)
+      throws ExecutionException, InterruptedException {
+    return admin.describeTopics(topics).allTopicNames().get();
+  }
+
+  static Map<TopicPartition, Long> startOffsets(Admin admin, Collection<TopicPartition> partitions)
+      throws ExecutionException, InterruptedException {
+    return offsets(
+        admin, partitions, each -> OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+  }
+
+  /** Returns the high watermarks. */
+  static Map<TopicPartition, Long> endOffsets(Admin admin, Collection<TopicPartition> partitions)
+      throws ExecutionException, InterruptedException {
+    return offsets(admin, partitions, each -> OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
+  }
+
+  static Map<TopicPartition, Long> offsets(
+      Admin admin,
+      Collection<TopicPartition> partitions,
+      Function<TopicPartition, OffsetSpec> spec,
+      IsolationLevel isolation)
+      throws ExecutionException, InterruptedException {
+    Map<TopicPartition, OffsetSpec> request = new HashMap<>();
+    partitions.forEach(partition -> request.put(partition, spec.apply(partition)));
+    Map<TopicPartition, Long> offsets = new HashMap<>();
+    if (!request.isEmpty()) {
+      admin
+          .listOffsets(request, new ListOffsetsOptions(isolation))
+          .all()
+          .get()
+          .forEach((key, info) -> offsets.put(key, info.offset()));
+    }
+    return offsets;
+  }
+}

@@ -1,0 +1,177 @@
+package io.github.kafkak3s.backup;
+
+import io.github.kafkak3s.provision.BackupLedger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * Suspends and resumes the retention of restored topics.
+ *
+ * <p>A topic is created without retention limits, so that Kafka deletes nothing while it is
+ * restored. It also gets the {@code delete} policy, because Kafka cannot set the start offset of a
+ * compacted topic. The ledger has the topic's own values, so that the provisioner can go back to
+ * them when {@code restore} is removed.
+ */
+final class Retention {
+  private static final String POLICY = "cleanup.policy";
+  private static final String MILLIS = "retention.ms";
+  private static final String BYTES = "retention.bytes";
+  private static final Map<String, String> SUSPENDED =
+      Map.of(POLICY, "delete", MILLIS, "-1", BYTES, "-1");
+
+  private final Admin admin;
+  private final Settings settings;
+  private final Ledger ledger;
+  private Config defaults;
+
+  Retention(Admin admin, Settings settings, Ledger ledger) {
+    this.admin = admin;
+    this.settings = settings;
+    this.ledger = ledger;
+  }
+
+  /** Returns the config with which a topic is created. */
+  static Map<String, String> suspendedConfig(TopicToRestore topic) {
+    Map<String, String> config = new TreeMap<>(topic.config());
+    config.putAll(SUSPENDED);
+    return config;
+  }
+
+  /** Replaces the suspended values in a topic's config overrides with the topic's own values. */
+  static void undoSuspension(Ledger ledger, String topic, Map<String, String> overrides) {
+    ledger
+        .get(BackupLedger.holdKey(topic))
+        .ifPresent(hold -> BackupLedger.originalsOfHold(hold).forEach((name, value) -> {
+          if (value.isEmpty()) {
+            overrides.remove(name);
+          } else {
+            overrides.put(name, value);
+          }
+        }));
+  }
+
+  /** Returns the ledger entry that must be written before a topic is created. */
+  Map<String, String> holdEntry(TopicToRestore topic) {
+    return Map.of(BackupLedger.holdKey(topic.name()), holdValue(topic, SUSPENDED.keySet()));
+  }
+
+  private String holdValue(TopicToRestore topic, Collection<String> names) {
+    Map<String, String> originals = new TreeMap<>();
+    names.forEach(name -> originals.put(name, topic.config().getOrDefault(name, "")));
+    return BackupLedger.holdValue(settings.restoreId(), originals);
+  }
+
+  boolean isSuspended(TopicToRestore topic) {
+    return ledger.get(BackupLedger.holdKey(topic.name())).isPresent();
+  }
+
+  /**
+   * Gives restored topics their own config. If retention would delete restored records at once, it
+   * stays suspended, unless kafka.yaml allows their loss.
+   */
+  void resume(Collection<TopicToRestore> topics) throws ExecutionException, InterruptedException {
+    Map<TopicPartition, Long> retained = findFirstRetainedOffsets(topics);
+    Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
+    Map<String, String> holds = new HashMap<>();
+    for (TopicToRestore topic : topics) {
+      boolean wouldDelete = exceedsLoweredSizeLimit(topic)
+          || topic.partitions().stream()
+              .anyMatch(each -> retained.getOrDefault(each, 0L) > topic.startOffset(each));
+      boolean staysSuspended = wouldDelete && !settings.allows(Settings.Waiver.EXPIRED_RECORDS);
+      List<AlterConfigOp> operations = new ArrayList<>();
+      for (String name : SUSPENDED.keySet()) {
+        String value = staysSuspended && !name.equals(POLICY)
+            ? SUSPENDED.get(name)
+            : topic.config().get(name);
+        operations.add(new AlterConfigOp(
+            new ConfigEntry(name, value), value == null ? OpType.DELETE : OpType.SET));
+      }
+      changes.put(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()), operations);
+      holds.put(
+          BackupLedger.holdKey(topic.name()),
+          staysSuspended ? holdValue(topic, List.of(MILLIS, BYTES)) : null);
+    }
+    if (!changes.isEmpty()) {
+      Requests.retry(() -> admin.incrementalAlterConfigs(changes).all().get());
+      ledger.write(holds);
+    }
+  }
+
+  /**
+   * Returns the offset of the first record that is within {@code retention.ms}, or the end of the
+   * backup if there is none. Omits the partitions of topics without a time limit.
+   */
+  Map<TopicPartition, Long> findFirstRetainedOffsets(Collection<TopicToRestore> topics)
+      throws ExecutionException, InterruptedException {
+    Map<TopicPartition, OffsetSpec> request = new HashMap<>();
+    Map<TopicPartition, Long> ends = new HashMap<>();
+    long now = Instant.now().toEpochMilli();
+    for (TopicToRestore topic : topics) {
+      long millis = limit(topic, MILLIS);
+      for (TopicPartition partition : topic.partitions()) {
+        if (millis >= 0
+            && millis < now
+            && topic.startOffset(partition) < topic.endOffset(partition)) {
+          request.put(partition, OffsetSpec.forTimestamp(now - millis));
+          ends.put(partition, topic.endOffset(partition));
+        }
+      }
+    }
+    Map<TopicPartition, Long> offsets = Requests.retry(() ->
+        Requests.offsets(admin, request.keySet(), request::get, IsolationLevel.READ_UNCOMMITTED));
+    offsets.replaceAll((partition, offset) ->
+        offset < 0 ? ends.get(partition) : Math.min(offset, ends.get(partition)));
+    return offsets;
+  }
+
+  /**
+   * Returns whether a partition exceeds a {@code retention.bytes} that differs from the backup.
+   * With the same limit, Kafka was about to delete the same segments from the original topic.
+   */
+  boolean exceedsLoweredSizeLimit(TopicToRestore topic)
+      throws ExecutionException, InterruptedException {
+    long bytes = limit(topic, BYTES);
+    String saved = topic.backedUpTopic().config().getOrDefault(BYTES, defaultValue(BYTES));
+    return bytes >= 0
+        && bytes != Long.parseLong(saved.strip())
+        && topic.partitions().stream().anyMatch(each -> topic.sizeInBytes(each) > bytes);
+  }
+
+  /** Returns a retention limit of a topic, or a negative number if it has none. */
+  private long limit(TopicToRestore topic, String name)
+      throws ExecutionException, InterruptedException {
+    Map<String, String> config = topic.config();
+    return config.getOrDefault(POLICY, defaultValue(POLICY)).contains("delete")
+        ? Long.parseLong(config.getOrDefault(name, defaultValue(name)).strip())
+        : -1;
+  }
+
+  private String defaultValue(String name) throws ExecutionException, InterruptedException {
+    if (defaults == null) {
+      // Validating a topic returns the brokers' defaults under the names of the topic properties.
+      NewTopic probe = new NewTopic(Ledger.TOPIC + "_defaults", 1, (short) 1);
+      defaults = admin
+          .createTopics(List.of(probe), new CreateTopicsOptions().validateOnly(true))
+          .config(probe.name())
+          .get();
+    }
+    return defaults.get(name).value();
+  }
+}

@@ -1,0 +1,367 @@
+package io.github.kafkak3s.backup;
+
+import io.github.kafkak3s.backup.Settings.Waiver;
+import io.github.kafkak3s.provision.PlacementException;
+import io.github.kafkak3s.provision.ReplicaPlacement;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Loads topics into the cluster through the disks of one broker, a {@link Batch} at a time. Each
+ * batch is downloaded, created on that broker, and moved to its final brokers by the mover's
+ * placement. A topic that fails does not stop the other topics.
+ */
+final class TopicLoader {
+  /** How long to wait for Kafka to delete replicas, which takes a minute by default. */
+  private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(5);
+
+  private static final int MAX_NAMED_TOPICS = 5;
+
+  private final Admin admin;
+  private final Settings settings;
+  private final Ledger ledger;
+  private final List<Disk> disks;
+  private final Restic restic;
+  private final Report report;
+  private final RestoreProgress progress;
+  private final Retention retention;
+  private final PartitionAdoption adoption;
+  private final Groups groups;
+
+  /** The unfinished topics, each with the number of its partitions that exist. */
+  private final Map<TopicToRestore, Integer> pending = new LinkedHashMap<>();
+
+  private final Map<TopicToRestore, BackupException> failures = new LinkedHashMap<>();
+
+  TopicLoader(
+      Admin admin, Settings settings, Ledger ledger, List<Disk> disks, Restic restic, Report report)
+      throws IOException {
+    this.admin = admin;
+    this.settings = settings;
+    this.ledger = ledger;
+    this.disks = disks;
+    this.restic = restic;
+    this.report = report;
+    this.progress = new RestoreProgress(ledger, settings);
+    this.retention = new Retention(admin, settings, ledger);
+    this.adoption = new PartitionAdoption(admin, disks);
+    this.groups = new Groups(admin);
+  }
+
+  /**
+   * Loads topics, and returns the topics that have failed.
+   *
+   * @param topics the topics, each with the number of partitions that an earlier attempt has
+   *     created
+   */
+  Map<TopicToRestore, BackupException> load(Map<TopicToRestore, Integer> topics)
+      throws IOException, ExecutionException, InterruptedException {
+    pending.putAll(topics);
+    adoption.findRejected(newTopics(pending.keySet())).forEach(this::fail);
+    Map<TopicToRestore, List<TopicPartition>> created = new LinkedHashMap<>();
+    pending.forEach((topic, count) -> {
+      if (count > 0) {
+        created.put(topic, topic.partitions().subList(0, count));
+      }
+    });
+    activateAndPlace(created);
+    for (TopicToRestore topic : List.copyOf(pending.keySet())) {
+      progress.findKnownDamage(topic).ifPresent(damage -> failForDamage(topic, damage));
+    }
+    while (!pending.isEmpty()) {
+      Batch batch = awaitNextBatch();
+      if (!batch.topics().isEmpty()) {
+        download(batch);
+        create(batch);
+        activateAndPlace(batch.partitions());
+      }
+    }
+    return failures;
+  }
+
+  /** Selects the next batch. If it is empty, some topics have failed or must wait for consumers. */
+  private Batch awaitNextBatch() throws IOException, ExecutionException, InterruptedException {
+    for (Disk disk : disks) {
+      Disk.deleteRecursively(disk.downloadsDirectory());
+    }
+    Set<String> active = findActiveGroups(pending.keySet());
+    List<TopicToRestore> ready = new ArrayList<>(pending.keySet());
+    ready.removeIf(topic -> groupsOf(List.of(topic)).stream().anyMatch(active::contains));
+    if (ready.isEmpty()) {
+      waitForConsumers(pending.keySet(), active);
+      return new Batch(disks);
+    }
+    Instant deadline = Instant.now().plus(DELETION_TIMEOUT);
+    while (true) {
+      boolean willFreeSpace = false;
+      for (Disk disk : disks) {
+        willFreeSpace |= disk.hasPendingDeletions();
+      }
+      Batch batch = selectBatch(ready);
+      if (!batch.topics().isEmpty()) {
+        return batch;
+      }
+      if (!willFreeSpace || Instant.now().isAfter(deadline)) {
+        ready.forEach(this::failForLackOfRoom);
+        return batch;
+      }
+      report.markWaiting("Waiting for Kafka to free the space of moved or deleted replicas.");
+      Thread.sleep(4 * Requests.POLL_MILLIS);
+    }
+  }
+
+  /** Starts a topic only if the cluster has room for all its replicas. */
+  private Batch selectBatch(List<TopicToRestore> topics)
+      throws ExecutionException, InterruptedException {
+    long room = clusterSpareBytes();
+    Batch batch = new Batch(disks);
+    for (TopicToRestore topic : topics) {
+      long bytes = remainingBytes(topic) * topic.replicationFactor();
+      if (bytes <= room || pending.get(topic) > 0) {
+        batch.add(topic, pending.get(topic));
+        room -= batch.topics().contains(topic) ? bytes : 0;
+      }
+    }
+    return batch;
+  }
+
+  private long remainingBytes(TopicToRestore topic) {
+    return topic.partitions().stream()
+        .skip(pending.get(topic))
+        .mapToLong(topic::sizeInBytes)
+        .sum();
+  }
+
+  private long clusterSpareBytes() throws ExecutionException, InterruptedException {
+    List<Integer> brokers = admin.describeCluster().nodes().get().stream()
+        .map(Node::id)
+        .filter(id -> !settings.drainingBrokers().contains(id))
+        .collect(Collectors.toList());
+    long spare = 0;
+    for (var directories :
+        admin.describeLogDirs(brokers).allDescriptions().get().values()) {
+      for (LogDirDescription each : directories.values()) {
+        spare += Math.max(
+            0, Disk.spareBytes(each.usableBytes().orElse(0), each.totalBytes().orElse(0)));
+      }
+    }
+    return spare;
+  }
+
+  private void failForLackOfRoom(TopicToRestore topic) {
+    TopicPartition next = topic.partitions().get(pending.get(topic));
+    fail(
+        topic,
+        new BackupException(
+            FailureKind.NO_ROOM,
+            "The brokers have no room for " + topic.replicationFactor() + " replicas of "
+                + (remainingBytes(topic) >> 20) + " MiB, or the first broker has no room to rebuild"
+                + " the " + (topic.sizeInBytes(next) >> 20) + " MiB of partition "
+                + next.partition()
+                + ". Free space or enlarge the disks."));
+  }
+
+  private void download(Batch batch) throws IOException, ExecutionException, InterruptedException {
+    report.markRunning("Downloading " + namesOf(batch.topics()) + ".");
+    Download download = new Download(batch, restic, settings.allows(Waiver.MISSING_PARTITIONS));
+    download.run();
+    download.replacedDamage().forEach(report::addWarning);
+    for (Map.Entry<TopicToRestore, String> damage : download.failures().entrySet()) {
+      progress.recordDamage(damage.getKey(), damage.getValue());
+      failForDamage(damage.getKey(), damage.getValue());
+    }
+    batch.topics().retainAll(pending.keySet());
+    progress.recordMissingOffsets(flatten(batch.partitions()), download.incompletePartitions());
+  }
+
+  private void failForDamage(TopicToRestore topic, String damage) {
+    fail(
+        topic,
+        new BackupException(
+            FailureKind.DAMAGE,
+            damage + " No other recent backup has these records intact. Set restore.before to an"
+                + " earlier restore point. Or, to restore the topic without the damaged records, "
+                + settings.describeHowToAllow(Set.of(Waiver.MISSING_PARTITIONS))));
+  }
+
+  private void create(Batch batch) throws IOException, ExecutionException, InterruptedException {
+    for (Set<String> active = findActiveGroups(batch.topics());
+        !active.isEmpty();
+        active = findActiveGroups(batch.topics())) {
+      waitForConsumers(batch.topics(), active);
+    }
+    Set<String> existing = admin.listTopics().names().get();
+    Map<String, String> entries = new LinkedHashMap<>();
+    for (TopicToRestore topic : newTopics(batch.topics())) {
+      if (existing.contains(topic.name())) {
+        fail(
+            topic,
+            new BackupException(
+                FailureKind.TOPIC_EXISTS,
+                "A client created the topic during the download. Stop that client, delete the"
+                    + " topic, and run the restore again."));
+      } else {
+        entries.putAll(retention.holdEntry(topic));
+        entries.putAll(progress.startEntry(topic));
+      }
+    }
+    batch.topics().retainAll(pending.keySet());
+    ledger.write(entries);
+    adoption.createPartitions(batch);
+    batch.partitions().forEach((topic, added) -> pending.merge(topic, added.size(), Integer::sum));
+  }
+
+  /** Completes partitions that exist. Every step can be repeated after an interruption. */
+  private void activateAndPlace(Map<TopicToRestore, List<TopicPartition>> partitions)
+      throws IOException, ExecutionException, InterruptedException {
+    for (TopicToRestore topic : adoption.awaitAdoption(partitions)) {
+      fail(
+          topic,
+          new BackupException(
+              FailureKind.TOPIC_EXISTS,
+              "The topic exists, but Kafka does not serve the restored records. Either a client"
+                  + " created the topic first, or the broker restarted at that moment. Delete the"
+                  + " topic and run the restore again."));
+    }
+    partitions.keySet().retainAll(pending.keySet());
+    if (partitions.isEmpty()) {
+      return;
+    }
+    restoreOffsets(partitions);
+    place(partitions);
+    Map<String, TopicDescription> live = describe(partitions.keySet());
+    Map<TopicToRestore, String> complete = new LinkedHashMap<>();
+    for (TopicToRestore topic : partitions.keySet()) {
+      if (pending.getOrDefault(topic, 0) == topic.partitions().size()) {
+        complete.put(topic, live.get(topic.name()).topicId().toString());
+      }
+    }
+    retention.resume(complete.keySet());
+    progress.markDone(complete);
+    pending.keySet().removeAll(complete.keySet());
+  }
+
+  /**
+   * Restores the group offsets and the start offsets. The start offset hides records that were
+   * deleted before the backup, but were still stored in the same segment as newer records.
+   */
+  private void restoreOffsets(Map<TopicToRestore, List<TopicPartition>> partitions)
+      throws IOException, ExecutionException, InterruptedException {
+    Map<TopicPartition, RecordsToDelete> starts = new HashMap<>();
+    Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets = new TreeMap<>();
+    partitions.forEach((topic, all) -> all.stream().filter(adoption::isMarked).forEach(each -> {
+      if (topic.startOffset(each) > 0) {
+        starts.put(each, RecordsToDelete.beforeOffset(topic.startOffset(each)));
+      }
+      topic
+          .groupOffsets(each)
+          .forEach((group, offset) ->
+              offsets.computeIfAbsent(group, key -> new HashMap<>()).put(each, offset));
+    }));
+    if (!starts.isEmpty()) {
+      Requests.retry(() -> admin.deleteRecords(starts).all().get());
+    }
+    while (!offsets.isEmpty()) {
+      // A group rejects the commit if a consumer has joined it since the last check.
+      offsets.keySet().retainAll(Requests.retry(() -> groups.commit(offsets)));
+      if (!offsets.isEmpty()) {
+        waitForConsumers(partitions.keySet(), offsets.keySet());
+      }
+    }
+    for (TopicPartition partition : flatten(partitions)) {
+      adoption.removeMarker(partition);
+    }
+  }
+
+  private void place(Map<TopicToRestore, List<TopicPartition>> partitions)
+      throws ExecutionException, InterruptedException {
+    Map<TopicPartition, Integer> factors = new HashMap<>();
+    partitions.forEach(
+        (topic, all) -> all.forEach(each -> factors.put(each, topic.replicationFactor())));
+    report.markRunning("Replicating " + namesOf(partitions.keySet()) + ".");
+    try {
+      new ReplicaPlacement(admin, settings.drainingBrokers(), settings.throttle(), report::log)
+          .place(factors);
+    } catch (PlacementException e) {
+      Map<String, TopicDescription> placed = describe(partitions.keySet());
+      partitions.keySet().stream()
+          .filter(topic -> placed.get(topic.name()).partitions().stream()
+              .anyMatch(each -> each.replicas().size() < topic.replicationFactor()))
+          .forEach(topic -> fail(topic, new BackupException(FailureKind.NO_ROOM, e.getMessage())));
+    }
+  }
+
+  private Map<String, TopicDescription> describe(Collection<TopicToRestore> topics)
+      throws ExecutionException, InterruptedException {
+    List<String> names = topics.stream().map(TopicToRestore::name).collect(Collectors.toList());
+    return Requests.retry(() -> Requests.describeTopics(admin, names));
+  }
+
+  /**
+   * Returns the groups that have members and offsets to restore. A running consumer would keep its
+   * current position, which may be beyond the end of the backup.
+   */
+  private Set<String> findActiveGroups(Collection<TopicToRestore> topics)
+      throws ExecutionException, InterruptedException {
+    return groups.findActive(groupsOf(topics));
+  }
+
+  private static Set<String> groupsOf(Collection<TopicToRestore> topics) {
+    Set<String> names = new TreeSet<>();
+    for (TopicToRestore topic : topics) {
+      topic.partitions().forEach(each -> names.addAll(topic.groupOffsets(each).keySet()));
+    }
+    return names;
+  }
+
+  private void waitForConsumers(Collection<TopicToRestore> topics, Set<String> active)
+      throws InterruptedException {
+    report.markWaiting("Waiting to restore " + namesOf(topics)
+        + ". Stop the consumers of these groups: " + String.join(", ", active) + ".");
+    Thread.sleep(4 * Requests.POLL_MILLIS);
+  }
+
+  private List<TopicToRestore> newTopics(Collection<TopicToRestore> topics) {
+    return topics.stream().filter(topic -> pending.get(topic) == 0).collect(Collectors.toList());
+  }
+
+  private void fail(TopicToRestore topic, BackupException cause) {
+    pending.remove(topic);
+    failures.put(topic, cause);
+  }
+
+  private static List<TopicPartition> flatten(
+      Map<TopicToRestore, List<TopicPartition>> partitions) {
+    return partitions.values().stream().flatMap(List::stream).collect(Collectors.toList());
+  }
+
+  private static String namesOf(Collection<TopicToRestore> topics) {
+    String names = topics.stream()
+        .limit(MAX_NAMED_TOPICS)
+        .map(TopicToRestore::name)
+        .collect(Collectors.joining(", "));
+    int more = topics.size() - MAX_NAMED_TOPICS;
+    return (topics.size() == 1 ? "topic " : "topics ")
+        + names
+        + (more > 0 ? " and " + more + " more" : "");
+  }
+}

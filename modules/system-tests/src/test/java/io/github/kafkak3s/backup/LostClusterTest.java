@@ -1,0 +1,220 @@
+package io.github.kafkak3s.backup;
+
+import static io.github.kafkak3s.backup.InProcessBackups.assertContains;
+import static io.github.kafkak3s.backup.InProcessBackups.assertRefused;
+import static io.github.kafkak3s.backup.InProcessBackups.records;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.provision.BackupLedger;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * Tests what happens after the loss of a cluster, and after damage to its backups, on a single
+ * broker. The loss deletes all topics and Job files, and so keeps Kafka's cluster id, as a cluster
+ * that is created again from Git does. Each test continues with the previous test's cluster.
+ */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Tag("slow")
+@Timeout(900)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class LostClusterTest {
+  private static final int RECORDS = 3;
+  private static final TopicPartition AUDIT = new TopicPartition("audit", 0);
+
+  private static InProcessBackups cluster;
+
+  @BeforeAll
+  static void backUpNewCluster() throws Exception {
+    cluster = new InProcessBackups();
+    cluster.startBrokers(1);
+    cluster.run(0, "check");
+    assertEquals("own", cluster.reportField("verdict"));
+    cluster.createTopic(new NewTopic("orders", 2, (short) 1), RECORDS);
+    cluster.backUp(0);
+  }
+
+  @AfterAll
+  static void stopBroker() throws IOException {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  @Order(1)
+  void clusterWithItsDataNeedsNoRepository() throws Exception {
+    String broken = "restic=/bin/false";
+    cluster.run(0, "check", broken);
+    assertContains("Nothing to do", cluster.run(0, "recover", broken));
+    assertEquals("", cluster.reportField("state"));
+  }
+
+  @Test
+  @Order(2)
+  void recognizesItsTopicsIfOnlyTheLedgerIsLost() throws Exception {
+    cluster.deleteTopics(Ledger.TOPIC);
+    cluster.run(0, "check");
+    assertEquals("own", verdictInLedger());
+  }
+
+  @Test
+  @Order(3)
+  void newClusterStartsNoHistoryAndRestoresItself() throws Exception {
+    loseCluster();
+    cluster.run(1, "check", "restic=/bin/false");
+    assertEquals("repository", cluster.reportField("kind"));
+    assertEquals("none", verdictInLedger());
+
+    cluster.createTopic(new NewTopic("orders", 1, (short) 1), 0);
+    cluster.run(0, "check");
+    String point = cluster.reportField("lastRestorePoint");
+    assertEquals("predecessor " + point, verdictInLedger());
+    assertContains("The last restore point is " + point, cluster.run(2, "backup"));
+    assertEquals("predecessor", cluster.reportField("kind"));
+
+    cluster.run(0, "recover");
+    assertEquals(point, cluster.reportField("restoredTo"));
+    assertEquals("restored 6 6", cluster.tableRow("orders"));
+    assertEquals(records(RECORDS), cluster.read("orders", 1));
+    assertEquals("own", verdictInLedger());
+    cluster.run(0, "recover");
+    assertEquals("restored 6 6", cluster.tableRow("orders"));
+  }
+
+  @Test
+  @Order(4)
+  void neverOverwritesRecordsOfNewClusterAndStartsOverOnlyOnce() throws Exception {
+    loseCluster();
+    cluster.createTopic(new NewTopic("orders", 1, (short) 1), 1);
+    assertContains("A topic orders exists", cluster.run(2, "recover"));
+    assertEquals(records(1), cluster.read("orders", 0));
+    String startOver = "startOver=" + cluster.reportField("lastRestorePoint");
+    assertContains(
+        "is in the future", cluster.run(2, "check", "startOver=" + Instant.now().plusSeconds(999)));
+
+    cluster.run(0, "recover", startOver);
+    assertEquals("", cluster.reportField("state"));
+    cluster.backUp(0, startOver);
+
+    loseCluster();
+    cluster.run(0, "check", startOver);
+    assertEquals("predecessor", cluster.reportField("verdict"));
+    cluster.restore();
+    assertEquals("own", verdictInLedger());
+    assertEquals(records(1), cluster.read("orders", 0));
+  }
+
+  @Test
+  @Order(5)
+  void confinesDamageInRepositoryAndReportsItEveryNight() throws Exception {
+    Path directory = cluster.repository("damaged");
+    String repository = "repository=" + directory;
+    cluster.createTopic(new NewTopic("audit", 1, (short) 1), 0);
+    cluster.write(AUDIT, List.of(randomText(), randomText()));
+    cluster.backUp(0, repository);
+    assertContains("Part 1 of 1", cluster.run(0, "verify", repository, "verifyDays=1"));
+    flipBitInMiddle(largestFileIn(directory.resolve("data")));
+    assertContains("is damaged", cluster.run(2, "verify", repository, "verifyDays=1"));
+    assertEquals("damage", cluster.reportField("kind"));
+
+    cluster.deleteTopics("audit", "orders");
+    String id = "restore/id=damaged";
+    assertRefused("Topic audit is not restored.", () -> cluster.restore(repository, id));
+    assertEquals("failed 2 0", cluster.tableRow("audit"));
+    assertEquals(records(1), cluster.read("orders", 0));
+    String cause = cluster.reportField("message");
+    assertRefused(
+        cause,
+        () -> cluster.restore(line -> assertFalse(line.startsWith("Downloading")), repository, id));
+
+    cluster.restore(repository, id, "restore/allow/missingPartitions=true");
+    assertEquals("restored 2 0", cluster.tableRow("audit"));
+    assertContains("within the offsets 0 to 1", cluster.reportField("warnings"));
+    assertEquals(List.of(), cluster.read("audit", 0));
+  }
+
+  @Test
+  @Order(6)
+  void reportsDamageOnBrokerAndRestoresFromOtherSnapshot() throws Exception {
+    cluster.createTopic(new NewTopic("rotten", 1, (short) 1), RECORDS);
+    cluster.backUp(0);
+    Path segment = cluster.disk(0).logDirectory().resolve("rotten-0/00000000000000000000.log");
+    flipBitInMiddle(segment);
+    assertContains("Topic rotten: Segment 00000000000000000000.log", cluster.run(2, "backup"));
+    InProcessBackups.awaitRestorePoint();
+
+    assertContains("was used instead", cluster.restore("restore/topic/rotten=sound"));
+    assertEquals(records(RECORDS), cluster.read("sound", 0));
+  }
+
+  @Test
+  @Order(7)
+  void warnsAboutTopicThatWasCreatedAgain() throws Exception {
+    cluster.deleteTopics("rotten");
+    cluster.createTopic(new NewTopic("rotten", 1, (short) 1), 0);
+    String warning = "It was created again or has lost records";
+    assertContains("Topic rotten: " + warning, cluster.backUp(0));
+    assertContains("Topic empty: " + warning, cluster.restore("restore/topic/rotten=empty"));
+  }
+
+  private static void loseCluster() throws Exception {
+    cluster.deleteTopics(cluster.topicNames().toArray(String[]::new));
+    Disk.deleteRecursively(cluster.disk(0).workDirectory());
+  }
+
+  private static String verdictInLedger() throws IOException {
+    return new BackupLedger(cluster.settings().clientConfig())
+        .read()
+        .getOrDefault(BackupLedger.HISTORY_KEY, "none");
+  }
+
+  /** Returns text that restic cannot compress much, so that it fills most of a pack file. */
+  private static String randomText() {
+    return new Random()
+        .ints(20_000, 33, 127)
+        .mapToObj(Character::toString)
+        .collect(Collectors.joining());
+  }
+
+  private static Path largestFileIn(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files
+          .filter(Files::isRegularFile)
+          .max(Comparator.comparing(file -> file.toFile().length()))
+          .orElseThrow();
+    }
+  }
+
+  private static void flipBitInMiddle(Path path) throws IOException {
+    assertTrue(path.toFile().setWritable(true));
+    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+      file.seek(file.length() / 2);
+      int value = file.read();
+      file.seek(file.length() / 2);
+      file.write(value ^ 1);
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.github.kafkak3s.backup;
+
+import static io.github.kafkak3s.backup.BackupCluster.await;
+import static io.github.kafkak3s.backup.InProcessBackups.assertContains;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests pruning and verification with real restic, and without brokers. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "restic runs through a shell script")
+@Tag("slow")
+class MaintenanceTest {
+  private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+
+  @TempDir
+  Path directory;
+
+  private Settings settings;
+  private Restic restic;
+  private Maintenance maintenance;
+
+  @BeforeEach
+  void createRepository() throws Exception {
+    assumeTrue(BackupCluster.findRestic().isPresent(), "restic is not on the PATH");
+    PropertyTree tree =
+        PropertyTree.parse("cluster=test/kafka\nkeepHours=24\nverifyDays=2\nbroker/kafka-0=true");
+    tree.put("restic", InProcessBackups.writeResticScript(directory));
+    tree.put("repository", directory.resolve("repository"));
+    settings = new Settings(tree, Map.of());
+    Report report = new Report(directory.resolve("report"), "", new PrintStream(log, true, UTF_8));
+    restic = new Restic(settings, List.of(), report, Duration.ofSeconds(1));
+    maintenance = new Maintenance(restic, settings, report);
+    restic.createRepository();
+  }
+
+  @Test
+  void verifiesThePartsInTurnAndPrunesOldMarkersAndEarlierHistories() throws Exception {
+    Path data = Files.writeString(directory.resolve("data"), "records");
+    Instant now = Instant.now();
+    restic.backup(
+        "kafka-0", "lost", now.minus(Duration.ofDays(2)), Optional.empty(), List.of(data));
+    restic.backup("kafka-0", "own", now, Optional.empty(), List.of(data));
+    assertContains("Part 1 of 2", maintenance.verify());
+    assertContains("Part 2 of 2", maintenance.verify());
+
+    maintenance.prune();
+
+    assertEquals(
+        List.of("2", "own"),
+        restic.listSnapshots().stream()
+            .map(each -> each.label("part").orElse(each.history()))
+            .toList());
+  }
+
+  @Test
+  void pruningReportsLockAndSucceedsOnceItsProcessIsDead() throws Exception {
+    Process holder = new ProcessBuilder(
+            settings.resticExecutable(), "--repo", settings.repository(), "backup", "--stdin")
+        .start();
+    try {
+      Path locks = directory.resolve("repository/locks");
+      await(
+          "the lock",
+          () -> Disk.list(locks).stream().anyMatch(file -> !file.toString().contains("-tmp-")));
+      assertEquals(
+          FailureKind.LOCKED,
+          assertThrows(RepositoryException.class, maintenance::prune).kind());
+      assertContains("Waiting for the lock on the repository.", log.toString(UTF_8));
+    } finally {
+      holder.destroyForcibly().waitFor();
+    }
+    assertEquals("The expired backups are deleted.", maintenance.prune());
+  }
+}
