@@ -23,6 +23,15 @@ final class BackupFixture {
 
   private static final int IMAGES_UNAVAILABLE_EXIT_CODE = 3;
 
+  private static final String STORAGE_FILE = "storage.yaml";
+
+  private static final String STORAGE_SECRET = """
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: storage, namespace: %s}
+      stringData: {AWS_ACCESS_KEY_ID: test-key, AWS_SECRET_ACCESS_KEY: test-secret}
+      """;
+
   private static final String S3_SERVER = """
       apiVersion: v1
       kind: Pod
@@ -103,6 +112,11 @@ final class BackupFixture {
    * fields.
    */
   void deploy(String fields) {
+    deploy(fields, "wait");
+  }
+
+  /** Deploys a cluster with the given value of {@code backup.whenLost}. */
+  void deploy(String fields, String whenLost) {
     String script =
         CaseFiles.repositoryRoot().resolve("tools/testing/backup-images").toString();
     Command.Result images = project().start(List.of(script)).awaitExit();
@@ -132,23 +146,21 @@ final class BackupFixture {
             repository: s3:http://s3.%s.svc:9000/backups
             secret: storage
             every: 24h
+            whenLost: %s
         """.formatted(
-            namespace().name(), fields.indent(2), TestCluster.KAFKA_VERSION, storage.name()));
+            namespace().name(), fields.indent(2), TestCluster.KAFKA_VERSION, storage.name(), whenLost));
+    project().mvn("secrets");
+    project().write(STORAGE_FILE, STORAGE_SECRET.formatted(namespace().name()));
     testCluster.deploy();
-    testCluster.applySecrets();
-    createStorageSecret();
+    createSecrets();
     awaitProvisioner();
   }
 
-  void createStorageSecret() {
-    namespace()
-        .kubectl(
-            "create",
-            "secret",
-            "generic",
-            "storage",
-            "--from-literal=AWS_ACCESS_KEY_ID=test-key",
-            "--from-literal=AWS_SECRET_ACCESS_KEY=test-secret");
+  /** Creates all Secrets from their local files. */
+  void createSecrets() {
+    project()
+        .sh("kubectl create -f target/kafka-k3s/secrets/kafka -f " + STORAGE_FILE)
+        .outputOrFail();
   }
 
   /**

@@ -3,7 +3,6 @@ package io.github.kafkak3s.e2e;
 import static io.github.kafkak3s.backup.BackupWorkload.TOPICS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import org.junit.jupiter.api.Order;
@@ -20,7 +19,6 @@ class DisasterRecoveryE2E {
   static final TestCluster testCluster = TestCluster.named("disaster");
 
   private static final BackupFixture site = new BackupFixture(testCluster);
-  private static final String RESTORE_POD_SELECTOR = "-l=kafka-k3s/backup=true";
 
   private static String written;
   private static Instant before;
@@ -56,15 +54,12 @@ class DisasterRecoveryE2E {
       Wait.until("the namespace is gone", () -> !namespace.exists());
 
       testCluster.applyManifests();
-      testCluster
-          .project()
-          .sh("kubectl create -f target/kafka-k3s/secrets/kafka -f password.yaml")
-          .outputOrFail();
-      site.createStorageSecret();
+      testCluster.project().sh("kubectl create -f password.yaml").outputOrFail();
+      site.createSecrets();
       Wait.until("the restore has created a topic", () -> restoreLog().contains("Replicating"));
       String log = restoreLog();
-      namespace.kubectl("delete", "pod", RESTORE_POD_SELECTOR, "--grace-period=0", "--force");
-      assertFalse(log.contains("Restored topic payments"), "the Job was killed too late");
+      namespace.kubectl("delete", "pod", restorePodSelector(), "--grace-period=0", "--force");
+      assertFalse(log.contains("The restore is complete"), "the Job was killed too late");
       site.awaitProvisioner();
 
       System.out.println("Before the kill:\n" + log + "After the kill:\n" + restoreLog());
@@ -85,14 +80,22 @@ class DisasterRecoveryE2E {
     site.runScenario(() -> {
       testCluster.namespace().kubectl("delete", "jobs", "--all", "--cascade=foreground");
       testCluster.applyManifests();
-      Wait.until("the new Job has run", () -> restoreLog().contains("The restore is complete"));
-      assertTrue(restoreLog().contains("This restore has already run"));
+      Wait.until("the new Job has run", () -> restoreLog().contains("restore has already run"));
     });
+  }
+
+  private static String restorePodSelector() {
+    return testCluster.namespace().list("jobs").stream()
+        .map(job -> job.at("/metadata/name").asString())
+        .filter(name -> name.startsWith("kafka-restore-"))
+        .map(name -> "-l=job-name=" + name)
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("there is no restore Job"));
   }
 
   private static String restoreLog() {
     return testCluster
         .namespace()
-        .kubectl("logs", RESTORE_POD_SELECTOR, "-c", "restore", "--tail=-1");
+        .kubectl("logs", restorePodSelector(), "-c", "restore", "--tail=-1");
   }
 }

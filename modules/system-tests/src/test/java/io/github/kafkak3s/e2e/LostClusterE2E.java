@@ -1,0 +1,171 @@
+package io.github.kafkak3s.e2e;
+
+import static io.github.kafkak3s.backup.BackupWorkload.TOPICS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * End-to-end test that deletes the namespace of a one-broker cluster twice: with and without
+ * {@code backup.whenLost: restore}. It deploys with Argo CD if the run has one.
+ */
+@OnCluster
+class LostClusterE2E {
+  @RegisterExtension
+  static final TestCluster testCluster = TestCluster.named("lost");
+
+  private static final BackupFixture site = new BackupFixture(testCluster);
+  private static final Pattern RESTORE_ADVICE = Pattern.compile("restore: \\{before: [-0-9TZ:]+}");
+
+  private static String written;
+
+  @Test
+  @Order(10)
+  void backsUpDuringWrites() throws Throwable {
+    site.runScenario(() -> {
+      testCluster.deployWithArgoCd();
+      site.deploy(
+          "nodePools: {kafka: {replicas: 1, %s}}".formatted(TestCluster.SMALL_POOL_FIELDS),
+          "restore");
+      written = site.podLog(site.startWriter(TOPICS));
+      site.backUp("kafka-0");
+    });
+  }
+
+  @Test
+  @Order(20)
+  void restoresItselfWithoutCommit() throws Throwable {
+    site.runScenario(() -> {
+      Instant start = Instant.now();
+      List<String> commands = loseNamespaceAndRedeploy();
+      site.awaitProvisioner();
+      System.out.println("Restored after " + Duration.between(start, Instant.now()) + ", with no"
+          + " commit and the commands " + commands);
+
+      site.assertNoRecordsLost("automatic restore", written, TOPICS);
+      assertShowsComparison("automatic restore: to ");
+    });
+  }
+
+  @Test
+  @Order(30)
+  void waitsWithoutStandingSettingAndStatusLeadsToRestore() throws Throwable {
+    site.runScenario(() -> {
+      testCluster.project().replaceInKafkaYaml("whenLost: restore", "whenLost: wait");
+      testCluster.deploy();
+      List<String> commands = loseNamespaceAndRedeploy();
+      Wait.until(
+          "the check has ended",
+          () -> testCluster
+              .namespace()
+              .kubectl("get", "jobs", "-o=jsonpath={.items[*].status.succeeded}")
+              .contains("1"));
+      assertBackupOfEmptyClusterIsRefused();
+      assertFalse(site.runKafkaTopics("--list").contains("orders"));
+
+      String status = status();
+      Matcher advice = RESTORE_ADVICE.matcher(status);
+      assertTrue(advice.find(), status);
+      testCluster.project().addSpecFields(advice.group());
+      testCluster.deploy();
+      site.awaitProvisioner();
+      System.out.println("Restored with one commit after the commands " + commands);
+
+      site.assertNoRecordsLost("restore as status advises", written, TOPICS);
+      assertShowsComparison("restore: to ");
+    });
+  }
+
+  /**
+   * Deletes the namespace with its volumes, follows docs/gitops.md to get the objects back, and
+   * returns the commands that a user would have run.
+   */
+  private static List<String> loseNamespaceAndRedeploy() {
+    TestNamespace namespace = testCluster.namespace();
+    String uid = namespaceUid();
+    namespace.delete();
+    Wait.until("the namespace is gone", () -> !namespaceUid().equals(uid));
+    List<String> commands = new ArrayList<>();
+    if (testCluster.argoCd().isEmpty()) {
+      testCluster.applyManifests();
+      commands.add("kubectl apply");
+    } else if (!namespace.exists()) {
+      // These patches are what the two argocd commands send.
+      if (isArgoCdOperating()) {
+        patchApplication("{\"status\":{\"operationState\":{\"phase\":\"Terminating\"}}}");
+        commands.add("argocd app terminate-op");
+        Wait.until("Argo CD has ended its operation", () -> !isArgoCdOperating());
+      }
+      patchApplication("{\"operation\":{\"sync\":{\"prune\":true,\"resources\":null}}}");
+      commands.add("argocd app sync");
+    }
+    Wait.until("the namespace is back", namespace::exists);
+    site.createSecrets();
+    commands.add("kubectl create -f <Secrets>");
+    return commands;
+  }
+
+  private static String namespaceUid() {
+    TestNamespace namespace = testCluster.namespace();
+    return namespace.kubectl(
+        "get", "namespace", namespace.name(), "--ignore-not-found", "-o=jsonpath={.metadata.uid}");
+  }
+
+  private static boolean isArgoCdOperating() {
+    return testCluster
+        .argoCd()
+        .orElseThrow()
+        .status()
+        .at("/operationState/phase")
+        .asString("")
+        .matches("Running|Terminating");
+  }
+
+  private static void patchApplication(String patch) {
+    testCluster
+        .project()
+        .sh("kubectl -n argocd patch application %s --type=merge -p '%s'"
+            .formatted(testCluster.namespace().name(), patch))
+        .outputOrFail();
+  }
+
+  private static void assertBackupOfEmptyClusterIsRefused() {
+    TestNamespace namespace = testCluster.namespace();
+    namespace.kubectl("create", "job", "--from=cronjob/kafka-0-backup", "early");
+    Wait.until(
+        "the backup has failed",
+        () -> namespace
+            .kubectl("get", "job", "early", "-o=jsonpath={.status.conditions[*].type}")
+            .contains("Failed"));
+    namespace.kubectl("delete", "job", "early", "--ignore-not-found");
+    // The report must keep the cause, although Kubernetes has killed the last attempt.
+    String report =
+        namespace.exec("kafka-0", "kafka", "cat /var/lib/kafka/data/kafka-k3s-backup/backup.report");
+    assertTrue(report.contains("kind=predecessor"), report);
+  }
+
+  private static void assertShowsComparison(String heading) {
+    String status = status();
+    assertTrue(status.contains(heading), status);
+    assertEquals(
+        TOPICS.size(),
+        status.lines().filter(line -> line.matches(".* restored +([0-9]+) +\\1 .*")).count(),
+        status);
+  }
+
+  private static String status() {
+    String log = testCluster.project().startMvn("status").awaitExit().output();
+    System.out.println(log);
+    return log;
+  }
+}
