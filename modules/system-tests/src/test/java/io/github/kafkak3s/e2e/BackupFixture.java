@@ -148,7 +148,7 @@ final class BackupFixture {
             every: 24h
             whenLost: %s
         """.formatted(
-            namespace().name(), fields.indent(2), TestCluster.KAFKA_VERSION, storage.name(), whenLost));
+        namespace().name(), fields.indent(2), TestCluster.KAFKA_VERSION, storage.name(), whenLost));
     project().mvn("secrets");
     project().write(STORAGE_FILE, STORAGE_SECRET.formatted(namespace().name()));
     testCluster.deploy();

@@ -149,8 +149,8 @@ class LostClusterE2E {
             .contains("Failed"));
     namespace.kubectl("delete", "job", "early", "--ignore-not-found");
     // The report must keep the cause, although Kubernetes has killed the last attempt.
-    String report =
-        namespace.exec("kafka-0", "kafka", "cat /var/lib/kafka/data/kafka-k3s-backup/backup.report");
+    String report = namespace.exec(
+        "kafka-0", "kafka", "cat /var/lib/kafka/data/kafka-k3s-backup/backup.report");
     assertTrue(report.contains("kind=predecessor"), report);
   }
 
@@ -159,7 +159,10 @@ class LostClusterE2E {
     assertTrue(status.contains(heading), status);
     assertEquals(
         TOPICS.size(),
-        status.lines().filter(line -> line.matches(".* restored +([0-9]+) +\\1 .*")).count(),
+        status
+            .lines()
+            .filter(line -> line.matches(".* restored +([0-9]+) +\\1 .*"))
+            .count(),
         status);
   }
 

@@ -100,7 +100,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
   }
 
   private void checkPool(Pool pool) {
-    if (pool.name().matches("backup(-program)?|restore")) {
+    if (pool.name().matches("backup(-program)?|placement-program|restore")) {
       findings.add(
           INVALID_NAME,
           pool.spec().location(),

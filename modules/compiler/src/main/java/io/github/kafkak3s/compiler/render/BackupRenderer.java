@@ -48,7 +48,8 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    */
   void render(Consumer<HasMetadata> add, Function<HasMetadata, String> addWithHashedName) {
     BackupSettingsRenderer settings = new BackupSettingsRenderer(cluster, backup);
-    add.accept(JarConfigMapRenderer.render(cluster, BundledProgram.BACKUP));
+    BackupPod.programsOf(cluster)
+        .forEach(program -> add.accept(JarConfigMapRenderer.render(cluster, program)));
     if (backup.isScheduled()) {
       Duration interval = backup.spec().interval().orElseThrow();
       HasMetadata configMap = settings.renderBackupConfigMap();
