@@ -2,13 +2,13 @@ package io.github.kafkak3s.tasks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -20,7 +20,7 @@ class RenovateTest {
 
   @Test
   void regexMatchesKafkaVersionAndDigest() throws IOException {
-    String page = Files.readString(Path.of("../docs/kafka-upgrades.md"));
+    String page = Files.readString(CaseFiles.repositoryRoot().resolve("docs/kafka-upgrades.md"));
     String json = page.substring(page.indexOf("```json\n") + 8);
     YamlNode manager = YamlReader.readSingleDocument(
             "renovate.json",
