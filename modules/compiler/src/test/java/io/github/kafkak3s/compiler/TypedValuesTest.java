@@ -67,6 +67,31 @@ class TypedValuesTest {
     assertEquals(bundlesOf(indent(canonical, 6)), bundlesOf(indent(typed, 6)));
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      every: 2h              | every: 120m
+      every: 2h              | every: PT2H
+      keep: 21d              | keep: 3w
+      exclude: [cache]       | exclude: cache
+      topics: {orders: {}}   | topics: [orders]
+      topics: {orders: {}}   | topics: {orders: }
+      2026-12-24T09:00:00Z   | 2026-12-24 10:00 +0100
+      """)
+  void backupFieldCompilesLikeCanonicalForm(String canonical, String typed) throws IOException {
+    String lines = """
+        backup:
+          repository: s3:https://s3.example.com/backups
+          every: 2h
+          keep: 21d
+          exclude: [cache]
+        restore:
+          before: 2026-12-24T09:00:00Z
+          topics: {orders: {}}
+        """.indent(2);
+    assertTrue(lines.contains(canonical));
+    assertEquals(bundlesOf(lines), bundlesOf(lines.replace(canonical, typed)));
+  }
+
   @Test
   void environmentIsMergedIntoListOfNames() throws IOException {
     String environments = "environments: {dev: {spec: {topics: {audit: {partitions: 2}}}}}\n";
