@@ -11,13 +11,15 @@ import io.github.kafkak3s.manifests.objects.Probe;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Replaces every pod like a StatefulSet rolling update: one at a time from the highest ordinal
- * down, with all workloads in parallel. PodDisruptionBudgets do not apply to updates.
+ * down. Workloads are updated in parallel, unless the restarter updates them, in which case those
+ * with controllers go first. PodDisruptionBudgets do not apply to updates.
  */
 final class RollingRestart implements StepRunner {
   private static final long OBSERVATION_MILLIS = 2_500;
@@ -46,11 +48,15 @@ final class RollingRestart implements StepRunner {
     private final List<PodHandle> left;
     private final int atOnce;
     private final long minReady;
+    private final boolean isByRestarter;
+    private final boolean hasControllers;
     private final List<PodReplacement> turns = new ArrayList<>();
 
     private WorkloadRollout(Workload workload, List<PodHandle> pods) {
       left = new ArrayList<>(pods);
       Collections.reverse(left);
+      isByRestarter = workload.isUpdatedByRestarter();
+      hasControllers = pods.get(0).node().isController();
       atOnce = RollingUpdate.maxPodsDownAtOnce(workload);
       minReady =
           parseSecondsAsMillis(workload.object().node().textAt("spec", "minReadySeconds"), 0);
@@ -102,11 +108,12 @@ final class RollingRestart implements StepRunner {
   @Override
   public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
     context.podsByWorkload().forEach(this::addRollout);
+    lanes.sort(Comparator.comparing(lane -> !lane.hasControllers));
     context.ledger().takeLongestGap(context.now());
     long begin = context.now();
     while (lanes.stream().anyMatch(lane -> !lane.isDone()) && details.isEmpty()) {
       context.sleepAndRestartFailedPods();
-      for (WorkloadRollout lane : lanes) {
+      for (WorkloadRollout lane : activeRollouts()) {
         advanceRollout(lane);
       }
     }
@@ -124,9 +131,17 @@ final class RollingRestart implements StepRunner {
     boolean hasPassed = details.isEmpty();
     if (isTogether && outages().anyMatch(each -> !each.holds(Capability.WRITES))) {
       details.add(
-          "writes stop when all workloads are updated at once, because too many replicas are down together. Update one workload at a time");
+          "writes stop when all workloads are updated at once, because too many replicas are down together. Update one workload at a time, or set \"restarter: true\" in kafka.yaml");
     }
     return new Result(hasPassed, figure, details);
+  }
+
+  /** Returns the rollouts that may proceed. The restarter updates one workload at a time. */
+  private List<WorkloadRollout> activeRollouts() {
+    return Stream.concat(
+            lanes.stream().filter(lane -> !lane.isByRestarter),
+            lanes.stream().filter(lane -> lane.isByRestarter && !lane.isDone()).limit(1))
+        .toList();
   }
 
   private Stream<Outage> outages() {
@@ -240,7 +255,7 @@ final class RollingRestart implements StepRunner {
           seen.stream().filter(each -> !each.holds(promise)).findFirst();
       Prediction claim = new Prediction(
           promise,
-          lanes.size() > 1 ? "a rolling update of all workloads at once" : "a rolling update",
+          lanes.size() > 1 && !lanes.stream().allMatch(lane -> lane.isByRestarter) ? "a rolling update of all workloads at once" : "a rolling update",
           List.of(),
           isPromised && promise == Capability.WRITES
               ? Optional.of(Guarantees.WRITES_DURING_ROLLING_UPDATE)

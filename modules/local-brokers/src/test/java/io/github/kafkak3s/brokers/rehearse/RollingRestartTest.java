@@ -4,14 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +111,36 @@ class RollingRestartTest {
     assertEquals(
         first.substring(first.indexOf(" is ")),
         fake.events.get(1).substring(fake.events.get(1).indexOf(" is ")));
+  }
+
+  @Test
+  void restarterReplacesOnePodAtATimeAndControllersFirst() throws Exception {
+    Path file = Files.writeString(directory.resolve("kafka.yaml"), """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: k}
+        spec:
+          version: 4.3.1
+          restarter: true
+          nodePools:
+            b: {roles: [broker], replicas: 3, firstNodeId: 100, storage: {size: 10Gi}}
+            c: {roles: [controller], replicas: 3, firstNodeId: 0, storage: {size: 10Gi}}
+        """);
+    Compilation compilation = KafkaCompiler.compile(directory, file, new Findings()).orElseThrow();
+    Path deploy = directory.resolve("deploy");
+    CaseFiles.replaceContents(deploy, compilation.bundles().get(0).files());
+    startFakeCluster(LocalBundles.loadModel(deploy));
+    fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
+    fake.simulateTraffic("drill-0");
+    assertTrue(runRollingRestart().hasPassed());
+    assertEquals(
+        Stream.of("k-c-2", "k-c-1", "k-c-0", "k-b-2", "k-b-1", "k-b-0")
+            .flatMap(pod -> Stream.of(pod, pod))
+            .toList(),
+        fake.events.stream().map(each -> each.substring(0, 5)).toList());
+    Prediction writes = predictionsFor(Capability.WRITES).get(0);
+    assertEquals("a rolling update", writes.event());
+    assertEquals(Optional.of(Guarantees.WRITES_DURING_ROLLING_UPDATE), writes.guarantee());
   }
 
   @Test
