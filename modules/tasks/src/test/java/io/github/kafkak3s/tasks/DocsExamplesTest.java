@@ -47,7 +47,7 @@ class DocsExamplesTest {
         version: 4.3.1
         nodePools:
           %1$s: {replicas: 3, storage: {size: 10Gi}}
-      environments:
+      %2$senvironments:
         example:
       """;
 
@@ -164,7 +164,9 @@ class DocsExamplesTest {
       return "apiVersion: kafka-k3s/v1\nkind: KafkaCluster\n" + example;
     }
     String name = example.contains("    orders:\n") ? "orders" : "kafka";
-    return BASE_KAFKA_YAML.formatted(name)
+    // A patch of the provisioner needs a cluster that has a provisioner.
+    String topics = example.contains("name: kafka-provision") ? "  topics: [orders]\n" : "";
+    return BASE_KAFKA_YAML.formatted(name, topics)
         + (example.startsWith(" ") ? "spec:\n" + example : example).indent(4);
   }
 }

@@ -255,7 +255,9 @@ final class RollingRestart implements StepRunner {
           seen.stream().filter(each -> !each.holds(promise)).findFirst();
       Prediction claim = new Prediction(
           promise,
-          lanes.size() > 1 && !lanes.stream().allMatch(lane -> lane.isByRestarter) ? "a rolling update of all workloads at once" : "a rolling update",
+          lanes.size() > 1 && !lanes.stream().allMatch(lane -> lane.isByRestarter)
+              ? "a rolling update of all workloads at once"
+              : "a rolling update",
           List.of(),
           isPromised && promise == Capability.WRITES
               ? Optional.of(Guarantees.WRITES_DURING_ROLLING_UPDATE)

@@ -126,7 +126,8 @@ class RollingRestartTest {
             b: {roles: [broker], replicas: 3, firstNodeId: 100, storage: {size: 10Gi}}
             c: {roles: [controller], replicas: 3, firstNodeId: 0, storage: {size: 10Gi}}
         """);
-    Compilation compilation = KafkaCompiler.compile(directory, file, new Findings()).orElseThrow();
+    Compilation compilation =
+        KafkaCompiler.compile(directory, file, new Findings()).orElseThrow();
     Path deploy = directory.resolve("deploy");
     CaseFiles.replaceContents(deploy, compilation.bundles().get(0).files());
     startFakeCluster(LocalBundles.loadModel(deploy));
