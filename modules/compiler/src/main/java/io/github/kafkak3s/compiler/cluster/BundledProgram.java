@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The programs that bundles contain as jars. The build compiles each jar from one package in
- * {@code src/runtime}.
+ * the module {@code runtime}.
  */
 public enum BundledProgram {
   NODE(
