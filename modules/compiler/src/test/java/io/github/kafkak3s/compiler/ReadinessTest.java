@@ -1,44 +1,89 @@
 package io.github.kafkak3s.compiler;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.manifests.nodes.InSyncProbe;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests which pods use the in-sync readiness check and which use a TCP probe. */
+/** Tests the readiness probe of Kafka pods, and that readiness does not affect clients. */
 class ReadinessTest {
   @TempDir
   private Path project;
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "{replicas: 3, storage: {size: 9Gi}} | true",
-        "{replicas: 1, storage: {size: 9Gi}} | false",
-        "{replicas: 3, storage: {size: 9Gi}, resources: {limits: {memory: 512Mi}, requests: {memory: 512Mi}}} | true",
-        "{replicas: 3, storage: {size: 9Gi}, heap: 800m} | true",
-      })
-  void usesInSyncReadinessOnlyWithMultipleBrokers(String pool, boolean isByReplicas)
-      throws Exception {
+  @CsvSource(delimiter = '|', textBlock = """
+      kafka: {replicas: 3, @}                                                                    | true
+      kafka: {replicas: 1, @}                                                                    | false
+      kafka: {replicas: 3, @, heap: 800m}                                                        | true
+      kafka: {replicas: 3, roles: [controller], firstNodeId: 0, @}, b: {replicas: 1, roles: [broker], firstNodeId: 9, @} | true
+      kafka: {replicas: 1, roles: [broker], firstNodeId: 9, @}, c: {replicas: 3, roles: [controller], firstNodeId: 0, @} | true
+      """)
+  void everyPodRunsAgentAndWaitsForSyncUnlessItIsAlone(String pools, boolean waitsForSync)
+      throws IOException {
     Path file = Files.writeString(project.resolve("kafka.yaml"), """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
         metadata: {name: kafka}
         spec:
           version: 4.3.1
-          nodePools: {kafka: %s}
-        """.formatted(pool));
+          nodePools: {%s}
+        """.formatted(pools.replace("@", "storage: {size: 9Gi}")));
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(project, file, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
+
     String set = GoldenBundles.outputFiles(compilation).get("kafka/kafka-statefulset.yaml");
-    assertEquals(isByReplicas, set.contains("/tmp/readiness; echo"));
-    assertEquals(isByReplicas, set.contains("-javaagent:/etc/kafka-k3s/node.jar="));
-    assertEquals(isByReplicas, set.contains("minReadySeconds: 10\n"), set);
+
+    assertTrue(set.contains("-javaagent:/etc/kafka-k3s/node.jar="), set);
+    assertTrue(set.contains("name: kafka-node-program\n"), set);
+    assertEquals(waitsForSync, set.contains("read -r state </tmp/readiness;"), set);
+    assertEquals(waitsForSync, set.contains("minReadySeconds: 10\n"), set);
+  }
+
+  @DisabledOnOs(OS.WINDOWS)
+  @ParameterizedTest
+  @CsvSource({
+    "in sync, 0, 0, in sync",
+    "kafka-2 is fenced, 0, 1, kafka-2 is fenced",
+    "in sync, 61, 1, Kafka has not updated its status for a minute",
+  })
+  void probePassesOnlyWithRecentInSyncStatus(
+      String status, int ageSeconds, int exitCode, String output) throws Exception {
+    Path file = Files.writeString(project.resolve("readiness"), status + "\n");
+    Files.setLastModifiedTime(file, FileTime.from(Instant.now().minusSeconds(ageSeconds)));
+
+    Process probe = new ProcessBuilder(InSyncProbe.liveCommand(file.toString())).start();
+
+    assertEquals(output + "\n", new String(probe.getInputStream().readAllBytes(), UTF_8));
+    assertEquals(exitCode, probe.waitFor());
+  }
+
+  @Test
+  void everyServiceKeepsPodsThatAreNotReady() throws IOException {
+    for (String name : List.of("dedicated", "every-field", "load-balancers", "outside")) {
+      Map<String, String> files = GoldenBundles.outputFiles(
+          GoldenBundles.compile(CaseFiles.groupDirectory(GoldenBundles.GROUP).resolve(name)));
+      List<String> services =
+          files.values().stream().filter(text -> text.contains("\nkind: Service\n")).toList();
+
+      assertTrue(services.size() >= 2, name);
+      services.forEach(text -> assertTrue(text.contains("publishNotReadyAddresses: true"), text));
+    }
   }
 }

@@ -48,7 +48,7 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
         formatScriptWithoutConfigCopy(FormatScript.selectTemplate(cluster, pool), cluster, pool);
     map.getData().put(FormatScript.SCRIPT_KEY, script);
     if (!FormatScript.runsFormatGuard(cluster, pool)
-        && !Probes.readinessWaitsForReplicas(cluster, pool)) {
+        && !Probes.runsReadinessAgent(cluster, pool)) {
       map.setBinaryData(Map.of());
     }
   }

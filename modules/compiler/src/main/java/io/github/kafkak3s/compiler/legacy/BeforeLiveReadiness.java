@@ -1,14 +1,17 @@
 package io.github.kafkak3s.compiler.legacy;
 
 import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.render.Labels;
+import io.github.kafkak3s.compiler.render.Probes;
+import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import java.util.List;
 
 /**
  * Undoes defaults version 9. In earlier versions, the required anti-affinity of one pool also
- * excludes the pods of pools with {@code spread: preferred} or {@code none}.
+ * excludes the pods of pools with {@code spread: preferred} or {@code none}, and the readiness probe accepts a status of any age. {@link Probes#runsReadinessAgent} decides which pods have that probe.
  */
 record BeforeLiveReadiness() implements Downgrade {
 
@@ -16,6 +19,11 @@ record BeforeLiveReadiness() implements Downgrade {
   public void downgradeStatefulSet(StatefulSet set, Pool pool) {
     set.getSpec().getTemplate().getMetadata().getLabels().remove(Labels.SPREAD_LABEL);
     removeSpreadExemption(set);
+    Probe readiness = Downgrade.kafkaContainer(set).getReadinessProbe();
+    if (readiness.getExec() != null) {
+      readiness.getExec().setCommand(InSyncProbe.command(Probes.READINESS_FILE));
+      readiness.setFailureThreshold(3);
+    }
   }
 
   static void removeSpreadExemption(StatefulSet set) {

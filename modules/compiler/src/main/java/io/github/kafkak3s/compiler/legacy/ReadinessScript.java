@@ -30,7 +30,7 @@ record ReadinessScript(Cluster cluster) implements Downgrade {
 
   static boolean isUsedBy(Cluster cluster, Pool pool) {
     long limit = Quantity.of(pool.resources().limits().get("memory")).mebibytes();
-    return Probes.readinessWaitsForReplicas(cluster, pool)
+    return Probes.runsReadinessAgent(cluster, pool)
         && limit - pool.resources().heapMebibytes() >= MIN_NON_HEAP_MEBIBYTES;
   }
 

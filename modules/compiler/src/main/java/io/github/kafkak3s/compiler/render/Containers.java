@@ -89,7 +89,7 @@ public final class Containers {
     command.add(GC_LOG_ASSIGNMENT);
     command.add("KAFKA_LOG4J_OPTS=" + LoggingFile.of(cluster).jvmOption());
     List<String> options = new ArrayList<>();
-    if (Probes.readinessWaitsForReplicas(cluster, pool)) {
+    if (Probes.runsReadinessAgent(cluster, pool)) {
       options.add(Probes.readinessAgentJvmOption());
     }
     options.addAll(pool.jvmOptions());

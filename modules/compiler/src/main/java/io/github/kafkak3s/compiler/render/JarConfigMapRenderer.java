@@ -43,7 +43,7 @@ public final class JarConfigMapRenderer {
   /** Returns whether the pods of a pool run any part of {@code node.jar}. */
   public static boolean needsNodeJar(Cluster cluster, Pool pool) {
     return FormatScript.runsFormatGuard(cluster, pool)
-        || Probes.readinessWaitsForReplicas(cluster, pool)
+        || Probes.runsReadinessAgent(cluster, pool)
         || cluster.security().isPresent();
   }
 

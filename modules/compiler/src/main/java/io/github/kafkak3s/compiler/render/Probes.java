@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.TCPSocketAction;
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.core.kafka.Role;
@@ -12,9 +13,10 @@ import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 
 /**
- * Renders the probes of a Kafka pod, which connect to a listener port. A broker opens its
- * replication port once the controllers have unfenced it; a controller opens its port regardless of
- * quorum state. In a multi-broker cluster, a broker is ready only when its replicas are in sync.
+ * Renders the probes of a Kafka pod. The startup and liveness probes connect to a listener port: a
+ * broker opens its replication port once the controllers have unfenced it, and a controller opens
+ * its port regardless of quorum state. The readiness probe reads the status that the readiness agent
+ * writes.
  */
 public final class Probes {
   /**
@@ -35,8 +37,8 @@ public final class Probes {
    */
   private static final int MAX_STARTUP_MINUTES = 10_080;
 
-  /** The file to which the readiness agent writes the broker's readiness. */
-  private static final String READINESS_FILE = MountPaths.TMP + "/readiness";
+  /** The file to which the readiness agent writes the Kafka node's readiness. */
+  public static final String READINESS_FILE = MountPaths.TMP + "/readiness";
 
   private Probes() {}
 
@@ -57,12 +59,12 @@ public final class Probes {
   }
 
   static Probe readinessProbe(Cluster cluster, Pool pool) {
-    if (!readinessWaitsForReplicas(cluster, pool)) {
+    if (!readinessWaitsForSync(cluster, pool)) {
       return portReadinessProbe(cluster, pool);
     }
     Probe probe = new Probe();
-    probe.setExec(new ExecAction(InSyncProbe.command(READINESS_FILE)));
-    return applyTimings(probe, 5, 10, 3);
+    probe.setExec(new ExecAction(InSyncProbe.liveCommand(READINESS_FILE)));
+    return applyTimings(probe, 5, 10, 2);
   }
 
   /** Returns a readiness probe that only checks whether the port is open. */
@@ -77,9 +79,19 @@ public final class Probes {
         READINESS_FILE);
   }
 
-  /** Returns whether the pool's pods are ready only once their replicas are in sync. */
-  public static boolean readinessWaitsForReplicas(Cluster cluster, Pool pool) {
-    return pool.has(Role.BROKER) && cluster.brokers().size() > 1;
+  /** Returns whether the pool's pods are ready only if they are in sync with other pods. */
+  static boolean readinessWaitsForSync(Cluster cluster, Pool pool) {
+    return runsReadinessAgent(cluster, pool) && cluster.nodes().size() > 1;
+  }
+
+  /**
+   * Returns whether the pool's pods run the readiness agent. A single pod runs it too, because the
+   * agent also cleans up after a killed backup. With older defaults, only brokers that have other
+   * brokers to replicate from run it.
+   */
+  public static boolean runsReadinessAgent(Cluster cluster, Pool pool) {
+    return cluster.defaults().isAtLeast(Defaults.Level.LIVE_READINESS)
+        || pool.has(Role.BROKER) && cluster.brokers().size() > 1;
   }
 
   /** Returns a lenient liveness probe, because restarting a busy broker is worse than waiting. */

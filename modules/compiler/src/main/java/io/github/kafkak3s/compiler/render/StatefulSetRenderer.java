@@ -52,6 +52,6 @@ final class StatefulSetRenderer {
    * replicas, or if topics are getting new replicas after a scale-up.
    */
   private static int minReadySeconds(Cluster cluster, Pool pool) {
-    return Probes.readinessWaitsForReplicas(cluster, pool) && !cluster.isScaledUp() ? 10 : 30;
+    return Probes.readinessWaitsForSync(cluster, pool) && !cluster.isScaledUp() ? 10 : 30;
   }
 }

@@ -150,7 +150,7 @@ class RenderedClustersTest {
           .forEach(listener -> opened.put(listener.portName(), listener.port()));
       assertEquals(opened, ports);
       String probed = pool.has(Role.BROKER) ? "replication" : "controller";
-      boolean waits = pool.has(Role.BROKER) && cluster.brokers().size() > 1;
+      boolean waits = cluster.nodes().size() > 1;
       for (String probe : List.of("startupProbe", "readinessProbe", "livenessProbe")) {
         boolean isScript = waits && probe.equals("readinessProbe");
         assertEquals(

@@ -15,12 +15,27 @@ public final class InSyncProbe {
   private static final String COMMAND_TEMPLATE =
       "read -r state <%s; echo \"$state\"; [ \"$state\" = '" + IN_SYNC_STATUS + "' ]";
 
+  /**
+   * The probe command that also fails if the agent has stopped updating the file, as in a frozen
+   * JVM. It uses {@code date}, because minimal images have no {@code find}.
+   */
+  private static final String LIVE_COMMAND_TEMPLATE =
+      "read -r state <%1$s; [ $((`date +%%s` - `date -r %1$s +%%s`)) -lt 60 ]"
+          + " || state='Kafka has not updated its status for a minute';"
+          + " echo \"$state\"; [ \"$state\" = '" + IN_SYNC_STATUS + "' ]";
+
   private static final String AGENT_OPTION_TEMPLATE = "-javaagent:%s/node.jar=";
 
   private InSyncProbe() {}
 
+  /** Returns the probe command for an agent that stops once the broker is ready. */
   public static List<String> command(String file) {
     return List.of("/bin/sh", "-c", COMMAND_TEMPLATE.formatted(file));
+  }
+
+  /** Returns the probe command for an agent that keeps updating the file. */
+  public static List<String> liveCommand(String file) {
+    return List.of("/bin/sh", "-c", LIVE_COMMAND_TEMPLATE.formatted(file));
   }
 
   public static String agentJvmOption(String directory, String properties, String file) {
@@ -46,7 +61,11 @@ public final class InSyncProbe {
     String line = words.get(2);
     int file = COMMAND_TEMPLATE.indexOf("%s");
     int end = line.indexOf(';');
-    return end > file && words.equals(command(line.substring(file, end)));
+    if (end <= file) {
+      return false;
+    }
+    String path = line.substring(file, end);
+    return words.equals(command(path)) || words.equals(liveCommand(path));
   }
 
   /**
