@@ -14,6 +14,7 @@ import io.github.kafkak3s.compiler.spec.SpecSection;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.yaml.JsonPointer;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -169,14 +170,15 @@ public record SourceMap(KafkaFile file) {
    * state file, such as {@code topic orders partitions=12}.
    */
   private SourceLocation topicOrUserLocation(String line) {
-    String[] words = line.split("[ =]", 3);
-    if (words[0].equals("drain") || words[0].equals("throttle")) {
-      return nearestKeyLocation(
-          "spec", words[0].equals("drain") ? "drain" : "rebalance", "throttle");
-    }
-    return words.length > 1 && words[0].matches("topic|user|allow|deny")
-        ? nearestKeyLocation("spec", words[0].equals("topic") ? "topics" : "users", words[1])
-        : topicsOrUsersLocation();
+    return StateLine.parse(line, topicsOrUsersLocation())
+        .map(state -> switch (state.kind()) {
+          case DRAIN -> nearestKeyLocation("spec", "drain");
+          case THROTTLE -> nearestKeyLocation("spec", "rebalance", "throttle");
+          case TOPIC -> nearestKeyLocation("spec", "topics", state.name());
+          case USER, ALLOW, DENY -> nearestKeyLocation("spec", "users", state.name());
+          default -> state.location();
+        })
+        .orElseGet(this::topicsOrUsersLocation);
   }
 
   private SourceLocation imageLocation() {

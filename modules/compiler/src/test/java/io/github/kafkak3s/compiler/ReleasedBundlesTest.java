@@ -453,6 +453,39 @@ class ReleasedBundlesTest {
     assertEquals(after, compileToFiles(project));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"preferred", "none"})
+  void poolThatSharesNodesNeedsFreeNodeOnlyWithOlderDefaults(String spread) throws IOException {
+    ReleasedBundle released =
+        new ReleasedBundle(SEVERAL_POOLS_CASE, Defaults.Level.PROGRAM_CONFIG_MAPS);
+    String pool = "    more: {roles: [broker], replicas: 1, firstNodeId: 300, spread: " + spread
+        + ", storage: {size: 20Gi}}\n";
+    UnaryOperator<String> restart = text -> text.replace("\nspec:\n", "\nspec:\n  restart: now\n");
+    String advice = "a Kubernetes node is free for kafka-more-0";
+
+    writeReleasedProject(released, project);
+    editKafkaYaml(project, text -> text + pool);
+    assertTrue(manualSteps().contains(advice));
+    editKafkaYaml(project, restart);
+    assertTrue(manualSteps().contains(advice), "a restart in the same commit comes too late");
+
+    writeReleasedProject(released, project);
+    editKafkaYaml(project, restart);
+    CaseFiles.replaceContents(project.resolve("deploy"), compileToFiles(project));
+    editKafkaYaml(project, text -> text + pool);
+    assertEquals("{}", manualSteps());
+  }
+
+  private String manualSteps() {
+    return Transitions.compareBundles(
+            readCommittedBundles(project),
+            compileProject(project).bundles(),
+            Set.of(),
+            new Findings())
+        .steps()
+        .toString();
+  }
+
   @Test
   void unrelatedChangeKeepsReleasedJars() throws IOException {
     SortedMap<String, String> before = writeReleasedProject(
