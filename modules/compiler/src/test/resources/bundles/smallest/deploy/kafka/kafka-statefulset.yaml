@@ -160,10 +160,10 @@ spec:
               command:
                 - /bin/sh
                 - -c
-                - read -r state </tmp/readiness; echo "$state"; [ "$state" = 'in sync' ]
+                - read -r state </tmp/readiness; [ $((`date +%s` - `date -r /tmp/readiness +%s`)) -lt 60 ] || state='Kafka has not updated its status for a minute'; echo "$state"; [ "$state" = 'in sync' ]
             periodSeconds: 5
             timeoutSeconds: 10
-            failureThreshold: 3
+            failureThreshold: 2
           livenessProbe:
             tcpSocket:
               port: replication
