@@ -156,6 +156,7 @@ public final class ClusterResolver {
       new MetricsResolver(findings).check(spec.get(KafkaSpec.METRICS), cluster.listeners());
     }
     new BackupChecks(cluster, findings).check();
+    notes.addAll(RegistryNotes.of(cluster));
     noteUserBlockedByNetworkPolicy(cluster);
     if (spec.value(KafkaSpec.NAMESPACE).value(KafkaSpec.NamespaceSpec.CREATE)
         && !cluster.includesNamespaceObject()) {
