@@ -139,7 +139,10 @@ public record SourceMap(KafkaFile file) {
 
   private boolean belongsToBackup(GeneratedValue value) {
     return isSetInSpec(KafkaSpec.BACKUP)
-        && (value.kind().equals("CronJob") || value.name().equals(file.name() + "-backup") || value.kind().equals("Job") && matchesPatchTarget(value.name(), file.name() + "-check"));
+        && (value.kind().equals("CronJob")
+            || value.name().equals(file.name() + "-backup")
+            || value.kind().equals("Job")
+                && matchesPatchTarget(value.name(), file.name() + "-check"));
   }
 
   private boolean belongsToRestarter(GeneratedValue value) {

@@ -36,7 +36,8 @@ class ReadinessTest {
       """)
   void everyPodRunsAgentAndWaitsForSyncUnlessItIsAlone(String pools, boolean waitsForSync)
       throws IOException {
-    Path file = Files.writeString(project.resolve("kafka.yaml"), """
+    Path file = Files.writeString(
+        project.resolve("kafka.yaml"), """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
         metadata: {name: kafka}
@@ -79,8 +80,9 @@ class ReadinessTest {
     for (String name : List.of("dedicated", "every-field", "load-balancers", "outside")) {
       Map<String, String> files = GoldenBundles.outputFiles(
           GoldenBundles.compile(CaseFiles.groupDirectory(GoldenBundles.GROUP).resolve(name)));
-      List<String> services =
-          files.values().stream().filter(text -> text.contains("\nkind: Service\n")).toList();
+      List<String> services = files.values().stream()
+          .filter(text -> text.contains("\nkind: Service\n"))
+          .toList();
 
       assertTrue(services.size() >= 2, name);
       services.forEach(text -> assertTrue(text.contains("publishNotReadyAddresses: true"), text));

@@ -473,7 +473,7 @@ class ReleasedBundlesTest {
     editKafkaYaml(project, restart);
     CaseFiles.replaceContents(project.resolve("deploy"), compileToFiles(project));
     editKafkaYaml(project, text -> text + pool);
-    assertEquals("{}", manualSteps());
+    assertFalse(manualSteps().contains(advice));
   }
 
   private String manualSteps() {

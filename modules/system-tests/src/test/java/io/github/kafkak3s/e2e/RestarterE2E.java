@@ -100,7 +100,9 @@ class RestarterE2E {
             testCluster.argoCd().ifPresent(application -> application.awaitHealth("Progressing"));
             String status = testCluster.project().mvn("status");
             System.out.print(status);
-            assertTrue(status.contains("update is waiting for " + LAST + ", which is not scheduled"), status);
+            assertTrue(
+                status.contains("update is waiting for " + LAST + ", which is not scheduled"),
+                status);
             assertEquals(others, uidsOf(FIRST, SECOND));
           } finally {
             testCluster.namespace().kubectl("uncordon", node);

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The programs that bundles contain as jars. The build compiles each jar from one package in
- * the module {@code runtime}.
+ * The programs that bundles contain as jars. The build compiles each jar from one package in the
+ * module {@code runtime}.
  */
 public enum BundledProgram {
   NODE(

@@ -47,8 +47,7 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
     String script =
         formatScriptWithoutConfigCopy(FormatScript.selectTemplate(cluster, pool), cluster, pool);
     map.getData().put(FormatScript.SCRIPT_KEY, script);
-    if (!FormatScript.runsFormatGuard(cluster, pool)
-        && !Probes.runsReadinessAgent(cluster, pool)) {
+    if (!FormatScript.runsFormatGuard(cluster, pool) && !Probes.runsReadinessAgent(cluster, pool)) {
       map.setBinaryData(Map.of());
     }
   }

@@ -11,7 +11,9 @@ import java.util.List;
 
 /**
  * Undoes defaults version 9. In earlier versions, the required anti-affinity of one pool also
- * excludes the pods of pools with {@code spread: preferred} or {@code none}, and the readiness probe accepts a status of any age. {@link Probes#runsReadinessAgent} decides which pods have that probe.
+ * excludes the pods of pools with {@code spread: preferred} or {@code none}, and the readiness
+ * probe accepts a status of any age. {@link Probes#runsReadinessAgent} decides which pods have that
+ * probe.
  */
 record BeforeLiveReadiness() implements Downgrade {
 

@@ -15,8 +15,8 @@ import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 /**
  * Renders the probes of a Kafka pod. The startup and liveness probes connect to a listener port: a
  * broker opens its replication port once the controllers have unfenced it, and a controller opens
- * its port regardless of quorum state. The readiness probe reads the status that the readiness agent
- * writes.
+ * its port regardless of quorum state. The readiness probe reads the status that the readiness
+ * agent writes.
  */
 public final class Probes {
   /**
