@@ -67,7 +67,7 @@ class GenerateMojoTest {
     generate(generate, "a", secured.replace(", more: {}", ""));
     verify(log, never()).warn(startsWith("- if the cluster runs"));
     generate(generate, "a", secured);
-    verify(log).warn("- if the cluster runs, first fetch its Secrets");
+    verify(log).warn("- if the cluster is already running, first fetch its Secrets");
     verify(log)
         .warn(
             startsWith("  kubectl -n a get secret --ignore-not-found -o yaml a-ca a-tls a-user-more"
@@ -96,7 +96,7 @@ class GenerateMojoTest {
     generate(generate, "a", "10Gi");
     generate(generate, "a", "10Gi");
     generate(generate, "a", "10Gi}}\n  topics: {orders: {partitions: 3}}\n#");
-    verify(log).info(contains("/a has no admission policy: kubectl delete -k"));
+    verify(log).info(contains("/a has no admission policy, so kubectl delete -k"));
   }
 
   @Test
@@ -140,6 +140,6 @@ class GenerateMojoTest {
     generate(generate, "prod", "50Gi");
     verify(log)
         .warn(startsWith(generate.module().paths().displayPath(directory.resolve("deploy"))
-            + "/dev belongs to no cluster or environment of this kafka.yaml: delete it, or"));
+            + "/dev belongs to no cluster or environment of this kafka.yaml. Delete it only"));
   }
 }

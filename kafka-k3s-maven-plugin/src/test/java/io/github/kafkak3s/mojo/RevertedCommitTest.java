@@ -94,6 +94,27 @@ class RevertedCommitTest {
   }
 
   @Test
+  void rejectsDrainAndRemovalInOnePullRequest(
+      @InjectMojo(goal = "generate", pom = "pom.xml") GenerateMojo generate,
+      @InjectMojo(goal = "check", pom = "pom.xml") CheckMojo check)
+      throws Exception {
+    String three = KAFKA_YAML
+        .replace("  version:", "  validatingAdmissionPolicy: true\n  version:")
+        .replace("bootstrap: false", "bootstrap: true")
+        .replace("replicas: 1", "replicas: 3, firstNodeId: 0");
+    String four =
+        three + "    more: {roles: [broker], replicas: 1, firstNodeId: 9, storage: {size: 10Gi}}\n";
+    commit(generate, four);
+    git("checkout", "-q", "-b", "removal");
+    commit(generate, four + "  drain: [kafka-more-0]\n");
+    commit(generate, three);
+    assertEquals(List.of("KK9505"), rejectedRuleIds(check));
+
+    git("branch", "-f", "main", "HEAD~1");
+    assertEquals(List.of(), rejectedRuleIds(check));
+  }
+
+  @Test
   void rejectsRevertedUpgrade(
       @InjectMojo(goal = "generate", pom = "pom.xml") GenerateMojo generate,
       @InjectMojo(goal = "check", pom = "pom.xml") CheckMojo check)
@@ -133,7 +154,7 @@ class RevertedCommitTest {
     clearInvocations(log);
     runGoal(generate);
     String advice = loggedLines("warn").stream()
-        .filter(line -> line.startsWith("kafka-k3s.accept=KK9504,KK9505 accepts nothing: "))
+        .filter(line -> line.startsWith("kafka-k3s.accept=KK9504,KK9505 has no effect, "))
         .findFirst()
         .orElseThrow();
     Matcher command =

@@ -27,7 +27,7 @@ record BaseCommitComparison(
     if (base.isEmpty()) {
       if (ciBaseCommit.isCiBuild()) {
         String problem =
-            "the CI environment does not identify it. Set -Dkafka-k3s.base=origin/main, or the branch that is deployed; in builds of that branch itself, HEAD~1";
+            "the CI environment does not identify it. Set -Dkafka-k3s.base=origin/main, or name the branch that is deployed. In builds of that branch itself, use HEAD~1";
         step.log().warn(comparisonSkippedMessage("the deployed commit", problem));
       }
       return;
@@ -47,7 +47,7 @@ record BaseCommitComparison(
   }
 
   private String comparisonSkippedMessage(String commit, String problem) {
-    return "%s is not compared with %s, so a change that stops Kafka is not found: %s"
+    return "%s is not compared with %s, so a change that stops Kafka would go unnoticed. The reason is that %s"
         .formatted(step.outputDisplayPath(), commit, problem);
   }
 
@@ -65,7 +65,7 @@ record BaseCommitComparison(
           .failOnErrors(step.relativeOutputPath(), findings);
     } catch (TaskFailureException e) {
       throw new TaskFailureException(
-          "%s\nThe running cluster has the manifests of %s and cannot take this change. To correct or accept it, run: git restore --source=%s %s && %s"
+          "%s\nThis change is unsafe for a cluster that runs the manifests of %s. To correct or accept the change, run: git restore --source=%s %s && %s"
               .formatted(
                   e.getMessage(),
                   revision,

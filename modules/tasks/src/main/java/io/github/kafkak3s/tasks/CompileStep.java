@@ -199,9 +199,9 @@ public record CompileStep(
         findings.add(
             TransitionRules.NEW_CLUSTER_WITHOUT_BOOTSTRAP,
             bootstrap.location(),
-            "%s/%s is new, but bootstrap is false: controllers with empty disks wait for a running cluster"
+            "%s/%s is new, but bootstrap is false. Controllers with empty disks would wait forever for a running cluster"
                 .formatted(relativeOutputPath(), directory),
-            "set bootstrap: true; if the cluster is already running, no change is needed");
+            "if the cluster is already running, keep bootstrap: false, which protects its records. For a new cluster, set bootstrap: true");
       }
     }
     return changes;
@@ -273,7 +273,7 @@ public record CompileStep(
     if (compilation.bundles().size() > 1) {
       throw new TaskFailureException(kafkaYamlDisplayPath() + " has the environments "
           + String.join(", ", compilation.environments())
-          + "; choose one with kafka-k3s.environment");
+          + ". Choose one with -Dkafka-k3s.environment");
     }
   }
 

@@ -36,15 +36,15 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
    * explicitly sets {@code validatingAdmissionPolicy} to false.
    */
   private static final String NO_ADMISSION_POLICY_HINT =
-      "%s has no admission policy: kubectl delete -k, or a deleted namespace, deletes all records without confirmation. Set validatingAdmissionPolicy: true in %s (docs/protection.md)";
+      "%s has no admission policy, so kubectl delete -k or deleting the namespace destroys all records without confirmation. Set validatingAdmissionPolicy: true in %s (docs/protection.md)";
 
   private static final String BOOTSTRAP_WARNING =
       "%s: once the cluster is running, set bootstrap: false in %s. Otherwise, if all controllers lose their disks, they form a new cluster, and the surviving brokers abandon their records (docs/running.md#disable-bootstrapping)";
 
   private static final String PRUNE_HINT =
-      "%s: Argo CD and Flux prune what this change removes; after kubectl apply and its rollout, run: %s";
+      "%s: Argo CD and Flux delete the objects that this change removes. If you deploy with kubectl apply, wait for the rollout and then run: %s";
   private static final String UNUSED_ACCEPT_WARNING =
-      "kafka-k3s.accept=%1$s accepts nothing: %2$s has no such change since the last commit. If the API server rejected one that is committed, run: git restore --source=%3$s^ %2$s && %4$s -Dkafka-k3s.accept=%1$s";
+      "kafka-k3s.accept=%1$s has no effect, because the manifests in %2$s already contain this change or do not need it. If the API server rejected a committed removal, run: git restore --source=%3$s^ %2$s && %4$s -Dkafka-k3s.accept=%1$s";
 
   /** Prints a summary of the written files, related notices, and the manual steps. */
   void printWriteSummary(OutputComparison comparison, WriteResult writeResult) {
@@ -60,8 +60,9 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
     for (OutputComparison.ComparedFile item : comparison.driftedFiles()) {
       hasNew |= item.state() == FileState.MISSING;
       if (item.state() == FileState.GONE) {
-        log.warn("%s %s: delete it, or set outputDirectory if another file generates it"
-            .formatted(step.paths().displayPath(item.path()), item.state().description()));
+        log.warn(
+            "%s %s. Delete it only if no running cluster is deployed from it, because Argo CD and Flux would prune that cluster. If another kafka.yaml generates it, set outputDirectory"
+                .formatted(step.paths().displayPath(item.path()), item.state().description()));
       }
     }
     compilation.notes().forEach(log::info);
@@ -163,7 +164,7 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
       for (ManualStep each : left) {
         if (each.needsExistingSecrets()) {
           fetchSecretsCommand(directory).ifPresent(command -> {
-            log.warn("- if the cluster runs, first fetch its Secrets");
+            log.warn("- if the cluster is already running, first fetch its Secrets");
             log.warn("  " + command);
           });
         }
