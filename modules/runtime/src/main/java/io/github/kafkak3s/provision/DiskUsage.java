@@ -63,10 +63,7 @@ final class DiskUsage {
     }
   }
 
-  /**
-   * Returns the brokers whose disks are all cordoned. Kafka rejects a reassignment whose target
-   * list has such a broker, even if that broker already has the replica.
-   */
+  /** Returns the brokers whose disks are all cordoned, and so must not receive replicas. */
   Set<Integer> cordonedBrokers() {
     return cordoned;
   }

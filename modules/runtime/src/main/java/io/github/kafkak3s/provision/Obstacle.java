@@ -26,8 +26,8 @@ enum Obstacle {
           + " retention."),
   CORDONED(
       Effect.FAIL,
-      "A cordoned broker blocks the replicas of %s. Add that broker to drain, or remove its"
-          + " cordoned.log.dirs setting."),
+      "Only a cordoned broker could take a replica of %s. Remove its cordoned.log.dirs setting, or"
+          + " add a broker."),
   NO_REPLACEMENT(
       Effect.FAIL,
       "Fewer brokers are left than there are replicas of %s. Revert the removal of the broker, or"

@@ -110,7 +110,8 @@ final class Planner {
   private void planRequiredMove(Partition partition) {
     List<Integer> current = partition.replicas();
     int factor = goals.replicationFactor(partition);
-    if (factor > current.size() && factor > available.size()) {
+    long onCordonedBrokers = current.stream().filter(cordoned::contains).count();
+    if (factor > current.size() && factor > available.size() + onCordonedBrokers) {
       plan.recordObstacle(shortageOfBrokers(factor), partition);
       factor = current.size();
     }
@@ -133,15 +134,6 @@ final class Planner {
       plan.recordObstacle(Obstacle.NOT_IN_SYNC, partition);
       return;
     }
-    if (plan.hasCordonedBroker(target)) {
-      // If only leaving brokers are cordoned, the cause is that their replicas have nowhere to go.
-      if (!Collections.disjoint(target, cordoned)) {
-        plan.recordObstacle(Obstacle.CORDONED, partition);
-      } else {
-        recordUnreplacedReplicas(partition, isOutOfRoom, stuck);
-      }
-      return;
-    }
     recordUnreplacedReplicas(partition, isOutOfRoom, stuck);
     if (!target.contains(current.get(0))
         || goals.isLeaving(current.get(0))
@@ -155,7 +147,7 @@ final class Planner {
       Partition partition, boolean isOutOfRoom, List<Integer> stuck) {
     if (isOutOfRoom) {
       plan.recordObstacle(Obstacle.NO_ROOM, partition);
-    } else if (!stuck.isEmpty() && !cordoned.isEmpty()) {
+    } else if (!stuck.isEmpty() && !partition.replicas().containsAll(cordoned)) {
       plan.recordObstacle(Obstacle.CORDONED, partition);
     } else if (!stuck.isEmpty()) {
       boolean isRemoved = !Collections.disjoint(stuck, goals.removedBrokers());

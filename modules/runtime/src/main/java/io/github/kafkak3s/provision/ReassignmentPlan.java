@@ -86,11 +86,6 @@ final class ReassignmentPlan {
             <= disks.usableBytes(broker) - incomingBytes.getOrDefault(broker, 0L);
   }
 
-  /** Returns whether Kafka would reject a target list because it has a cordoned broker. */
-  boolean hasCordonedBroker(List<Integer> brokers) {
-    return brokers.stream().anyMatch(disks.cordonedBrokers()::contains);
-  }
-
   boolean isFull() {
     return limit.isReached(moves.size(), bytes);
   }

@@ -66,11 +66,7 @@ final class ReplicaBalancer {
     this.brokers = brokers;
     this.underfilled = underfilled;
     for (Partition partition : layout.partitions()) {
-      if (!plan.hasCordonedBroker(partition.replicas())) {
-        topics
-            .computeIfAbsent(partition.id().topic(), name -> new ArrayList<>())
-            .add(partition);
-      }
+      topics.computeIfAbsent(partition.id().topic(), name -> new ArrayList<>()).add(partition);
     }
   }
 

@@ -115,7 +115,7 @@ final class ReplicaMover {
     if (hasWork) {
       disks.cordonedBrokers().stream()
           .filter(id -> !goals.isLeaving(id))
-          .forEach(id -> log.printOnce(cordonMessage(id)));
+          .forEach(id -> log.printOnce("broker " + id + " is cordoned, and gets no new replicas"));
     }
     reassignments.electLeaders(admin);
     if (!plan.moves().isEmpty()) {
@@ -135,11 +135,6 @@ final class ReplicaMover {
       underfilled.removeMarkers(configs, brokerConfigs);
     }
     return reportResultAndUnregisterBrokers(admin, layout, plan, stopped);
-  }
-
-  private static String cordonMessage(int broker) {
-    return "Broker " + broker
-        + " is cordoned, so its partitions cannot move and it gets no new replicas.";
   }
 
   /** Takes over the topic overrides of an interrupted mover. Only the first round reads them. */

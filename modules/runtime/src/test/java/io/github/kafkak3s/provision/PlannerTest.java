@@ -142,13 +142,15 @@ class PlannerTest {
   }
 
   @Test
-  void reportsCordonedBrokerThatKeepsAReplicaAndMovesTheOtherPartitions() {
+  void cordonedBrokerKeepsItsReplicasButGetsNoMore() {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(4);
     cluster.addPartition("orders", 1, 3);
     cluster.addPartition("audit", 0, 3);
     cluster.cordon(1);
-    ReassignmentPlan last = cluster.applyPlansUntilDone(NO_BROKERS, "drain 3");
-    assertEquals(Map.of(Obstacle.CORDONED, List.of(ORDERS)), last.obstacles());
+    ReassignmentPlan last =
+        cluster.applyPlansUntilDone(NO_BROKERS, "drain 3", "topic orders replicas=3");
+    assertEquals(Map.of(), last.obstacles());
+    assertEquals(Set.of(0, 1, 2), Set.copyOf(cluster.replicas("orders")));
     assertEquals(List.of(0, 2), cluster.replicas("audit"));
   }
 
@@ -174,7 +176,7 @@ class PlannerTest {
   }
 
   @Test
-  void balancesOnlyPartitionsWithoutCordonedBroker() {
+  void leavesCordonedBrokerOutOfRebalancing() {
     SimulatedCluster cluster = SimulatedCluster.withBrokers(3);
     cluster.addTopic("orders", 12, 1, 2, 100);
     cluster.cordon(1);

@@ -22,9 +22,8 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("all-releases")
 class RollingUpdateAllReleasesTest {
-  private static final String IN_SYNC_PROBE_YAML = "readinessProbe:\n            exec:\n"
-      + "              command:\n                - /bin/sh\n                - -c\n"
-      + "                - read -r state </tmp/readiness; echo \"$state\"; [ \"$state\" = 'in sync' ]";
+  /** Matches the exec handler of the generated readiness probe. */
+  private static final String IN_SYNC_PROBE_YAML = "readinessProbe:\n +exec:\n(?: {14}.*\n)+";
 
   /**
    * A replication throttle, in bytes per second, that practically stops a replica from catching up.
@@ -50,9 +49,9 @@ class RollingUpdateAllReleasesTest {
     ManifestModel byPort = LocalBundles.loadWithChange(
         CaseFiles.readFiles(GoldenBundles.compileToDirectory("smallest")),
         bundle,
-        text -> text.replace(
+        text -> text.replaceAll(
             IN_SYNC_PROBE_YAML,
-            "readinessProbe:\n            tcpSocket:\n              port: replication"));
+            "readinessProbe:\n            tcpSocket:\n              port: replication\n"));
     assertEquals(1, smallestIsrDuringUpdate("by port", byPort, release, false));
   }
 

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision;
 
+import io.github.kafkak3s.loopback.BareNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,7 +61,7 @@ class BackupGuardTest {
         config -> config
             .with(
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-            .with("super.users", "User:ANONYMOUS"));
+            .with("super.users", "User:ANONYMOUS")).awaitPort(BareNodes.CLIENT_PORT);
     cluster.awaitBrokers(0);
     cluster.createTopic(BackupLedger.TOPIC, 0, Map.of("cleanup.policy", "compact"));
     ledger = new BackupLedger(Map.of("bootstrap.servers", cluster.addressOf(0)));

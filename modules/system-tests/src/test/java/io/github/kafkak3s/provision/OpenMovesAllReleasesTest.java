@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.loopback.BareNode;
+import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.loopback.Reproduces;
 import io.github.kafkak3s.provision.ReplicaMover.Progress;
 import java.util.List;
@@ -31,10 +32,11 @@ class OpenMovesAllReleasesTest {
     PlaintextCluster cluster = new PlaintextCluster(release);
     try {
       Admin admin = cluster.admin();
-      cluster.startBroker(0);
+      BareNode first = cluster.startBroker(0);
       BareNode lagging =
           cluster.startBroker(1, config -> config.with("log.segment.bytes", SMALL_SEGMENT));
       cluster.startBroker(2, config -> config.with("replica.lag.time.max.ms", "3000"));
+      first.awaitPort(BareNodes.CLIENT_PORT);
       cluster.awaitBrokers(0, 1, 2);
       cluster.createPartitionsOn(2, "other", OTHER_PARTITIONS);
       createPartitionThatBroker1CannotReplicate(cluster);

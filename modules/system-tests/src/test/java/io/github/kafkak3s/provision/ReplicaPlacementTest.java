@@ -1,5 +1,11 @@
 package io.github.kafkak3s.provision;
 
+import io.github.kafkak3s.loopback.BareNode;
+import io.github.kafkak3s.loopback.BareNodes;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
+import java.util.HashMap;
 import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,17 +19,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.CreateTopicsOptions;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
@@ -51,16 +53,16 @@ class ReplicaPlacementTest {
     cluster = new PlaintextCluster();
     admin = cluster.admin();
     configs = new DynamicConfigs(admin);
-    for (int id = 0; id < 3; id++) {
-      String rack = id < 2 ? "a" : "b";
-      cluster.startBroker(id, config -> config.with("broker.rack", rack));
-    }
+    BareNode first = cluster.startBroker(0, config -> config.with("broker.rack", "a"));
+    cluster.startBroker(1, config -> config.with("broker.rack", "a"));
+    cluster.startBroker(2, config -> config.with("broker.rack", "b"));
+    first.awaitPort(BareNodes.CLIENT_PORT);
     cluster.awaitBrokers(0, 1, 2);
   }
 
   @AfterEach
   void deleteTopicsAndCordon() throws Exception {
-    setCordonOfBroker1(false);
+    configs.delete(DynamicConfigs.brokerResource(1), CORDON);
     admin.deleteTopics(admin.listTopics().names().get()).all().get();
     cluster.awaitMetadataOnAllBrokers();
   }
@@ -106,59 +108,52 @@ class ReplicaPlacementTest {
     assertNoThrottle("single");
   }
 
-  /** The client in the test JVM is too old to see the cordon, so Kafka has to reject the move. */
   @Test
-  void moverReportsMoveThatKafkaKeepsRejecting() throws Exception {
-    cluster.createPartitionsOn(1, "blocked", 1);
-    setCordonOfBroker1(true);
-    DesiredState state = new DesiredState(List.of("topic blocked replicas=2"));
-    ReplicaMover mover =
-        new ReplicaMover(state, new PlacementGoals(state), new RecordedLog().log());
-    awaitUntil("the mover is blocked", () -> mover.runRound(admin) == Progress.BLOCKED);
+  void moverMakesOtherMovesAndReportsMoveThatKafkaKeepsRejecting() throws Exception {
+    cluster.createPartitionsOn(1, "orders", 2);
+    DesiredState state = new DesiredState(List.of("topic orders replicas=2"));
+    ReplicaMover mover = new ReplicaMover(state, new PlacementGoals(state), new RecordedLog().log());
+    Admin spoiling = adminThatMovesToUnknownBroker(new TopicPartition("orders", 0));
+    awaitUntil("the mover is blocked", () -> mover.runRound(spoiling) == Progress.BLOCKED);
     String reasons = String.join("\n", mover.blockingReasons());
-    assertTrue(reasons.matches("Kafka rejected the move of blocked-0: .*cordoned.*"), reasons);
+    assertTrue(reasons.matches("Kafka rejected the move of orders-0: .*broker 99.*"), reasons);
+    assertEquals(List.of(1, 2), cluster.replicasOf("orders").stream().map(List::size).toList());
   }
 
   @Test
-  void moverNamesCordonedBrokerAndFinishesOnceThatBrokerIsDrained(@TempDir Path directory)
+  void moverNamesCordonedBrokerAndFinishesOnceCordonIsRemoved(@TempDir Path directory)
       throws Exception {
-    cluster.createPartitionsOn(1, "blocked", 1);
-    cluster.createPartitionsOn(0, "free", 1);
-    setCordonOfBroker1(true);
-    String topics = "topic blocked replicas=2\ntopic free replicas=2\n";
+    cluster.createPartitionsOn(1, "kept", 1);
+    cluster.createPartitionsOn(0, "blocked", 1);
+    configs.set(DynamicConfigs.brokerResource(1), CORDON, "*");
+    cluster.awaitMetadataOnAllBrokers();
+    String topics = "topic kept replicas=3\ntopic blocked replicas=3\n";
     List<String> lines = runMover(directory, topics).awaitExit(1);
     assertTrue(
         lines.containsAll(List.of(
-            "Broker 1 is cordoned, so its partitions cannot move and it gets no new replicas.",
-            "A cordoned broker blocks the replicas of blocked-0. Add that broker to drain, or"
-                + " remove its cordoned.log.dirs setting.")),
+            "broker 1 is cordoned, and gets no new replicas",
+            "Only a cordoned broker could take a replica of blocked-0. Remove its"
+                + " cordoned.log.dirs setting, or add a broker.")),
         lines::toString);
-    assertEquals(Set.of(0, 2), Set.copyOf(cluster.replicasOf("free").get(0)));
+    assertEquals(3, cluster.replicasOf("kept").get(0).size());
 
-    runMover(directory, topics + "drain 1\n").awaitExit(0);
-    assertEquals(Set.of(0, 2), Set.copyOf(cluster.replicasOf("blocked").get(0)));
+    configs.delete(DynamicConfigs.brokerResource(1), CORDON);
+    cluster.awaitMetadataOnAllBrokers();
+    runMover(directory, topics).awaitExit(0);
+    assertEquals(3, cluster.replicasOf("blocked").get(0).size());
   }
 
-  /** Sets the cordon, and waits until the broker's heartbeat has reported it to the controller. */
-  private static void setCordonOfBroker1(boolean isCordoned) throws Exception {
-    configs.alter(
-        DynamicConfigs.brokerResource(1),
-        Collections.singletonMap(CORDON, isCordoned ? "*" : null));
-    awaitUntil("the controller knows the cordon", () -> rejectsNewReplicaOnBroker1() == isCordoned);
-  }
-
-  private static boolean rejectsNewReplicaOnBroker1() throws InterruptedException {
-    try {
-      admin
-          .createTopics(
-              List.of(new NewTopic("probe", Map.of(0, List.of(1)))),
-              new CreateTopicsOptions().validateOnly(true))
-          .all()
-          .get();
-      return false;
-    } catch (ExecutionException e) {
-      return true;
-    }
+  /** Returns a client that spoils every reassignment of a partition, so that Kafka rejects it. */
+  private static Admin adminThatMovesToUnknownBroker(TopicPartition partition) {
+    return (Admin) Proxy.newProxyInstance(
+        Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, (proxy, method, arguments) -> {
+          if (method.getName().equals("alterPartitionReassignments")) {
+            Map<Object, Object> moves = new HashMap<>((Map<?, ?>) arguments[0]);
+            moves.replace(partition, Optional.of(new NewPartitionReassignment(List.of(1, 99))));
+            arguments[0] = moves;
+          }
+          return method.invoke(admin, arguments);
+        });
   }
 
   /** Runs the provisioner with the client of the brokers' Kafka release, as in a pod. */

@@ -2,15 +2,11 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodDNSConfig;
 import io.fabric8.kubernetes.api.model.PodDNSConfigOption;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
-import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
-import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
@@ -40,8 +36,6 @@ public final class ProvisionRenderer {
    * the mover fails, the container restarts.
    */
   private static final String RUN_THEN_IDLE = "\"$@\" && exec tail -f /dev/null";
-
-  private static final int PROGRESS_DEADLINE_SECONDS = 7 * 24 * 60 * 60;
 
   private ProvisionRenderer() {}
 
@@ -107,24 +101,8 @@ public final class ProvisionRenderer {
     PodDNSConfig dns = new PodDNSConfig();
     dns.setOptions(List.of(new PodDNSConfigOption("ndots", "2")));
     pod.setDnsConfig(dns);
-    pod.setTerminationGracePeriodSeconds(1L);
-    // maxSurge is 0, so that an old pod never applies the old state after a new pod applied the new
-    // state. Unlike with the Recreate strategy, a pod on a dead Kubernetes node does not block the
-    // rollout.
-    RollingUpdateDeployment update = new RollingUpdateDeployment();
-    update.setMaxSurge(new IntOrString(0));
-    update.setMaxUnavailable(new IntOrString(1));
-    Map<String, String> annotations = Map.of(PodTemplateRenderer.CHECKSUM_ANNOTATION, checksum);
-    Deployment deployment = PodTemplateRenderer.renderHelperDeployment(
-        cluster, deploymentName(cluster), Labels.PROVISIONER_LABEL, annotations, pod);
-    DeploymentSpec spec = deployment.getSpec();
-    spec.setStrategy(new DeploymentStrategy(update, "RollingUpdate"));
-    spec.setRevisionHistoryLimit(1);
-
-    // The progress deadline is long, because brokers and Secrets can become available late and that
-    // should not fail the rollout.
-    spec.setProgressDeadlineSeconds(PROGRESS_DEADLINE_SECONDS);
-    return deployment;
+    return PodTemplateRenderer.renderPerCommitDeployment(
+        cluster, deploymentName(cluster), Labels.PROVISIONER_LABEL, checksum, pod);
   }
 
   private static Container renderMoverContainer(Cluster cluster) {

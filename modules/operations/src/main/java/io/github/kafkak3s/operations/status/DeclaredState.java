@@ -70,18 +70,6 @@ record DeclaredState(
         config);
   }
 
-  /** Returns a new sorted map of the tokens that have the form {@code name=value}. */
-  static Map<String, String> parseSettings(List<String> tokens) {
-    Map<String, String> settings = new TreeMap<>();
-    for (String token : tokens) {
-      int equals = token.indexOf('=');
-      if (equals > 0) {
-        settings.put(token.substring(0, equals), token.substring(equals + 1));
-      }
-    }
-    return settings;
-  }
-
   /** Returns the replication factor that the provisioner gives a partition. */
   int replicationFactor(Partition partition) {
     int declared = replicationFactors.getOrDefault(
