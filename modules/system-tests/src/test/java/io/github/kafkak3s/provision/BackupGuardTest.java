@@ -1,10 +1,10 @@
 package io.github.kafkak3s.provision;
 
-import io.github.kafkak3s.loopback.BareNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.loopback.BareNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,12 +56,15 @@ class BackupGuardTest {
   static void startCluster() throws Exception {
     cluster = new PlaintextCluster();
     admin = cluster.admin();
-    cluster.startBroker(
-        0,
-        config -> config
-            .with(
-                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-            .with("super.users", "User:ANONYMOUS")).awaitPort(BareNodes.CLIENT_PORT);
+    cluster
+        .startBroker(
+            0,
+            config -> config
+                .with(
+                    "authorizer.class.name",
+                    "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .with("super.users", "User:ANONYMOUS"))
+        .awaitPort(BareNodes.CLIENT_PORT);
     cluster.awaitBrokers(0);
     cluster.createTopic(BackupLedger.TOPIC, 0, Map.of("cleanup.policy", "compact"));
     ledger = new BackupLedger(Map.of("bootstrap.servers", cluster.addressOf(0)));

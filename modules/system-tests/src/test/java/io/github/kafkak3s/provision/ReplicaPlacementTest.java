@@ -1,11 +1,5 @@
 package io.github.kafkak3s.provision;
 
-import io.github.kafkak3s.loopback.BareNode;
-import io.github.kafkak3s.loopback.BareNodes;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
-import java.lang.reflect.Proxy;
-import java.util.Optional;
-import java.util.HashMap;
 import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,18 +8,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.compiler.SampleBundles;
+import io.github.kafkak3s.loopback.BareNode;
+import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.provision.ReplicaMover.Progress;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
@@ -112,12 +112,14 @@ class ReplicaPlacementTest {
   void moverMakesOtherMovesAndReportsMoveThatKafkaKeepsRejecting() throws Exception {
     cluster.createPartitionsOn(1, "orders", 2);
     DesiredState state = new DesiredState(List.of("topic orders replicas=2"));
-    ReplicaMover mover = new ReplicaMover(state, new PlacementGoals(state), new RecordedLog().log());
+    ReplicaMover mover =
+        new ReplicaMover(state, new PlacementGoals(state), new RecordedLog().log());
     Admin spoiling = adminThatMovesToUnknownBroker(new TopicPartition("orders", 0));
     awaitUntil("the mover is blocked", () -> mover.runRound(spoiling) == Progress.BLOCKED);
     String reasons = String.join("\n", mover.blockingReasons());
     assertTrue(reasons.matches("Kafka rejected the move of orders-0: .*broker 99.*"), reasons);
-    assertEquals(List.of(1, 2), cluster.replicasOf("orders").stream().map(List::size).toList());
+    assertEquals(
+        List.of(1, 2), cluster.replicasOf("orders").stream().map(List::size).toList());
   }
 
   @Test
