@@ -11,7 +11,8 @@ public final class CreateTopics {
 
   public static void main(String[] arguments) throws Exception {
     int count = Integer.parseInt(arguments[1]);
-    try (Admin admin = Admin.create(Map.of("bootstrap.servers", arguments[0]))) {
+    try (Admin admin = Admin.create(
+        Map.of("bootstrap.servers", arguments[0], "default.api.timeout.ms", "600000"))) {
       for (int first = 0; first < count; first += TOPICS_PER_REQUEST) {
         admin
             .createTopics(IntStream.range(first, Math.min(count, first + TOPICS_PER_REQUEST))

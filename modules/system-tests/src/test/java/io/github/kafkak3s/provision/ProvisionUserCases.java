@@ -157,7 +157,7 @@ final class ProvisionUserCases {
     return LocalCluster.prepare(
         observed,
         observed.clusters().get(0),
-        LocalBundles.jars(release),
+        LocalBundles.kafkaJarsWithTestClasses(release),
         new LocalSettings(directory.resolve(bundle), Addressing.OWN_PORTS, Optional.empty(), true));
   }
 
@@ -605,7 +605,10 @@ final class ProvisionUserCases {
     ProvisionerRun run = runsInTestJvm
         ? ProvisionerRun.inTestJvm(arguments, output)
         : ProvisionerRun.asProcess(
-            LocalBundles.jars(release), arguments, output, directory.resolve("errors-" + number));
+            LocalBundles.kafkaJarsWithTestClasses(release),
+            arguments,
+            output,
+            directory.resolve("errors-" + number));
     runs.add(run);
     return run;
   }

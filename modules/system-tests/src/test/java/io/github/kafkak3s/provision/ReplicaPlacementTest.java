@@ -161,7 +161,7 @@ class ReplicaPlacementTest {
   /** Runs the provisioner with the client of the brokers' Kafka release, as in a pod. */
   private static ProvisionerRun runMover(Path directory, String state) throws IOException {
     return ProvisionerRun.asProcess(
-        LocalBundles.jars(SampleBundles.RELEASE),
+        LocalBundles.kafkaJarsWithTestClasses(SampleBundles.RELEASE),
         List.of(
             Files.writeString(directory.resolve("cluster.state"), state).toString(),
             Files.writeString(

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Renders the provisioner's input files: the desired state and the client properties. */
 public final class ProvisionState {
@@ -92,33 +91,16 @@ public final class ProvisionState {
       ScaleUpState.appendInternalTopicReplication(cluster, text);
     }
     moves.addedNodeIds().forEach(id -> text.append("added " + id + "\n"));
-    leavingBrokerLines(moves).forEach(line -> text.append(line).append('\n'));
+    moves.drainingNodeIds().forEach(id -> text.append("drain " + id + "\n"));
+    moves.removedNodeIds().forEach(id -> text.append("removed " + id + "\n"));
     moves
         .formerReplicationFactors()
         .forEach((topic, former) -> text.append("shrink " + topic + " from=" + former + "\n"));
-    throttleLine(cluster).ifPresent(line -> text.append(line).append('\n'));
-  }
-
-  /** Returns the lines that a restore needs in order to place replicas as the mover would. */
-  static List<String> renderPlacementLines(Cluster cluster) {
-    List<String> lines = leavingBrokerLines(ReplicaMoves.of(cluster));
-    throttleLine(cluster).ifPresent(lines::add);
-    return lines;
-  }
-
-  private static List<String> leavingBrokerLines(ReplicaMoves moves) {
-    List<String> lines = new ArrayList<>();
-    moves.drainingNodeIds().forEach(id -> lines.add("drain " + id));
-    moves.removedNodeIds().forEach(id -> lines.add("removed " + id));
-    return lines;
-  }
-
-  private static Optional<String> throttleLine(Cluster cluster) {
-    return cluster
+    cluster
         .spec()
         .optionalValue(KafkaSpec.REBALANCE)
         .flatMap(rebalance -> rebalance.optionalValue(RebalanceSpec.THROTTLE))
-        .map(rate -> "throttle " + rate.amount().longValue());
+        .ifPresent(rate -> text.append("throttle " + rate.amount().longValue() + "\n"));
   }
 
   /** Returns the users' authentication method: {@code mutual-tls} or a SASL mechanism name. */
