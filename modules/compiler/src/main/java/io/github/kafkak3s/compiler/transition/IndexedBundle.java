@@ -132,7 +132,7 @@ final class IndexedBundle {
   /** Returns whether the restarter updates the pods, one at a time across all StatefulSets. */
   boolean hasRestarter() {
     return statefulSets.values().stream()
-        .anyMatch(set -> set.annotations().containsKey("kafka-k3s/rollout"));
+        .anyMatch(set -> set.annotations().containsKey(Workload.ROLLOUT_ANNOTATION));
   }
 
   boolean hasDisruptionBudget() {
