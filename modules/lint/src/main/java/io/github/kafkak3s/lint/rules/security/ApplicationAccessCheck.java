@@ -229,7 +229,7 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
                       setting.value(),
                       String.join(" and ", offered)))
           .consequence("the pod runs, but cannot connect to Kafka with this setting")
-          .help("set it to " + String.join(" or ", offered));
+          .help("set it to %s, or add such a listener".formatted(String.join(" or ", offered)));
     }
   }
 
