@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
+import io.github.kafkak3s.loopback.LoopbackClient;
 import io.github.kafkak3s.loopback.Reproduces;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** Reproduces format and startup failures of a single node caused by its config, disk or heap. */
@@ -417,6 +420,38 @@ public class StartAllReleasesTest {
                   ? "java.lang.ClassNotFoundException: kafka.security.authorizer.AclAuthorizer"
                   : "because \"connectString\" is null"),
           ended::toString);
+    }
+  }
+
+  /** Follows the steps on the page of KK6010 after a mount has hidden the metadata log. */
+  @Reproduces("KK6010")
+  void renamingStrayDirectoriesRecoversRecordsAfterTheMetadataLogWasHidden(String release)
+      throws Exception {
+    try (BareNodes nodes = BareNodes.of(release)) {
+      BareNode node = nodes.createNode(0, validConfig(nodes)).format().startAndAwaitClientPort();
+      try (LoopbackClient client = nodes.startClient(0)) {
+        client.createTopic("orders", 1, 1);
+        assertEquals(1000, client.produce("orders", 1000));
+      }
+      node.stop();
+      Path metadata = node.dataDirectory().resolve("__cluster_metadata-0");
+      Path hidden = Files.move(metadata, nodes.workingDirectory().resolve("hidden"));
+      Files.createDirectory(metadata);
+      node.start().awaitLog("Kafka Server started").stop();
+      Path partition = node.dataDirectory().resolve("orders-0");
+      assertFalse(Files.exists(partition));
+
+      try (Stream<Path> entries = Files.list(node.dataDirectory())) {
+        Files.move(
+            entries.filter(entry -> entry.getFileName().toString().matches("orders-0\\..*-stray")).findFirst().orElseThrow(),
+            partition);
+      }
+      Files.move(metadata, nodes.workingDirectory().resolve("empty-dir"));
+      Files.move(hidden, metadata);
+      node.startAndAwaitClientPort();
+      try (LoopbackClient client = nodes.startClient(0)) {
+        assertEquals(1000, client.consume("orders", "reader", 1000));
+      }
     }
   }
 }
