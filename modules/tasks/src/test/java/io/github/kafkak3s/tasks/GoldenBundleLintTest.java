@@ -76,7 +76,8 @@ class GoldenBundleLintTest {
       help.put(finding.rule().id(), finding.help());
     }
     assertEquals(
-        "set ReadWriteOncePod with spec.patches if the CSI driver supports it", help.get("KK6007"));
+        "set ReadWriteOncePod with spec.patches only for a new cluster that will not have backups",
+        help.get("KK6007"));
   }
 
   /**

@@ -63,7 +63,7 @@ class GuaranteesTest {
         List.of(
             "kafka.yaml:9:29: error KK3508 guarantee-broken: guarantees.writes.nodeFailures is 2,"
                 + " but writes stop when 2 nodes that run kafka-0 and kafka-1 fail"
-                + " | the quorum has no majority: no leader is elected and no topic is created"
+                + " | the quorum has no majority, so Kafka cannot elect leaders or create topics"
                 + " | run 5 controllers, each on its own node",
             "kafka.yaml:11:32: error KK3508 guarantee-broken:"
                 + " guarantees.durability.nodeFailures is 3, but acknowledged records are lost when 3 nodes that run"

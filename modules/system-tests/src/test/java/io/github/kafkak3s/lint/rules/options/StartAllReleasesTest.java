@@ -443,7 +443,10 @@ public class StartAllReleasesTest {
 
       try (Stream<Path> entries = Files.list(node.dataDirectory())) {
         Files.move(
-            entries.filter(entry -> entry.getFileName().toString().matches("orders-0\\..*-stray")).findFirst().orElseThrow(),
+            entries
+                .filter(entry -> entry.getFileName().toString().matches("orders-0\\..*-stray"))
+                .findFirst()
+                .orElseThrow(),
             partition);
       }
       Files.move(metadata, nodes.workingDirectory().resolve("empty-dir"));
