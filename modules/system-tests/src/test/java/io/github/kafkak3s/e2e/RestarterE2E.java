@@ -38,13 +38,11 @@ class RestarterE2E {
         "restarter: first apply crashes on all pods, and its fix", ExpectedRestarts.none(), () -> {
           testCluster.deployWithArgoCd();
           writeKafkaYaml();
-          testCluster.project().replaceInKafkaYaml(WORKING_JVM_OPTIONS, CRASHING_JVM_OPTIONS);
-          testCluster.deploy();
+          testCluster.deployEdit(WORKING_JVM_OPTIONS, CRASHING_JVM_OPTIONS);
           testCluster.applySecrets();
           List.of(FIRST, SECOND, LAST).forEach(RestarterE2E::awaitCrash);
 
-          testCluster.project().replaceInKafkaYaml(CRASHING_JVM_OPTIONS, WORKING_JVM_OPTIONS);
-          testCluster.deploy();
+          testCluster.deployEdit(CRASHING_JVM_OPTIONS, WORKING_JVM_OPTIONS);
           restarter.awaitEndOfUpdate();
           testCluster.startClient(testCluster.namespace(), "kafka-user-shop");
         });
@@ -74,10 +72,7 @@ class RestarterE2E {
         "restarter: Kafka upgrade of three pools with one quorum",
         ExpectedRestarts.onceEach(FIRST, SECOND, LAST),
         () -> {
-          testCluster
-              .project()
-              .replaceInKafkaYaml("version: 4.2.2", "version: " + TestCluster.KAFKA_VERSION);
-          testCluster.deploy();
+          testCluster.deployEdit("version: 4.2.2", "version: " + TestCluster.KAFKA_VERSION);
           restarter.awaitEndOfUpdate();
           assertEquals(List.of(FIRST, SECOND, LAST), restarter.evictedPods());
         });
@@ -122,8 +117,7 @@ class RestarterE2E {
               .project()
               .sh("mkdir before && cp -R kafka.yaml deploy before")
               .outputOrFail();
-          testCluster.project().replaceInKafkaYaml(WORKING_JVM_OPTIONS, CRASHING_JVM_OPTIONS);
-          testCluster.deploy();
+          testCluster.deployEdit(WORKING_JVM_OPTIONS, CRASHING_JVM_OPTIONS);
           awaitCrash(FIRST);
           restarter.awaitLastLogLine("Waiting for " + FIRST);
 
@@ -148,8 +142,7 @@ class RestarterE2E {
               () -> podField(LAST, "{.status.containerStatuses[0].ready}").equals("false"));
           System.out.print(testCluster.namespace().exec(LAST, "kafka", "cat /tmp/readiness"));
 
-          testCluster.project().replaceInKafkaYaml("    a: {", "    a: {restart: again, ");
-          testCluster.deploy();
+          testCluster.deployEdit("    a: {", "    a: {restart: again, ");
           restarter.awaitLastLogLine("Waiting for " + LAST + ", which runs but is not in sync");
           String node = podField(SECOND, "{.spec.nodeName}");
           try {
@@ -171,13 +164,11 @@ class RestarterE2E {
   @Order(70)
   void switchingOffAndOnRestartsNoPod() {
     testCluster.runScenario("restarter: switched off", ExpectedRestarts.none(), () -> {
-      testCluster.project().replaceInKafkaYaml("restarter: true", "restarter: false");
-      testCluster.deploy();
+      testCluster.deployEdit("restarter: true", "restarter: false");
       testCluster.prune("deployment/kafka-restarter", "role/kafka-restarter");
     });
     testCluster.runScenario("restarter: switched on", ExpectedRestarts.none(), () -> {
-      testCluster.project().replaceInKafkaYaml("restarter: false", "restarter: true");
-      testCluster.deploy();
+      testCluster.deployEdit("restarter: false", "restarter: true");
       restarter.awaitLastLogLine("All pods are up to date.");
     });
   }

@@ -218,6 +218,12 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     return log;
   }
 
+  /** Replaces text in kafka.yaml, then generates and applies the manifests. */
+  void deployEdit(String text, String replacement) {
+    project.replaceInKafkaYaml(text, replacement);
+    deploy();
+  }
+
   /** Applies the current manifests without regenerating them. */
   void applyManifests() {
     argoCd.ifPresentOrElse(

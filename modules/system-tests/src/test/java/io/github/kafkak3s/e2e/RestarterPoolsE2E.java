@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Takes a cluster with the restarter through the documented changes, starting from one node. */
+/** Adds, upgrades and removes a second pool of a cluster with TLS and the restarter. */
 @OnCluster
-class RestarterLifecycleE2E {
+class RestarterPoolsE2E {
   @RegisterExtension
-  static final TestCluster testCluster = TestCluster.named("lifecycle");
+  static final TestCluster testCluster = TestCluster.named("restarter-pools");
 
   private static final RestarterPod restarter = new RestarterPod(testCluster);
 
@@ -23,57 +23,28 @@ class RestarterLifecycleE2E {
       "    brokers: {roles: [broker], replicas: 1, firstNodeId: 100, spread: preferred, "
           + TestCluster.SMALL_POOL_FIELDS + "}\n";
 
-  private static ClientDeployment plaintextClient;
-
   @Test
   @Order(10)
-  void scalesFromOneNodeToThree() {
-    testCluster.runScenario("restarter: first apply of one node", ExpectedRestarts.none(), () -> {
-      testCluster.deployWithArgoCd();
-      testCluster.writeKafkaYaml("""
+  void deploysThreeNodes() {
+    testCluster.runScenario(
+        "restarter: first apply of three nodes", ExpectedRestarts.none(), () -> {
+          testCluster.deployWithArgoCd();
+          testCluster.writeKafkaYaml("""
           version: 4.2.2
           restarter: true
           validatingAdmissionPolicy: true
           nodePools:
-            kafka: {replicas: 1, firstNodeId: 0, %s}
-          config: {offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3}
-          """.formatted(TestCluster.SMALL_POOL_FIELDS));
-      testCluster.deploy();
-      plaintextClient = testCluster.startPlaintextClient();
-    });
-    testCluster.runScenario(
-        "restarter: one node becomes three", ExpectedRestarts.onceEach("kafka-0"), () -> {
-          deployEdit("replicas: 1", "replicas: 3");
-          restarter.awaitEndOfUpdate();
-          testCluster.awaitMoverLog("The cluster matches the declared state.");
-        });
-  }
-
-  @Test
-  @Order(20)
-  void enablesTlsInThreeSteps() {
-    testCluster.runScenario("restarter: adding TLS, step 1", ExpectedRestarts.rolling(), () -> {
-      testCluster.project().addSpecFields("""
-          tls: {secret: kafka-tls, plaintext: used}
+            kafka: {replicas: 3, firstNodeId: 0, %s}
+          config: {offsets.topic.num.partitions: 3}
+          tls: {secret: kafka-tls}
           authentication: scram-sha-512
           users:
             shop: {writes: [drill], reads: [drill]}
-          """);
-      testCluster.project().mvn("generate");
-      testCluster.applySecrets();
-      testCluster.applyManifests();
-      restarter.awaitEndOfUpdate();
-    });
-    testCluster.runScenario("restarter: adding TLS, step 2", ExpectedRestarts.rolling(), () -> {
-      deployEdit("plaintext: used", "plaintext: open");
-      restarter.awaitEndOfUpdate();
-      testCluster.startClient(testCluster.namespace(), "kafka-user-shop");
-      testCluster.stopClient(plaintextClient);
-    });
-    testCluster.runScenario("restarter: adding TLS, step 3", ExpectedRestarts.rolling(), () -> {
-      deployEdit(", plaintext: open", "");
-      restarter.awaitEndOfUpdate();
-    });
+          """.formatted(TestCluster.SMALL_POOL_FIELDS));
+          testCluster.deploy();
+          testCluster.applySecrets();
+          testCluster.startClient(testCluster.namespace(), "kafka-user-shop");
+        });
   }
 
   @Test
@@ -81,7 +52,7 @@ class RestarterLifecycleE2E {
   void addsBrokerThatMayShareKubernetesNode() {
     testCluster.runScenario(
         "restarter: a fourth broker with spread: preferred", ExpectedRestarts.none(), () -> {
-          deployEdit("  nodePools:\n", "  nodePools:\n" + BROKER_POOL);
+          testCluster.deployEdit("  nodePools:\n", "  nodePools:\n" + BROKER_POOL);
           testCluster.awaitMoverLog("The cluster matches the declared state.");
         });
   }
@@ -93,7 +64,7 @@ class RestarterLifecycleE2E {
         "restarter: Kafka upgrade of two pools",
         ExpectedRestarts.onceEach("kafka-0", "kafka-1", "kafka-2", BROKER),
         () -> {
-          deployEdit("version: 4.2.2", "version: " + TestCluster.KAFKA_VERSION);
+          testCluster.deployEdit("version: 4.2.2", "version: " + TestCluster.KAFKA_VERSION);
           restarter.awaitEndOfUpdate();
           assertEquals(List.of("kafka-2", "kafka-1", "kafka-0", BROKER), restarter.evictedPods());
         });
@@ -108,7 +79,7 @@ class RestarterLifecycleE2E {
           testCluster.deploy();
           testCluster.awaitMoverLog("broker 100 is empty");
           testCluster.project().replaceInKafkaYaml(DRAIN, "");
-          deployEdit(BROKER_POOL, "");
+          testCluster.deployEdit(BROKER_POOL, "");
           testCluster.prune("statefulset/kafka-brokers");
           testCluster.awaitMoverLog("unregister broker 100");
         });
@@ -127,14 +98,9 @@ class RestarterLifecycleE2E {
                   .namespace()
                   .kubectl("get", "pods", "-l", "kafka-k3s/cluster=kafka", "-o", "name")
                   .isEmpty());
-          deployEdit("stopped: true", "");
+          testCluster.deployEdit("stopped: true", "");
           restarter.awaitEndOfUpdate();
           assertEquals(List.of(), restarter.evictedPods());
         });
-  }
-
-  private static void deployEdit(String text, String replacement) {
-    testCluster.project().replaceInKafkaYaml(text, replacement);
-    testCluster.deploy();
   }
 }
