@@ -2114,12 +2114,12 @@ state: drain that a cordoned broker blocks
 bundle: broker-draining
 partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,100\tIsr: 0,1,100\n"
 changes:
-  Pod/kafka-provision-7d4f9c-x2x4k: {status: {conditions: [{type: Initialized, status: "True"}], containerStatuses: [{name: mover, ready: false, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, message: "Everything is applied, except:\nBroker 2 with cordoned log directories blocks the replicas of t-0."}}}]}}
+  Pod/kafka-provision-7d4f9c-x2x4k: {status: {conditions: [{type: Initialized, status: "True"}], containerStatuses: [{name: mover, ready: false, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, message: "Everything is applied, except:\nOnly a cordoned broker could take a replica of t-0. Remove its cordoned.log.dirs setting, or add a broker."}}}]}}
 ---
-state: drain that makes no progress
+state: drain whose batch takes long
 bundle: broker-draining
 at: [kafka-provision-7d4f9c-x2x4k]
 partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2,100\tIsr: 0,1,100\tAdding Replicas: 2\tRemoving Replicas: 100\n"
-log: waiting for the moves of t-0, which have made no progress for 5 minutes
+log: still copying t-0 after 5 minutes. A copy ends only if rebalance.throttle exceeds the write rate and the receiving broker can reach the leader.
 changes:
   Pod/kafka-provision-7d4f9c-x2x4k: {status: {containerStatuses: [{name: mover, ready: true, state: {running: {startedAt: "2026-12-20T18:30:00Z"}}}]}}

@@ -52,7 +52,7 @@ class StatusMojoTest {
   @MojoParameter(name = "environment", value = "prodd")
   void failsForUnknownEnvironment(StatusMojo status) throws Exception {
     assertEquals(
-        "kafka-k3s.environment: prodd is not one of the clusters in .: production, test",
+        "There is no cluster prodd in \".\". Set kafka-k3s.environment to one of these: production, test",
         runAndGetFailureMessage(status, "production", "test"));
   }
 
@@ -60,7 +60,7 @@ class StatusMojoTest {
   @InjectMojo(goal = "status", pom = "pom.xml")
   void requiresEnvironmentWhenThereAreSeveral(StatusMojo status) throws Exception {
     assertEquals(
-        "kafka-k3s.environment: name one of the clusters in .: production, test",
+        "There are several clusters in \".\". Set kafka-k3s.environment to one of these: production, test",
         runAndGetFailureMessage(status, "production", "test"));
   }
 
@@ -68,6 +68,6 @@ class StatusMojoTest {
   @InjectMojo(goal = "status", pom = "pom.xml")
   @MojoParameter(name = "failOn", value = "error")
   void failsWithoutManifestsWhenFailOnIsSet(StatusMojo status) throws Exception {
-    assertEquals("No manifests of Kafka in .", runAndGetFailureMessage(status));
+    assertEquals("No Kafka manifests were found in .", runAndGetFailureMessage(status));
   }
 }

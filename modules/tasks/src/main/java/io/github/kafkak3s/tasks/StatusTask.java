@@ -43,8 +43,9 @@ public record StatusTask(
         ? Optional.empty()
         : Optional.of(GoalParameters.parseSeconds("wait", waitSeconds));
     if (status != null && !status.isDirectory()) {
-      throw new TaskFailureException("kafka-k3s.status: "
-          + module.paths().displayPath(status.toPath()) + " is not a directory of saved answers");
+      throw new TaskFailureException(
+          "kafka-k3s.status: " + module.paths().displayPath(status.toPath())
+              + " is not a directory of saved kubectl output");
     }
     for (CommittedManifests committed : findCommittedManifests(lowest)) {
       reportClusterStatus(committed, timeout, lowest);
@@ -87,7 +88,7 @@ public record StatusTask(
     }
     if (isTimeout) {
       String cause =
-          found.problems().isEmpty() ? "" : ": " + found.problems().get(0).cause();
+          found.problems().isEmpty() ? "" : ". " + found.problems().get(0).cause();
       String message =
           "The rollout did not complete within " + timeout.orElseThrow().toSeconds() + " s" + cause;
       module.log().error(message);
@@ -148,13 +149,13 @@ public record StatusTask(
     }
     boolean isOnlyModule = module.isOnlyModule();
     if (found.size() > 1 || isOnlyModule && !all.isEmpty()) {
-      throw new TaskFailureException("kafka-k3s.environment: "
-          + (environment == null ? "name one" : environment + " is not one")
-          + " of the clusters in "
-          + paths.displayPath(directory) + ": "
+      String problem =
+          environment == null ? "There are several clusters" : "There is no cluster " + environment;
+      throw new TaskFailureException(problem + " in \"" + paths.displayPath(directory)
+          + "\". Set kafka-k3s.environment to one of these: "
           + all.stream().map(CommittedManifests::environment).collect(Collectors.joining(", ")));
     }
-    String none = "No manifests of Kafka in " + paths.displayPath(directory);
+    String none = "No Kafka manifests were found in " + paths.displayPath(directory);
     module.log().info(none);
     if (isOnlyModule) {
       failIfSevereEnough(threshold, Severity.ERROR, none);

@@ -62,7 +62,7 @@ public final class RunbookPage {
     replacements.put(
         "(?<=cluster=|cluster: |cluster `)kafka(?![\\w-])", text -> names.clusterName());
     replacements.put(
-        "(?<![\\w.-])kafka(?=-(?:bootstrap|ca|client|exporter|provision|user)\\b)",
+        "(?<![\\w.-])kafka(?=-(?:bootstrap|ca|client|exporter|provision|restarter|user)\\b)",
         text -> names.clusterName());
   }
 

@@ -60,8 +60,17 @@ final class Diagnosis {
     ofKafka.stream().filter(Problem::isError).forEach(effects::add);
     found.addAll(ofKafka);
     found.addConsequences(problems.diagnoseOutOfSyncBrokers());
-    addProvisioningProblems(ofMoves);
-    found.addAll(backups.findProblems());
+    boolean isProvisionerHeld = backups.holdsProvisioner();
+    // A restore, or a cluster that waits for one, explains why topics are missing, so it comes
+    // first.
+    if (isProvisionerHeld) {
+      found.addAll(backups.findProblems());
+      addProvisioningProblems(ofMoves);
+    } else {
+      found.addConsequences(new ProvisionProblems(context).findProblems());
+      addProvisioningProblems(ofMoves);
+      found.addAll(backups.findProblems());
+    }
     if (context.kafkaPods().stream().anyMatch(PodState::isServing)) {
       found.addAll(network.diagnoseBlockedClients());
       found.addAll(new ClientProblems(context).findProblems());
@@ -70,7 +79,10 @@ final class Diagnosis {
         each -> effects.contains(each) || each.rule().equals(ProcessProblems.KILLED_BY_PROBE_RULE),
         busy);
     found.addConsequences(problems.diagnoseSlowResponse());
-    List<Workload> companions = context.committed().nonKafkaDeployments();
+    List<Workload> companions = context.committed().nonKafkaDeployments().stream()
+        .filter(each ->
+            !isProvisionerHeld || !context.committed().provisioners().contains(each.object()))
+        .toList();
     Stream<PodState> theirPods =
         companions.stream().flatMap(each -> context.live().podsOf(each.object()).stream());
     found.addConsequences(Stream.concat(
@@ -128,7 +140,8 @@ final class Diagnosis {
         .sorted(Comparator.comparing(Problem::severity))
         .toList();
     context
-        .kafkaPods(pod -> pod.isServing() && !pod.isReady())
+        .kafkaPods(
+            pod -> !pod.isReady() && !pod.isTerminating() && !pod.nodeName().isEmpty())
         .forEach(pod -> found.add(new PodProblems(context).diagnoseVolumesInUse(pod)));
     Optional<Problem> cause = drift.diagnoseDriftThatBreaksPods(failing);
     found.add(cause);
@@ -152,7 +165,7 @@ final class Diagnosis {
     ProvisionProblems provisioner = new ProvisionProblems(context);
     TopicProblems topics = new TopicProblems(context, kafka.topics(), moves, backups);
     List<Problem> obstacles = moveProblems.findBlockingProblems();
-    found.addConsequences(provisioner.findProblems());
+
     // Report differences only after the provisioner has applied the committed topics and users,
     // because they are expected until then.
     if (provisioner.hasAppliedDesiredState()

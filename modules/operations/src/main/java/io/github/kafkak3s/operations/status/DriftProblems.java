@@ -81,7 +81,9 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
   /** Returns advice on applying manifests that the admission policy rejects. */
   private String adviceForRejectedManifests() {
     if (context.committed().hasKind("ValidatingAdmissionPolicy")) {
-      return "if the change is intended, accept it as described in docs/protection.md";
+      return Help.lines(
+          "if the commit removes brokers, revert it. Deploy them under drain, and remove them once they are empty",
+          "accept the change (docs/protection.md) only if the removed pods have no records or votes that you need");
     }
     // Include the sync command, because Argo CD stops retrying a commit after a few attempts.
     return "if the cluster should run without the admission policy, delete the policy (docs/protection.md). Then run "

@@ -18,8 +18,8 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
    */
   private static final int FIRST_BATCH_TIMEOUT_MINUTES = 3;
 
-  /** The words with which the provisioner logs a batch of moves that copies nothing. */
-  private static final String NO_PROGRESS_MESSAGE = "have made no progress";
+  /** The words with which the provisioner logs a batch of moves that takes several minutes. */
+  private static final String SLOW_BATCH_MESSAGE = "still copying ";
 
   /** Returns the problems with partition moves and removed brokers that the user must fix. */
   List<Problem> findBlockingProblems() {
@@ -63,17 +63,16 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
       return Optional.of(Causes.of(context, "failing mover", moves.describeProgress())
           .withEvidence(failure.get()));
     }
-    Optional<String> standstill = context
+    Optional<String> slowBatch = context
         .provisionerPods()
         .flatMap(pod -> context.log(pod).lastLine().stream())
-        .filter(line -> line.contains(NO_PROGRESS_MESSAGE))
+        .filter(line -> line.contains(SLOW_BATCH_MESSAGE))
         .findFirst();
-    if (standstill.isPresent()) {
+    if (slowBatch.isPresent()) {
       String receivers =
           NameLists.joinNames(context.committed().podNamesOf(moves.receivingBrokers().stream()));
-      return Optional.of(
-          Causes.of(context, "move without progress", moves.describeProgress(), receivers)
-              .withEvidence(standstill.get()));
+      return Optional.of(Causes.of(context, "slow move", moves.describeProgress(), receivers)
+          .withEvidence(slowBatch.get()));
     }
     boolean isExpected = moves.isActive()
         || context
@@ -156,7 +155,7 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
     List<Integer> ids = kafka.stoppedBrokers().stream()
         .filter(id -> committed.isNodeRemoved(id) && kafka.topics().replicasOn(id) == 0)
         .toList();
-    if (ids.isEmpty()) {
+    if (ids.isEmpty() || !kafka.topics().isKnown()) {
       return Optional.empty();
     }
     String commands = ids.stream()

@@ -209,7 +209,10 @@ record NetworkProblems(StatusContext context) {
       boolean isOurs =
           context.committed().isGenerated() && isCommitted(block.policy().object());
       return isOurs && block.direction().equals("ingress")
-          ? problem.withHelp(add + CommittedManifests.APPLY_EDIT_ADVICE)
+          ? problem.withHelp(Help.lines(
+              "if networkPolicy.clients lists namespace " + namespace
+                  + " with podLabels, give the pod those labels",
+              "otherwise, " + add + CommittedManifests.APPLY_EDIT_ADVICE))
           : problem;
     });
   }

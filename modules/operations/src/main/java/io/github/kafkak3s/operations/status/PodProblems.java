@@ -59,7 +59,7 @@ record PodProblems(StatusContext context) {
     return diagnoseVolumesInUse(pod);
   }
 
-  /** Returns the problem with the PVC of a pod that is running, whether or not it is ready. */
+  /** Returns the problem with the PVC of a scheduled pod, whether or not it is ready. */
   Optional<Problem> diagnoseVolumesInUse(PodState pod) {
     return new VolumeProblems(context)
         .diagnoseVolumes(pod)
@@ -194,11 +194,10 @@ record PodProblems(StatusContext context) {
     if (!pod.isServing()) {
       return withAffectedPod(pod, problem, "cannot serve clients yet");
     }
-    String but =
-        problem.isInfo() ? "should not be stopped yet" : "will stay unready until this is resolved";
-    return withAffectedPod(
-        pod,
-        problem,
-        context.committed().isBrokerPod(pod.name()) ? "can serve clients, but " + but : but);
+    if (!problem.isInfo()) {
+      return withAffectedPod(pod, problem, "will stay unready until this is resolved");
+    }
+    String serving = context.committed().isBrokerPod(pod.name()) ? "can serve clients, but " : "";
+    return withAffectedPod(pod, problem, serving + "should not be stopped yet");
   }
 }

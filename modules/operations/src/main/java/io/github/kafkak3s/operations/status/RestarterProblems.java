@@ -135,7 +135,7 @@ record RestarterProblems(StatusContext context) {
         .toList();
     return Optional.of(Causes.of(
             context,
-            causes.isEmpty() ? "update in progress" : "update waits",
+            causes.isEmpty() && missing.isEmpty() ? "update in progress" : "update waits",
             String.join(", and for ", reasons),
             NameLists.joinNames(names))
         .withPods(PodState.names(outdated))

@@ -97,9 +97,11 @@ moving:
 stalled move:
   warning: Replicas still have to move, but no move is running ($1)
   help: 'read the log of the provisioner and correct the cause. Then run the provisioner again: $2'
-move without progress:
-  warning: Partitions are moving, but have made no progress for several minutes ($1)
-  help: 'check the disks, the network and the logs of the brokers that receive replicas: $2'
+slow move:
+  info: Partitions are moving, with $1. The current batch has been running for several minutes
+  help:
+  - large partitions can take hours. Run this goal again to see whether the remaining size falls
+  - if it does not, raise rebalance.throttle above the write rate, and check that $2 can reach the other brokers
 move waits for a broker:
   warning: Replicas of $1 cannot move while $2 out of sync
   help: bring $3 back in sync. The moves then continue by themselves
@@ -107,7 +109,7 @@ failing mover:
   warning: The provisioner cannot move some replicas ($1)
   help:
   - correct the cause that the provisioner reports. It then tries again by itself
-  - if a broker is cordoned, remove its setting cordoned.log.dirs, or add the broker to drain in kafka.yaml
+  - if a broker is cordoned, remove its setting cordoned.log.dirs, or add another broker
 no room:
   error: Replicas cannot move, because no broker has enough disk space for $1
   help:

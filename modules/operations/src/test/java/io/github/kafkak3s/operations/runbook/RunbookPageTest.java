@@ -24,7 +24,7 @@ class RunbookPageTest {
 
   /** Matches the example cluster's names in runbook commands. */
   private static final Pattern EXAMPLE_NAMES = Pattern.compile(
-      "-n kafka\\b|namespace kafka\\b|kafka-k3s[.]kafka\\b|\\bkafka-[0-9]\\b|kafka-bootstrap|kafka-provision|(statefulset|deploy|secrets)/kafka\\b|cluster=kafka\\b|(cluster|namespace): kafka\\b");
+      "-n kafka\\b|namespace kafka\\b|kafka-k3s[.]kafka\\b|\\bkafka-[0-9]\\b|kafka-bootstrap|kafka-provision|kafka-restarter|(statefulset|deploy|secrets)/kafka\\b|cluster=kafka\\b|(cluster|namespace): kafka\\b");
 
   private static ManifestModel cluster(String bundle) throws IOException {
     List<CommittedManifests> clusters =

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -312,6 +316,64 @@ class DataSafetyTest {
     }
     assertTrue(failures > 50, failures + " failures");
     assertEquals(List.of(), harmful);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      []                                                   | []
+      [{name: disk, mountPath: /data, readOnly: true}]     | [{name: disk, persistentVolumeClaim: {claimName: disk}}]
+      """)
+  void advisesWritablePvcForLogDirectoryWithoutOne(
+      String mounts, String volumes, @TempDir Path directory) throws Exception {
+    Problem problem = diagnose(
+            contextOf(handWritten(directory, mounts, volumes)),
+            "/data/kraft/.lock: Read-only file system")
+        .get(0);
+    assertTrue(problem.help().startsWith("make sure that a PVC is mounted"), problem::toString);
+  }
+
+  @Test
+  void keepsPodWhoseRecordsAreInAnEmptyDir(@TempDir Path directory) throws Exception {
+    StatusContext context = contextOf(
+        handWritten(directory, "[{name: disk, mountPath: /data}]", "[{name: disk, emptyDir: {}}]"));
+    PodDeletion deletion = new PodDeletion(context);
+    for (String advice : List.of(
+        deletion.safeDeletionAdvice(context.kafkaPods()),
+        deletion.rollingRestartAdvice(),
+        deletion.simultaneousRestartAdvice(context.kafkaPods()))) {
+      assertFalse(advice.contains("kubectl"), advice);
+    }
+  }
+
+  @Test
+  void warnsBeforeTheDisksOfAllDedicatedControllersAreReplaced() throws Exception {
+    StatusContext context = contextOf(StatesTest.loadCommittedManifests("grown-brokers"));
+    String warning =
+        new DiskDeletion(context).dataLossWarning(context.controllers().all());
+    assertTrue(warning.contains("no other controller has the metadata"), warning);
+  }
+
+  private static CommittedManifests handWritten(Path directory, String mounts, String volumes)
+      throws Exception {
+    Files.writeString(directory.resolve("kafka.yaml"), """
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: kafka, namespace: kafka}
+        spec:
+          replicas: 1
+          template:
+            spec:
+              containers:
+                - name: kafka
+                  image: apache/kafka:4.3.1
+                  env:
+                    - {name: KAFKA_PROCESS_ROLES, value: "broker,controller"}
+                    - {name: KAFKA_NODE_ID, value: "0"}
+                    - {name: KAFKA_LOG_DIRS, value: /data/kraft}
+                  volumeMounts: %s
+              volumes: %s
+        """.formatted(mounts, volumes));
+    return CommittedManifests.find(directory, "deploy", new Findings()).get(0);
   }
 
   private static String quote(String text) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,21 @@ class LostClusterAdviceTest {
         "changes: {Pod/*: null, StatefulSet/*: null, Namespace/kafka: {metadata: %s}}"
             .formatted(metadata));
     assertEquals(command, help.substring(help.lastIndexOf("run ") + "run ".length()));
+  }
+
+  @Test
+  void provisionerThatWaitsForTheRestoreIsNotAProblem() throws Exception {
+    List<Problem> problems = new SimulatedKubernetes(
+            StatesTest.loadCommittedManifests("with-backup"), YamlNodes.parse("""
+        changes:
+          Pod/kafka-provision-7d4f9c-x2x4k:
+            status:
+              conditions: []
+              initContainerStatuses: [{name: provision, state: {running: {startedAt: '2026-12-20T18:00:00Z'}}}]
+        """))
+        .problems();
+    assertTrue(problems.get(0).cause().contains("restore"), problems::toString);
+    assertTrue(problems.stream().allMatch(each -> each.pods().isEmpty()), problems::toString);
   }
 
   private static String firstHelp(String bundle, String state) throws Exception {

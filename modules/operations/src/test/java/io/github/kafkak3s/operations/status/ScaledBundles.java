@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Compiles bundles whose desired state has an added, draining or removed broker. */
+/**
+ * Compiles bundles whose desired state has an added, draining or removed broker, and other
+ * variants.
+ */
 final class ScaledBundles {
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
@@ -55,12 +58,23 @@ final class ScaledBundles {
    * {@code kafka-more-0}, with the id 100.
    */
   private static final Map<String, Source> SOURCES = Map.of(
-      "one-topic", new Source(KAFKA_YAML.formatted(TOPICS, ""), ""),
-      "routed", new Source(KAFKA_YAML.formatted(ROUTE, ""), ""),
-      "broker-added", new Source(FOUR_BROKERS_YAML, "added 100"),
-      "broker-draining", new Source(FOUR_BROKERS_YAML, "drain 100"),
-      "broker-removed", new Source(THREE_BROKERS_YAML, "removed 100"),
-      "controller-draining", new Source(THREE_BROKERS_YAML, "drain 2"));
+      "one-topic",
+      new Source(KAFKA_YAML.formatted(TOPICS, ""), ""),
+      "restarter",
+      new Source(
+          KAFKA_YAML.formatted(
+              "restarter: true\n  topics: {t: {partitions: 1}}", EXTRA_BROKER_POOL),
+          ""),
+      "routed",
+      new Source(KAFKA_YAML.formatted(ROUTE, ""), ""),
+      "broker-added",
+      new Source(FOUR_BROKERS_YAML, "added 100"),
+      "broker-draining",
+      new Source(FOUR_BROKERS_YAML, "drain 100"),
+      "broker-removed",
+      new Source(THREE_BROKERS_YAML, "removed 100"),
+      "controller-draining",
+      new Source(THREE_BROKERS_YAML, "drain 2"));
 
   private ScaledBundles() {}
 
