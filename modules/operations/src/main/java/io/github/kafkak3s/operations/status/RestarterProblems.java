@@ -15,14 +15,13 @@ import java.util.stream.Stream;
  */
 record RestarterProblems(StatusContext context) {
   private static final String LABEL = "kafka-k3s/restarter";
-  private static final String ROLLOUT_ANNOTATION = "kafka-k3s/rollout";
 
   /** How long the restarter may take to act once all pods are ready. */
   private static final int REACTION_MINUTES = 3;
 
   /** Returns whether the restarter, rather than Kubernetes, updates the pods of a StatefulSet. */
   static boolean manages(K8sObject statefulSet) {
-    return statefulSet.annotations().containsKey(ROLLOUT_ANNOTATION);
+    return statefulSet.annotations().containsKey(Workload.ROLLOUT_ANNOTATION);
   }
 
   static boolean isRestarter(Workload workload) {
