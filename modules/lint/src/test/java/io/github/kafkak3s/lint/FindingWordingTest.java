@@ -1,14 +1,17 @@
 package io.github.kafkak3s.lint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.lint.report.ProofText;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -57,11 +60,31 @@ class FindingWordingTest {
     MutationBase base = MutationBase.read("pod-index");
     SortedMap<String, String> texts = new TreeMap<>(base.texts());
     texts.replaceAll((file, text) -> text.replace(from, to.replace("\\n", "\n")));
-    LintRun run =
-        new LintRun(RegisteredRule.all(), LocalDate.of(2027, 1, 1), Baseline.empty(), false);
-    Bundles.lint(run, Bundles.parse(texts, base.context()), LintSettings.DEFAULT);
-    String last =
-        ProofText.lines(run.finish(LintSettings.DEFAULT).proofs().get(0)).get(0);
+    String last = proofLines(texts, base, RegisteredRule.all()).get(0);
     assertEquals(line, last.replaceFirst(".*?controllers\\):? ", ""));
+  }
+
+  /** The three StatefulSets have one pod each, and Kubernetes would update them all at once. */
+  @Test
+  void restarterStopsOnePodAtATimeAcrossStatefulSets() throws IOException {
+    MutationBase base = MutationBase.read("set-per-broker");
+    String onePodDown = "(?s).*during an update( or a drain)? no other pod may fail.*";
+    String plain = String.join("\n", proofLines(base.texts(), base, List.of()));
+    assertFalse(plain.matches(onePodDown), plain);
+
+    SortedMap<String, String> texts = new TreeMap<>(base.texts());
+    texts.replaceAll((file, text) -> text.replaceAll(
+            "(StatefulSet\\nmetadata: \\{)(.*\\nspec:)",
+            "$1annotations: {kafka-k3s/rollout: 5f3a}, $2")
+        .replace("RollingUpdate", "OnDelete"));
+    String proof = String.join("\n", proofLines(texts, base, List.of()));
+    assertTrue(proof.matches(onePodDown), proof);
+  }
+
+  private static List<String> proofLines(
+      SortedMap<String, String> texts, MutationBase base, List<RegisteredRule> rules) {
+    LintRun run = new LintRun(rules, LocalDate.of(2027, 1, 1), Baseline.empty(), false);
+    Bundles.lint(run, Bundles.parse(texts, base.context()), LintSettings.DEFAULT);
+    return ProofText.lines(run.finish(LintSettings.DEFAULT).proofs().get(0));
   }
 }
