@@ -1,6 +1,7 @@
 package io.github.kafkak3s.backup;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,12 @@ final class Recovery {
   static final String RESTORE_ID = "automatic";
 
   private static final String RESTORE_POINT_KEY = "v1/recover";
+
+  /**
+   * How long to wait for the brokers. The pod blocks the deletion of the first broker's PVC, so it
+   * must not wait for a broker whose disk is being replaced.
+   */
+  private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(90);
 
   private final Admin admin;
   private final Settings settings;
@@ -29,6 +36,14 @@ final class Recovery {
     if (settings.awaitedRestoreId().isPresent()) {
       report.log("Nothing to do, because kafka.yaml declares a restore of all topics.");
       return;
+    }
+    Instant deadline = Instant.now().plus(BROKER_TIMEOUT);
+    while (Requests.countBrokers(admin) < settings.brokerCount()) {
+      if (Instant.now().isAfter(deadline)) {
+        report.log("Not all brokers are running. The next run tries again.");
+        return;
+      }
+      Thread.sleep(Requests.POLL_MILLIS);
     }
     try (Ledger ledger = Ledger.openWhenBrokersRun(admin, settings, report)) {
       Restic restic = new Restic(settings, List.of(), report);

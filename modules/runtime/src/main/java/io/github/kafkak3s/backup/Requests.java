@@ -54,18 +54,21 @@ final class Requests {
     }
   }
 
+  /** Returns the number of running brokers, or 0 if no broker answers. */
+  static int countBrokers(Admin admin) throws ExecutionException, InterruptedException {
+    try {
+      return admin.describeCluster().nodes().get().size();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RetriableException) {
+        return 0;
+      }
+      throw e;
+    }
+  }
+
   static void awaitBrokers(Admin admin, int count, Report report)
       throws ExecutionException, InterruptedException {
-    while (true) {
-      try {
-        if (admin.describeCluster().nodes().get().size() >= count) {
-          return;
-        }
-      } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof RetriableException)) {
-          throw e;
-        }
-      }
+    while (countBrokers(admin) < count) {
       report.markWaiting(
           count == 1
               ? "Waiting until a broker is running."
