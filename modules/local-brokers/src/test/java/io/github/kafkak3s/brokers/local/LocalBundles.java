@@ -85,8 +85,8 @@ public final class LocalBundles {
   /** Returns the jars for a release such as {@code 4.3.1}, from the build's class path file. */
   public static KafkaJars jars(String release) throws IOException {
     List<Path> jars = new ArrayList<>(Classpath.of("kafka-" + release).jars());
-    // The child programs use this package. The plugin's jar contains both, but this module does
-    // not.
+    // Child processes use these packages, which users get from the plugin's jar.
+    jars.add(CaseFiles.runtimeJar("provision"));
     jars.add(CaseFiles.runtimeJar("node"));
     return new KafkaJars(
         KafkaReleases.find(release).orElseThrow(),
@@ -95,11 +95,10 @@ public final class LocalBundles {
         Optional.empty());
   }
 
-  /** Returns the jars for a release, plus the programs shipped in bundles and the test classes. */
+  /** Returns the jars for a release, plus the test classes. */
   public static KafkaJars kafkaJarsWithTestClasses(String release) throws IOException {
     KafkaJars jars = jars(release);
     List<Path> all = new ArrayList<>(jars.jars());
-    all.add(CaseFiles.runtimeJar("provision"));
     // The tests' own main classes are in the module that is being tested.
     all.add(Path.of("target/test-classes").toAbsolutePath());
     all.add(Classpath.locationOf(CaseFiles.class));
