@@ -12,6 +12,7 @@ metadata:
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     kafka-k3s/pods: orders-0 orders-1 orders-2
+    kafka-k3s/brokers: orders-0 orders-1 orders-2
     argocd.argoproj.io/sync-options: PruneLast=true
 data:
   orders-0.properties: |

@@ -12,6 +12,7 @@ metadata:
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     kafka-k3s/pods: orders-0 orders-1 orders-2
+    kafka-k3s/brokers: orders-0 orders-1 orders-2
 data:
   cluster.state: |
     # The desired state of the cluster. Anything that is not listed here is left as it is.

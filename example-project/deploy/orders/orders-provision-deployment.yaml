@@ -11,6 +11,7 @@ metadata:
     kafka-k3s/cluster: orders
   annotations:
     kafka-k3s/pods: orders-0 orders-1 orders-2
+    kafka-k3s/brokers: orders-0 orders-1 orders-2
 spec:
   replicas: 1
   revisionHistoryLimit: 1
@@ -27,7 +28,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/provision: "true"
       annotations:
-        kafka-k3s/config-sha256: 89bf9e5397a372d8277f83457419e97c371af1d0f9c5c5b134c3f5963f31b3a6
+        kafka-k3s/config-sha256: d677930b3aa5155bf6231d3c7029c09b6fa6463fee857c912ff1ab5c730fb850
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false

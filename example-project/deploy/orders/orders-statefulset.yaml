@@ -10,17 +10,17 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/defaults: "8"
+    kafka-k3s/rollout: 41ffb50b2e
+    kafka-k3s/defaults: "9"
     kafka-k3s/pods: orders-0 orders-1 orders-2
+    kafka-k3s/brokers: orders-0 orders-1 orders-2
     argocd.argoproj.io/sync-options: PruneLast=true
 spec:
   serviceName: orders
   replicas: 3
   podManagementPolicy: Parallel
   updateStrategy:
-    type: RollingUpdate
-    rollingUpdate:
-      partition: 0
+    type: OnDelete
   minReadySeconds: 10
   revisionHistoryLimit: 10
   persistentVolumeClaimRetentionPolicy:
@@ -64,6 +64,9 @@ spec:
                 matchLabels:
                   kafka-k3s/cluster: orders
                   kafka-k3s/broker: "true"
+                matchExpressions:
+                  - key: kafka-k3s/spread
+                    operator: DoesNotExist
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -166,10 +169,10 @@ spec:
               command:
                 - /bin/sh
                 - -c
-                - read -r state </tmp/readiness; echo "$state"; [ "$state" = 'in sync' ]
+                - read -r state </tmp/readiness; [ $((`date +%s` - `date -r /tmp/readiness +%s`)) -lt 60 ] || state='Kafka has not updated its status for a minute'; echo "$state"; [ "$state" = 'in sync' ]
             periodSeconds: 5
             timeoutSeconds: 10
-            failureThreshold: 3
+            failureThreshold: 2
           livenessProbe:
             tcpSocket:
               port: replication-tls

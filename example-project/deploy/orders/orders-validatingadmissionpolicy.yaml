@@ -69,14 +69,14 @@ spec:
           - DELETE
         scope: "*"
   validations:
-    - expression: |-
-        request.operation == 'DELETE' || variables.removed.size() == 0
-        || variables.accepted.startsWith(variables.acceptedBefore)
-          && variables.accepted.substring(variables.acceptedBefore.size()).matches('KK950[45]')
+    - expression: request.operation == 'DELETE' || variables.mayRemove
       messageExpression: |-
         variables.pods == ['']
         ? 'these manifests are older than the admission policy of Kafka cluster orders. If a commit was reverted, revert the revert; to remove the policy, see mvn kafka-k3s:explain -Dpage=protection'
-        : 'this removes ' + variables.removed.join(', ') + ' from Kafka cluster orders, with replicas and votes. If a commit was reverted, revert the revert; if it is meant, see mvn kafka-k3s:explain -Drule=KK9505'
+        : (variables.undrained.size() > 0
+          ? 'this removes brokers from Kafka cluster orders before their drain was deployed (' + variables.undrained.join(', ') + '). Keep them, deploy them under drain, and remove them once they are empty'
+          : 'this removes pods from Kafka cluster orders that may be quorum voters or hold replicas (' + variables.removed.join(', ') + ')')
+        + '. If a commit was reverted, revert the revert. See mvn kafka-k3s:explain -Drule=KK9505'
       reason: Forbidden
     - expression: |-
         request.operation == 'DELETE' || request.resource.resource != 'statefulsets'
@@ -86,7 +86,7 @@ spec:
             || !((object.metadata.name + '-' + string(variables.replicas)) in variables.pods)
               && (variables.replicas == 0 || (object.metadata.name + '-' + string(variables.replicas - 1)) in variables.pods)
             || variables.replicas == 0 && object.metadata.?annotations['kafka-k3s/stopped-replicas'].hasValue())
-      message: "scaled by hand, Kafka cluster orders loses replicas and votes, or gets pods without configuration. Change replicas in kafka.yaml, or set stopped: true there, and run mvn kafka-k3s:generate"
+      message: "scaling by hand would remove replicas and voters from Kafka cluster orders, or add pods that have no configuration. Change replicas in kafka.yaml, or set stopped: true there, and run mvn kafka-k3s:generate"
       reason: Forbidden
     - expression: |-
         request.operation != 'DELETE'
@@ -105,22 +105,45 @@ spec:
       reason: Forbidden
   variables:
     - name: podsBefore
-      expression: oldObject.metadata.?annotations['kafka-k3s/pods'].orValue('')
+      expression: oldObject.metadata.?annotations['kafka-k3s/pods'].orValue('').split(' ').filter(pod, pod != '')
+    - name: brokersBefore
+      expression: oldObject.metadata.?annotations['kafka-k3s/brokers'].orValue('').split(' ').filter(pod, pod != '')
+    - name: controllersBefore
+      expression: oldObject.metadata.?annotations['kafka-k3s/controllers'].orValue('').split(' ')
+    - name: drainingBefore
+      expression: oldObject.metadata.?annotations['kafka-k3s/draining'].orValue('').split(' ')
     - name: pods
       expression: object.metadata.?annotations['kafka-k3s/pods'].orValue('').split(' ')
+    - name: brokers
+      expression: "object.metadata.?annotations['kafka-k3s/brokers'].hasValue() ? object.metadata.annotations['kafka-k3s/brokers'].split(' ') : variables.pods"
     - name: removed
-      expression: "variables.podsBefore == '' ? [] : variables.podsBefore.split(' ').filter(pod, !(pod in variables.pods))"
+      expression: |-
+        request.operation == 'DELETE'
+        ? variables.podsBefore.filter(pod, oldObject.metadata.name
+          == pod.substring(0, pod.lastIndexOf('-')) + (request.resource.resource == 'configmaps' ? '-config' : ''))
+        : variables.podsBefore.filter(pod, !(pod in variables.pods))
+    - name: undrained
+      expression: |-
+        variables.brokersBefore.filter(pod, !(pod in variables.drainingBefore)
+          && (pod in variables.removed || request.operation != 'DELETE' && !(pod in variables.brokers)))
     - name: acceptedBefore
       expression: oldObject.metadata.?annotations['kafka-k3s/accepted'].orValue('')
-    - name: accepted
-      expression: object.metadata.?annotations['kafka-k3s/accepted'].orValue('')
     - name: acceptedHere
       expression: "''"
+    - name: accepted
+      expression: "request.operation == 'DELETE' ? variables.acceptedHere : object.metadata.?annotations['kafka-k3s/accepted'].orValue('')"
+    - name: newlyAccepted
+      expression: "variables.accepted.startsWith(variables.acceptedBefore) ? variables.accepted.substring(variables.acceptedBefore.size()) : ''"
+    - name: mayRemove
+      expression: |-
+        variables.newlyAccepted.contains('KK9505')
+        || variables.undrained.size() == 0
+          && (variables.newlyAccepted.contains('KK9504')
+            || variables.removed.all(pod, pod in variables.drainingBefore && !(pod in variables.controllersBefore)))
     - name: isRemoved
       expression: |-
         request.resource.resource in ['configmaps', 'statefulsets'] && !(oldObject.metadata.name in ['orders', 'orders-config'])
-        && variables.acceptedHere.startsWith(variables.acceptedBefore)
-        && variables.acceptedHere.substring(variables.acceptedBefore.size()).matches('KK950[45]')
+        && variables.mayRemove && (variables.removed.size() > 0 || variables.newlyAccepted.matches('KK950[45]'))
     - name: kind
       expression: request.resource.resource.substring(0, request.resource.resource.size() - 1)
     - name: replicas
