@@ -46,7 +46,8 @@ record LogDirectoryReader(
   }
 
   private LogDirectory guessLogDirectory(SourceLocation location) {
-    String path = "at an unknown path";
+    // Fingerprints contain this text, so rewording it would invalidate baselines.
+    String path = "wherever the image keeps it";
     for (Mount mount : BrokerDetector.persistentMounts(workload, container)) {
       if (path.charAt(0) != '/' || mount.path().contains("kafka") && !path.contains("kafka")) {
         path = mount.path() + "/…";

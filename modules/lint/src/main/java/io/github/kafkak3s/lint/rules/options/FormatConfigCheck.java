@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint.rules.options;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.StartupConfigChecks;
 import io.github.kafkak3s.core.kafka.Voter;
@@ -32,9 +33,7 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
       options
           .catalogue()
           .findBrokerProperty(setting.name())
-          .flatMap(known -> setting.value().flatMap(known::findProblem))
-          .ifPresent(problem ->
-              report(setting.keyLocation(), setting.name() + ": " + problem, "correct it"));
+          .ifPresent(known -> checkValue(setting, known));
     }
     for (StartupConfigChecks.FailedCheck rejection : StartupConfigChecks.findFailures(
         options::longValue, option -> options.findExplicit(option).isPresent())) {
@@ -50,6 +49,15 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
     if (roles.contains("controller")) {
       checkControllerSettings();
     }
+  }
+
+  private void checkValue(NodeProperty setting, KafkaOption known) {
+    setting.value().flatMap(known::findProblem).ifPresent(problem -> {
+      String text = setting.name() + ": " + problem;
+      // Baselines identify this finding by the wording of the first release.
+      String identity = text.replace(" is not one of ", " is none of ") + " (" + known.type() + ")";
+      report(setting.keyLocation(), text, "correct the value").about(identity);
+    });
   }
 
   private void reportIfMissing(String option, String value) {
@@ -120,8 +128,9 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
         .toList();
   }
 
-  private void report(SourceLocation location, String problem, String help) {
-    reporter
+  /** Reports a problem. Its text is part of the fingerprint. */
+  private Reporter.FindingBuilder report(SourceLocation location, String problem, String help) {
+    return reporter
         .at(location, "invalid configuration for kafka-storage format: " + problem)
         .consequence(
             "kafka-storage format fails, the disk stays unformatted, and Kafka never starts")
