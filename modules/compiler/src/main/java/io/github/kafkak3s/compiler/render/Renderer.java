@@ -15,6 +15,7 @@ import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlWriter;
 import io.github.kafkak3s.manifests.bundle.CanonicalOrder;
+import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -93,7 +94,7 @@ public final class Renderer {
           toAdjustedTree(StatefulSetRenderer.render(cluster, pool, checksum), Optional.of(pool))));
       if (cluster.hasRestarter()) {
         String rollout = shortHashOf(set);
-        Annotations.addIfAbsent(set, RestarterRenderer.ROLLOUT_ANNOTATION, rollout);
+        Annotations.addIfAbsent(set, Workload.ROLLOUT_ANNOTATION, rollout);
         rollouts.put(pool.objectName(), rollout);
       }
       addPatchedTree(pool.objectName(), set);

@@ -24,10 +24,7 @@ import java.util.Map;
  *
  * @param rollouts the hash of each patched StatefulSet, by name
  */
-public record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
-  /** The StatefulSet annotation with its hash. The restarter acts only if all hashes match. */
-  public static final String ROLLOUT_ANNOTATION = "kafka-k3s/rollout";
-
+record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
   private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
   private static final String STATUS_FILE = MountPaths.TMP + "/status";
 
