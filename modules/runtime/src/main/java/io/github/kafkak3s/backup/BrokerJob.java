@@ -24,6 +24,9 @@ final class BrokerJob {
   private static final int MAX_BACKUP_ATTEMPTS = 3;
   private static final long RETRY_MILLIS = 5_000;
 
+  /** The time for the broker's pod, which is already scheduled, to get an address. */
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(2);
+
   private final String command;
   private final boolean isBackup;
   private final Settings settings;
@@ -131,7 +134,8 @@ final class BrokerJob {
   }
 
   private int execute(Report report) throws IOException, ExecutionException, InterruptedException {
-    Admin admin = Requests.connect(settings);
+    // A backup has retries of its own.
+    Admin admin = Requests.connect(settings, isBackup ? Duration.ZERO : CONNECT_TIMEOUT);
     try {
       if (isBackup) {
         new Backup(admin, settings, broker, disks, report).run();

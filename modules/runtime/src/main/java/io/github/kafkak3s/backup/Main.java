@@ -23,6 +23,9 @@ public final class Main {
   /** The file from which the kubelet takes a container's termination message. */
   private static final Path TERMINATION_LOG = Path.of("/dev/termination-log");
 
+  /** The time for the first broker of a new cluster to get a volume and an address. */
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(10);
+
   private Main() {}
 
   /**
@@ -90,7 +93,7 @@ public final class Main {
       case "verify":
         return new Maintenance(restic, settings, report).verify();
       case "check":
-        Admin admin = Requests.connect(settings);
+        Admin admin = Requests.connect(settings, CONNECT_TIMEOUT);
         try (Ledger ledger = Ledger.openWhenBrokersRun(admin, settings, report)) {
           return new History(admin, settings, ledger, restic, report)
               .findPredecessor()

@@ -1,6 +1,8 @@
 package io.github.kafkak3s.backup;
 
 import io.github.kafkak3s.program.FatalErrors;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,7 +13,9 @@ import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 
@@ -28,10 +32,26 @@ final class Requests {
 
   private Requests() {}
 
-  static Admin connect(Settings settings) {
-    Admin admin = Admin.create(settings.clientConfig());
-    FatalErrors.watchClientThreads();
-    return admin;
+  /**
+   * Creates an admin client. Kafka rejects the config while no bootstrap server resolves, which is
+   * the case on a new cluster until a broker's pod has an address.
+   *
+   * @param timeout how long to retry while Kafka rejects the config
+   */
+  static Admin connect(Settings settings, Duration timeout) throws InterruptedException {
+    Instant deadline = Instant.now().plus(timeout);
+    while (true) {
+      try {
+        Admin admin = Admin.create(settings.clientConfig());
+        FatalErrors.watchClientThreads();
+        return admin;
+      } catch (KafkaException e) {
+        if (!(e.getCause() instanceof ConfigException) || !Instant.now().isBefore(deadline)) {
+          throw e;
+        }
+        Thread.sleep(4 * POLL_MILLIS);
+      }
+    }
   }
 
   /**
