@@ -21,7 +21,8 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
   static Optional<RestoreStatus> find(StatusContext context, List<BackupJob> jobs) {
     return findByCommand(context, jobs, "restore")
         .or(() -> findByCommand(context, jobs, "recover")
-            .filter(restore -> !restore.report.state().isEmpty())
+            // Without a verdict, the CronJob has not found anything to restore yet.
+            .filter(restore -> !restore.report.field("verdict").isEmpty())
             .filter(restore -> !restore.report.hasSucceeded()
                 || !context.isOlderThan(restore.report.time(), AUTOMATIC_RESULT_MINUTES)));
   }

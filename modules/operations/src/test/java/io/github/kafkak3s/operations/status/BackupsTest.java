@@ -210,8 +210,10 @@ class BackupsTest {
         "restores the latest backup by itself", statusOutput(committed, NO_TOPICS + check));
 
     String report = check + "reports: {kafka-0.restore.report: \"restoreId=automatic\\n%s\"}";
-    String running = statusOutput(committed, NO_TOPICS + report.formatted("state=running"));
+    String running =
+        statusOutput(committed, NO_TOPICS + report.formatted("state=running\\n" + PREDECESSOR));
     assertContains("The restore is running", running);
+    assertFalse(statusOutput(committed, report.formatted("state=waiting")).contains("is waiting"));
 
     String done = "state=succeeded\\nverdict=own\\n" + TABLE.formatted("restored", 3000);
     String output = statusOutput(committed, report.formatted(done));
