@@ -102,9 +102,15 @@ class LostClusterE2E {
     } else if (!namespace.exists()) {
       // These patches are what the two argocd commands send.
       if (isArgoCdOperating()) {
-        patchApplication("{\"status\":{\"operationState\":{\"phase\":\"Terminating\"}}}");
         commands.add("argocd app terminate-op");
-        Wait.until("Argo CD has ended its operation", () -> !isArgoCdOperating());
+        // Repeat the request, because an attempt that is under way overwrites it.
+        Wait.until("Argo CD has ended its operation", () -> {
+          if (!isArgoCdOperating()) {
+            return true;
+          }
+          patchApplication("{\"status\":{\"operationState\":{\"phase\":\"Terminating\"}}}");
+          return false;
+        });
       }
       patchApplication("{\"operation\":{\"sync\":{\"prune\":true,\"resources\":null}}}");
       commands.add("argocd app sync");

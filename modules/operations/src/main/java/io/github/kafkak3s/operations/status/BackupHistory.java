@@ -65,7 +65,7 @@ record BackupHistory(StatusContext context, List<BackupJob> jobs) {
   Optional<Problem> diagnoseFailingCheck() {
     return findJob("check")
         .filter(check -> newestVerdict().isEmpty() && context.hasLeader())
-        .map(check -> Problem.warning(check.name() + " cannot open the backup repository")
+        .map(check -> Problem.warning(check.name() + " has failed to check the backup repository")
             .withEvidence(errorsOf(check).stream())
             .withHelp(FAILED_CHECK_HELP))
         .filter(problem -> !problem.evidence().isEmpty());
@@ -83,7 +83,7 @@ record BackupHistory(StatusContext context, List<BackupJob> jobs) {
     String waiting = "No topics or users are created until the repository has been checked for the"
         + " backups of a lost cluster";
     if (!errorsOf(check).isEmpty()) {
-      return Problem.error(waiting + ", and " + check.name() + " cannot open it")
+      return Problem.error(waiting + ", and " + check.name() + " has failed")
           .withEvidence(errorsOf(check).stream())
           .withHelp(FAILED_CHECK_HELP);
     }

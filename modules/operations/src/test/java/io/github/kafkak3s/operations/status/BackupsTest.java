@@ -198,7 +198,7 @@ class BackupsTest {
     assertContains("error: No topics or users are created until the repository", output);
     assertContains("seen: Wrong password", output);
     String withData = statusOutput(committed, pod);
-    assertContains("cannot open the backup repository", withData);
+    assertContains("has failed to check the backup repository", withData);
     assertFalse(withData.contains("No topics or users"), withData);
   }
 
