@@ -12,7 +12,6 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
-import java.util.Set;
 
 /** Validates {@code backup} and {@code restore} against the rest of the cluster. */
 record BackupChecks(Cluster cluster, Findings findings) {
@@ -21,8 +20,6 @@ record BackupChecks(Cluster cluster, Findings findings) {
    * result as a label value.
    */
   private static final int MAX_CRON_JOB_NAME_LENGTH = 52;
-
-  private static final Set<String> RELEASES_THAT_CANNOT_RESTORE = Set.of("3.9.0", "3.9.1");
 
   void check() {
     if (cluster.backup().isPresent()) {
@@ -70,18 +67,18 @@ record BackupChecks(Cluster cluster, Findings findings) {
               + " empty disks",
           cluster.release().isAtLeast(Threshold.GUARDED_FORMAT)
               ? "set whenLost: wait, or remove bootstrap: false"
-              : "set whenLost: wait, or upgrade to Kafka 4.1 and then remove bootstrap: false");
+              : "set whenLost: wait, or upgrade to Kafka %s and then remove bootstrap: false".formatted(Threshold.GUARDED_FORMAT.since()));
     }
     if ((backup.restoresAutomatically() || backup.restore().isPresent())
         && !cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP)
-        && RELEASES_THAT_CANNOT_RESTORE.contains(cluster.release().version())) {
+        && !cluster.release().isAtLeast(Threshold.CLEANER_KEEPS_LAST_BATCH)) {
       findings.add(
           WRONG_TYPE,
           cluster.spec().get(KafkaSpec.VERSION).location(),
           ("Kafka %s can drop the last batch of a restored compacted topic, after which its readers"
                   + " never reach the end (KAFKA-17076)")
               .formatted(cluster.release().version()),
-          "set version: 3.9.2 or later. It restores the backups of earlier versions too");
+          "set version: %s or later. It restores the backups of earlier versions too".formatted(Threshold.CLEANER_KEEPS_LAST_BATCH.since()));
     }
   }
 

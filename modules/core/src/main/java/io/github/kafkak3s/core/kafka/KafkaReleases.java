@@ -52,6 +52,8 @@ public final class KafkaReleases {
     ROUTABLE_VOTERS("3.8"),
     /** SASL does not call {@code Subject.getSubject}, which fails from Java 23 on (KAFKA-17078). */
     SASL_ON_JAVA_23("3.9.1"),
+    /** The log cleaner keeps the last batch of a cleaning round, even if empty (KAFKA-17076). */
+    CLEANER_KEEPS_LAST_BATCH("3.9.2"),
     /** There is no ZooKeeper mode. */
     KRAFT_ONLY("4.0"),
     /** Kafka rejects requests from clients older than 2.1 (KIP-896). */
