@@ -73,7 +73,7 @@ class LostClusterE2E {
       assertBackupOfEmptyClusterIsRefused();
       assertFalse(site.runKafkaTopics("--list").contains("orders"));
 
-      String status = status();
+      String status = awaitStatus("the last good restore point is");
       Matcher advice = RESTORE_ADVICE.matcher(status);
       assertTrue(advice.find(), status);
       testCluster.project().addSpecFields(advice.group());
@@ -161,8 +161,7 @@ class LostClusterE2E {
   }
 
   private static void assertShowsComparison(String heading) {
-    String status = status();
-    assertTrue(status.contains(heading), status);
+    String status = awaitStatus(heading);
     assertEquals(
         TOPICS.size(),
         status
@@ -172,9 +171,15 @@ class LostClusterE2E {
         status);
   }
 
-  private static String status() {
-    String log = testCluster.project().startMvn("status").awaitExit().output();
+  /** Repeats {@code status} until it prints a text, because a busy cluster may not answer. */
+  private static String awaitStatus(String text) {
+    StringBuilder log = new StringBuilder();
+    Wait.until("status prints " + text, () -> {
+      String output = testCluster.project().startMvn("status").awaitExit().output();
+      assertTrue(output.contains(text), output);
+      return !log.append(output).isEmpty();
+    });
     System.out.println(log);
-    return log;
+    return log.toString();
   }
 }

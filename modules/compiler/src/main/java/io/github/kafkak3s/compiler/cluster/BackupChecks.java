@@ -67,7 +67,8 @@ record BackupChecks(Cluster cluster, Findings findings) {
               + " empty disks",
           cluster.release().isAtLeast(Threshold.GUARDED_FORMAT)
               ? "set whenLost: wait, or remove bootstrap: false"
-              : "set whenLost: wait, or upgrade to Kafka %s and then remove bootstrap: false".formatted(Threshold.GUARDED_FORMAT.since()));
+              : "set whenLost: wait, or upgrade to Kafka %s and then remove bootstrap: false"
+                  .formatted(Threshold.GUARDED_FORMAT.since()));
     }
     if ((backup.restoresAutomatically() || backup.restore().isPresent())
         && !cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP)
@@ -78,7 +79,8 @@ record BackupChecks(Cluster cluster, Findings findings) {
           ("Kafka %s can drop the last batch of a restored compacted topic, after which its readers"
                   + " never reach the end (KAFKA-17076)")
               .formatted(cluster.release().version()),
-          "set version: %s or later. It restores the backups of earlier versions too".formatted(Threshold.CLEANER_KEEPS_LAST_BATCH.since()));
+          "set version: %s or later. It restores the backups of earlier versions too"
+              .formatted(Threshold.CLEANER_KEEPS_LAST_BATCH.since()));
     }
   }
 
