@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import io.github.kafkak3s.node.ReadinessAgent;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -60,6 +62,9 @@ class RenderingClassLoadingTest {
       super(
           Stream.of(
                   Renderer.class,
+                  Findings.class,
+                  Bundle.class,
+                  ReadinessAgent.class,
                   Yaml.class,
                   Editable.class,
                   Namespace.class,
