@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 final class FieldHelpApplier {
   private static final String CLAUSE_END_REGEX =
-      "(?=$|[;:] |,? or |, (?:and|half) | once | when | if | in the | instead | from )";
+      "(?=$|[.;:] |,? or |, (?:and|half) | once | when | if | in the | instead | from )";
 
   /** Edits the object that contains a finding. Returns false if the edit does not apply. */
   private interface Edit {

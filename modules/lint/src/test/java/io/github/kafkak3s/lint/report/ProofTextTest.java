@@ -148,8 +148,7 @@ class ProofTextTest {
     List<String> lines =
         ProofText.lines(SampleReports.withEveryKindOfFinding().proofs().get(0));
     assertEquals(
-        "kafka/k (2 brokers, 1 controller): cannot tell which failures it survives; KK1015 says what is"
-            + " unknown",
+        "kafka/k (2 brokers, 1 controller): cannot tell which failures it survives; see KK1015 for the reason",
         lines.get(0));
     assertTrue(
         lines.contains("  writes stop while an update restarts k-0 (__consumer_offsets)"),
