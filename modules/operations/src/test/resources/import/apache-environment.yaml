@@ -12,6 +12,7 @@ spec:
   clusterId: oh-sxaDRTcyAr6pFRbXyzA
   nodePools:
     kafka: {replicas: 3, storage: {size: 1Gi}}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

@@ -12,6 +12,7 @@ spec:
   # false, and here runAsUser: 1001 and storage.logDir: data.
   nodePools:
     controller: {replicas: 3, storage: {size: 8Gi}}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

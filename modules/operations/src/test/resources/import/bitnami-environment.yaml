@@ -15,6 +15,7 @@ spec:
       replicas: 3
       storage: {size: 8Gi}
       resources: {requests: {memory: 1536Mi}, limits: {memory: 2Gi}}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

@@ -9,6 +9,7 @@ spec:
   clusterId: kq3Zb1T1QTmLxbkqVwGYcw
   nodePools:
     broker: {replicas: 3, storage: {size: 20Gi}}
+  restarter: true
   # The options are incomplete: the manifests do not contain Secret broker-login (the variable
   # KAFKA_LISTENER_NAME_SASL__PLAINTEXT_PLAIN_SASL_JAAS_CONFIG). Add it (kubectl get -o yaml; with
   # Kustomize kubectl kustomize) and run init again, or write the options here.

@@ -13,6 +13,7 @@ spec:
       # The records were not on a PersistentVolume (KK6010): copy the topics before you stop the old
       # cluster.
       storage: {size: 10Gi}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

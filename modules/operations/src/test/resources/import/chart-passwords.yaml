@@ -12,6 +12,7 @@ spec:
   bootstrap: false
   nodePools:
     controller: {replicas: 3, runAsUser: 1001, storage: {size: 8Gi, logDir: data}}
+  restarter: true
   # The clients of CLIENT used SASL_PLAINTEXT with PLAIN; here they need SASL_SSL with
   # SCRAM-SHA-512.
   # The new cluster has no Service for bus-nodes:9092, bus-nodes:9094. Point clients to

@@ -11,6 +11,7 @@ spec:
   clusterId: 6PMpHYL9QkeyXRj9Nrp4KA
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

@@ -13,6 +13,7 @@ spec:
       replicas: 3
       storage: {size: 8Gi, logDir: kafka}
       resources: {requests: {memory: 2Gi}, limits: {cpu: 750m, memory: 2Gi}}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

@@ -11,6 +11,7 @@ spec:
   # Several nodes had the same id; these are the ids of the quorum voters (KK2101).
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
+  restarter: true
   config: {num.partitions: 3}
 # Replaced by this file: Namespace kafka, StatefulSet kafka, Service kafka, ConfigMap kafka-config.
 # Not carried over from StatefulSet kafka: affinity.podAntiAffinity,

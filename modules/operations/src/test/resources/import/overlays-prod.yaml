@@ -15,6 +15,7 @@ spec:
       # cluster.
       storage: {size: 10Gi}
       resources: {requests: {memory: 2Gi}, limits: {memory: 2Gi}}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

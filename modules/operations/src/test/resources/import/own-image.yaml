@@ -5,7 +5,7 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: data}
 # Could not be evaluated, please compare: the output of seq, own-image/configmap.yaml:16:5 (KK1015).
-# Could not be evaluated, please compare: the whole file /tmp/server.properties, which a script
+# Could not be evaluated, please compare: all of the file /tmp/server.properties, which a script
 # writes, own-image/configmap.yaml:31:5 (KK1015).
 spec:
   # Instead of the image registry.internal/team/kafka-kraft:1.4.2: it is not apache/kafka or
@@ -15,6 +15,7 @@ spec:
   clusterId: bXktY2x1c3Rlci0xMjM0NQ
   nodePools:
     kafka: {replicas: 3, storage: {size: 5Gi, class: longhorn}}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

@@ -11,6 +11,7 @@ spec:
   image: {repository: confluentinc/cp-kafka, tag: 7.9.1}
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 20Gi}}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

@@ -9,6 +9,7 @@ spec:
   clusterId: lkorDA4qT6W1K_dk0LHvtg
   nodePools:
     kafka: {replicas: 3, storage: {size: 10Gi}}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

@@ -9,6 +9,7 @@ spec:
   clusterId: vPeOCWypqUOSepEvx0cbog
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

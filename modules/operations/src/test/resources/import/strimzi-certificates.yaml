@@ -10,6 +10,7 @@ spec:
   # false, and here runAsUser: 1001 and storage.logDir: kafka-log<id>.
   nodePools:
     dual: {replicas: 3, storage: {size: 20Gi}}
+  restarter: true
   # The new cluster has no Service for bus-kafka-bootstrap:9093. Point clients to
   # bus-bootstrap:9093.
   listeners: {TLS: {port: 9093, for: clients}}

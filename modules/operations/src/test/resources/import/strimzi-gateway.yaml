@@ -10,6 +10,7 @@ spec:
   # false, and here runAsUser: 1001 and storage.logDir: kafka-log<id>.
   nodePools:
     mixed: {replicas: 3, storage: {size: 20Gi}}
+  restarter: true
   # Left out: plain, port 9092. It had no authentication, so ACLs restricted its clients; with
   # authentication: none they could do everything.
   # Only pods can connect to the external listener gateway, tlsroute (kafka.plant.example.org). Add

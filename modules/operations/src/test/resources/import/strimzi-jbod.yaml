@@ -15,6 +15,7 @@ spec:
       firstNodeId: 3
       runAsUser: 1001
       storage: {size: 100Gi, logDir: kafka-log<id>}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

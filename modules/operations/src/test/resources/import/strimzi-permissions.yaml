@@ -15,6 +15,7 @@ spec:
       firstNodeId: 4
       runAsUser: 1001
       storage: {size: 20Gi, logDir: kafka-log<id>}
+  restarter: true
   # Brokers have new names below kafka.shop.lan: DNS and certificates need them (kafka.shop.lan,
   # four.shop.lan, six.shop.lan).
   # The clients of web used SASL_SSL with OAUTHBEARER; here they need SASL_SSL with SCRAM-SHA-512.

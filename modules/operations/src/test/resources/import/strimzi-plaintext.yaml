@@ -10,6 +10,7 @@ spec:
   # false, and here runAsUser: 1001 and storage.logDir: kafka-log<id>.
   nodePools:
     nodes: {replicas: 3, storage: {size: 20Gi}}
+  restarter: true
   # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
   tls: {secret: billing-tls}
   # No listener had authentication, so no client could connect as one of the users. Here they

@@ -26,6 +26,7 @@ spec:
       heap: 1g
       tolerations: [{effect: NoSchedule, key: dedicated, operator: Equal, value: kafka}]
       priorityClassName: data
+  restarter: true
   # Only pods can connect to the external listener external, nodeport. Add expose, with the host
   # that its clients connect to.
   # The new cluster has no Service for orders-kafka-bootstrap:9093. Point clients to
@@ -42,10 +43,9 @@ spec:
   config:
     num.partitions: 6
     # Left out: audit.target (KK0008: there is a secret in its value)
-    # Left out: log.retention.hour: 72 (KK3008: Kafka 4.2.0 does not know the option
-    # log.retention.hour)
+    # Left out: log.retention.hour: 72 (KK3008: Kafka 4.2.0 has no setting log.retention.hour)
     # Left out: message.max.bytes: 10MB (KK3009: Kafka would not start with this value of
-    # message.max.bytes: "10MB" is not a whole number (INT))
+    # message.max.bytes: "10MB" is not a whole number)
     # Left out: unclean.leader.election.enable: true (KK3014: a replica that is out of sync may
     # become leader)
   topics:

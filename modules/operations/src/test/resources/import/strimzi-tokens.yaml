@@ -14,6 +14,7 @@ spec:
   # false, and here runAsUser: 1001 and storage.logDir: kafka-log<id>.
   nodePools:
     dual: {replicas: 3, storage: {size: 20Gi}}
+  restarter: true
   # The clients of plain used SASL_PLAINTEXT with SCRAM-SHA-512; here they need SASL_SSL with
   # SCRAM-SHA-512 or OAUTHBEARER.
   # The clients of tls used SSL with a certificate; here they need SASL_SSL with SCRAM-SHA-512 or

@@ -14,6 +14,7 @@ spec:
       runAsUser: 1001
       # The volumes had different sizes: 1Ti, 500Gi.
       storage: {size: 500Gi, class: longhorn, volumes: 2, logDir: kafka-log<id>}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

@@ -11,6 +11,7 @@ spec:
   # The manifests run Kafka with ZooKeeper; here the nodes are controllers as well (KK3019).
   nodePools:
     my-cluster: {replicas: 3, storage: {size: 20Gi}}
+  restarter: true
   config:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true

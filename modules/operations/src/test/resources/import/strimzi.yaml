@@ -11,6 +11,7 @@ spec:
   # false, and here runAsUser: 1001 and storage.logDir: kafka-log<id>.
   nodePools:
     dual-role: {replicas: 3, storage: {size: 100Gi}}
+  restarter: true
   # The new cluster has no Service for my-cluster-kafka-bootstrap:9092,
   # my-cluster-kafka-bootstrap:9093. Point clients to my-cluster-bootstrap:9093 or
   # my-cluster-bootstrap:9092.

@@ -10,6 +10,7 @@ spec:
   oauth: {issuer: https://sso.example.org/realms/shop, audience: kafka, usernameClaim: sub}
   nodePools:
     kafka: {replicas: 3, storage: {size: 20Gi}}
+  restarter: true
   listeners: {SSO: {port: 9094, for: clients}, REPLICATION: {port: 9097, for: brokers}}
   # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
   tls: {secret: kafka-tls}

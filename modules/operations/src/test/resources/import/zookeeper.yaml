@@ -16,6 +16,7 @@ spec:
       storage: {size: 10Gi}
       resources: {requests: {memory: 2Gi}, limits: {memory: 2Gi}}
       terminationGracePeriodSeconds: 300
+  restarter: true
   # The new cluster has no Service for kafka-hs:9093. Point clients to kafka-bootstrap:9093.
   listeners: {PLAINTEXT: {port: 9093, for: clients}, CONTROLLER: {port: 9097, for: controllers}}
   config:
