@@ -85,8 +85,7 @@ final class BackupStatus {
             .map(pod -> Problem.warning(
                     ("%s does not terminate, and keeps the volume of %s" + " attached to %s")
                         .formatted(pod.name(), job.broker(), pod.nodeName()))
-                .withHelp("only if " + pod.nodeName() + " is powered off, release the volume: "
-                    + context.kubectlCommand("delete pod " + pod.name() + " --force"))))
+                .withHelp(new PodDeletion(context).jobPodReleaseAdvice(pod))))
         .toList();
   }
 }

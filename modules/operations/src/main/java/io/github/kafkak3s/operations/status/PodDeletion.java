@@ -75,6 +75,12 @@ record PodDeletion(StatusContext context) {
         pods.stream().filter(pod -> pod.nodeName().isEmpty()).toList());
   }
 
+  /** Returns the command that removes a Job's pod from a Kubernetes node that does not respond. */
+  String jobPodReleaseAdvice(PodState pod) {
+    return "only if " + pod.nodeName() + " is powered off, release the volume: "
+        + context.kubectlCommand("delete pod " + pod.name() + " --force");
+  }
+
   /** Returns instructions for a rolling restart. */
   String rollingRestartAdvice() {
     String restart = "to restart the pods one at a time, "
