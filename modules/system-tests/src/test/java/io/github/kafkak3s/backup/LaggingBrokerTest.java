@@ -53,9 +53,12 @@ class LaggingBrokerTest {
     ConfigResource follower = new ConfigResource(ConfigResource.Type.BROKER, "0");
     AlterConfigOp throttle = new AlterConfigOp(
         new ConfigEntry("follower.replication.throttled.rate", "1"), AlterConfigOp.OpType.SET);
+    // Without a leader rate, a restore would take the throttle for the mover's and raise it.
+    AlterConfigOp leaderRate = new AlterConfigOp(
+        new ConfigEntry("leader.replication.throttled.rate", "1"), AlterConfigOp.OpType.SET);
     cluster
         .admin()
-        .incrementalAlterConfigs(Map.of(follower, List.of(throttle)))
+        .incrementalAlterConfigs(Map.of(follower, List.of(throttle, leaderRate)))
         .all()
         .get();
     cluster.createTopic(
