@@ -209,6 +209,10 @@ public record Defaults(
         && release.isAtLeast(Threshold.GUARDED_FORMAT);
   }
 
+  public boolean runsReadinessAgentInEveryPod() {
+    return isAtLeast(Level.LIVE_READINESS);
+  }
+
   /** Returns whether controllers can be added to the running cluster. */
   boolean allowsNewControllers() {
     return isAtLeast(Level.PROVISIONER_DEPLOYMENT);

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.TCPSocketAction;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.core.kafka.Role;
@@ -90,7 +89,7 @@ public final class Probes {
    * brokers to replicate from run it.
    */
   public static boolean runsReadinessAgent(Cluster cluster, Pool pool) {
-    return cluster.defaults().isAtLeast(Defaults.Level.LIVE_READINESS)
+    return cluster.defaults().runsReadinessAgentInEveryPod()
         || pool.has(Role.BROKER) && cluster.brokers().size() > 1;
   }
 
