@@ -1,7 +1,6 @@
 package io.github.kafkak3s.provision;
 
 import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +21,9 @@ import org.junit.jupiter.api.Tag;
 /** Drains broker 2 while broker 1, which keeps its replica, is out of sync. */
 @Tag("all-releases")
 class OpenMovesAllReleasesTest {
+  private static final String WAITING = "waiting for the remaining replicas of lagging-0 to be in"
+      + " sync, so that Kafka completes their moves";
+
   private static final String SMALL_SEGMENT = Integer.toString(1 << 20);
 
   /** More partitions than fit into the first batch, which also has the partition that lags. */
@@ -44,20 +46,18 @@ class OpenMovesAllReleasesTest {
       RecordedLog output = new RecordedLog();
       DesiredState state = new DesiredState(List.of("drain 2"));
       ReplicaMover mover = new ReplicaMover(state, new PlacementGoals(state), output.log());
+      awaitUntil(
+          "the mover has settled or reports the open move",
+          () -> mover.runRound(admin) == Progress.SETTLED || output.lines().contains(WAITING));
+      assertFalse(cluster.replicasOf("other").contains(List.of(2)));
       if (!cluster.nodes().isAtLeast("4.3")) {
-        String waiting = "waiting for the remaining replicas of lagging-0 to be in sync, so that"
-            + " Kafka completes their moves";
-        awaitUntil("the mover reports the open move", () -> {
-          assertEquals(Progress.BUSY, mover.runRound(admin));
-          return output.lines().contains(waiting);
-        });
-        assertFalse(cluster.replicasOf("other").contains(List.of(2)));
+        assertTrue(output.lines().contains(WAITING), output.lines()::toString);
         assertFalse(output.lines().contains("broker 2 is empty"));
-        lagging
-            .stop()
-            .configure(lagging.options().with("log.segment.bytes", "8388608"))
-            .start();
       }
+      lagging
+          .stop()
+          .configure(lagging.options().with("log.segment.bytes", "8388608"))
+          .start();
       awaitUntil("the mover has settled", () -> mover.runRound(admin) == Progress.SETTLED);
       assertTrue(output.lines().contains("broker 2 is empty"), output.lines()::toString);
     } finally {
