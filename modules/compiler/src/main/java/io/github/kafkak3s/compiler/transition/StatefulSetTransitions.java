@@ -190,7 +190,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         STORAGE_SHRINK,
         onlyCopy
             .map(data ->
-                "do not delete the PVCs of %s, because they hold the only copy of %s. Add Kafka nodes before you replace them (docs/scaling.md)"
+                "keep the PVCs of %s, because they hold the only copy of %s. Add Kafka nodes before you replace them (docs/scaling.md)"
                     .formatted(set.name(), data))
             .orElse(
                 "deleting a PVC destroys the partitions that have no other replica. For one pod of %s at a time, move such partitions away with drain, and then replace the pod's PVC (docs/replace-a-disk.md)"
