@@ -116,7 +116,7 @@ final class Retention {
 
   /**
    * Returns the offset of the first record that is within {@code retention.ms}, or the end of the
-   * backup if there is none. Omits the partitions of topics without a time limit.
+   * backup if there is none. Omits the partitions in which no record has expired.
    */
   Map<TopicPartition, Long> findFirstRetainedOffsets(Collection<TopicToRestore> topics)
       throws ExecutionException, InterruptedException {
@@ -136,6 +136,13 @@ final class Retention {
     }
     Map<TopicPartition, Long> offsets = Requests.retry(() ->
         Requests.offsets(admin, request.keySet(), request::get, IsolationLevel.READ_UNCOMMITTED));
+    // Offsets before the first record, such as those of an aborted transaction, have not expired.
+    Map<TopicPartition, Long> firstRecords = Requests.retry(() -> Requests.offsets(
+        admin,
+        request.keySet(),
+        each -> OffsetSpec.forTimestamp(0),
+        IsolationLevel.READ_UNCOMMITTED));
+    offsets.entrySet().removeAll(firstRecords.entrySet());
     offsets.replaceAll((partition, offset) ->
         offset < 0 ? ends.get(partition) : Math.min(offset, ends.get(partition)));
     return offsets;

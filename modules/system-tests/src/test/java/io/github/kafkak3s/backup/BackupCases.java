@@ -177,6 +177,7 @@ final class BackupCases {
     deleteTopics(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC, HISTORY_TOPIC);
     String log = startRestore("all").awaitExit(0);
     assertFalse(log.contains("backups of different times"), log);
+    assertFalse(log.contains("older than retention.ms"), log);
     RestoreAudit audit = auditRestoredTopics(TOPICS);
     System.out.println("Kafka " + release + ": " + audit);
     assertTrue(audit.abortedRecords() > 0, audit::toString);
