@@ -145,7 +145,7 @@ final class CompilationBuilder {
             finding.rule(),
             finding.severity(),
             finding.location(),
-            "in environment %s: %s"
+            "in environment \"%s\": %s"
                 .formatted(
                     EnvironmentAdvice.joinNames(affectedEnvironments, affectedEnvironments.size()),
                     finding.message()),

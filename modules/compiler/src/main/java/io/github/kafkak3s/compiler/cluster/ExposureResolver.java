@@ -77,7 +77,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
           MISSING_FIELD,
           located.location(),
           "the field \"port\" is missing in expose",
-          "add the bootstrap port, a node port from 30000 on: port: 30000");
+          "set port to the bootstrap node port, which must be 30000 or higher");
     }
     int defaultPort = switch (type) {
       case NODE_PORT -> 0;

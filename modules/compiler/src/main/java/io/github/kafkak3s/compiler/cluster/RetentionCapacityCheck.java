@@ -100,7 +100,7 @@ final class RetentionCapacityCheck {
           "the topics can grow to %s MiB on each broker (retention.bytes plus active segments), but a broker has only %s MiB of disk space"
               .formatted((long) (all / brokers), smallest),
           fit.help("")
-              + " in each topic with higher limits, or enlarge the volumes. A broker exits when its disk is full");
+              + " for each topic that exceeds these values, or enlarge the volumes. A broker exits when its disk is full");
     }
   }
 }

@@ -159,7 +159,7 @@ final class SecurityResolver {
           Severity.WARNING,
           issuer.location(),
           "oauth.scope is not set, so Okta rejects the clients' token requests with invalid_scope",
-          "set scope to a scope of the authorization server that every client is granted"));
+          "set oauth.scope to a scope that Okta grants to every client"));
     }
     return oauth;
   }

@@ -114,7 +114,8 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     }
     steps.add((steps.isEmpty() ? keep : "Add ")
         + "drain: [%s] to spec".formatted(String.join(", ", leaving)));
-    steps.add("Once %s, remove the old brokers from nodePools and drain".formatted(EMPTY_STATUS));
+    steps.add("Once %s, remove the old brokers from both spec.nodePools and spec.drain"
+        .formatted(EMPTY_STATUS));
     return IntStream.range(0, steps.size())
         .mapToObj(index -> "(%s) %s".formatted(index + 1, steps.get(index)))
         .collect(Collectors.joining(". ", "deploy these steps one at a time. ", ""));

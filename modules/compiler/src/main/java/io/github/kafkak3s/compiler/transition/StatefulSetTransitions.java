@@ -255,8 +255,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         IMMUTABLE_CHANGE,
         location,
         what + ". The API server rejects this change, so the sync will fail",
-        "undo the change. If you accept it instead, generate prints the command that replaces the"
-            + " StatefulSet and keeps its pods");
+        "undo the change, or accept it and then replace the StatefulSet with the command that generate prints, which keeps the pods");
     addRecreateStep(set);
   }
 

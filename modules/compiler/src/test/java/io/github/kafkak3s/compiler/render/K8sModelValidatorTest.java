@@ -48,7 +48,8 @@ class K8sModelValidatorTest {
       if (manifest
           .root()
           .textAt("apiVersion")
-          .matches("(cert-manager\\.io|traefik\\.io|monitoring\\.coreos\\.com)/.*")) {
+          .matches(
+              "(cert-manager\\.io|traefik\\.io|gateway\\.networking\\.k8s\\.io|monitoring\\.coreos\\.com)/.*")) {
         continue;
       }
       assertEquals(

@@ -166,9 +166,9 @@ public final class OvercommittedNode implements LintRule {
     String size = new Quantity(pods.size().amount(), sizes.get(0).form()).toCanonicalForm();
     String shown = hosts.size() == 1
         ? "one node with " + sizes.get(0).toCanonicalForm()
-        : hosts.size() + " nodes with "
+        : hosts.size() + " nodes that each have "
             + String.join(
-                ", ", sizes.stream().map(Quantity::toCanonicalForm).distinct().toList());
+                " or ", sizes.stream().map(Quantity::toCanonicalForm).distinct().toList());
     reporter
         .at(
             pods.size().largestValueNode().location(),

@@ -24,8 +24,9 @@ public final class UncleanLeaderElection implements ClusterRule {
                 .markLatent()
                 .consequence(
                     "when all in-sync replicas are down, acknowledged records are permanently lost")
-                .help("set it to false, the default: the partition stays offline until an in-sync"
-                    + " replica is back")
+                .help(
+                    "set unclean.leader.election.enable to false, the default. The partition then stays offline until an in-sync"
+                        + " replica is back")
                 .fix(new Fix.Replace(UNCLEAN_ELECTION_PROPERTY, "false")));
       }
     }
