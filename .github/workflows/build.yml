@@ -44,6 +44,8 @@ jobs:
           - DedicatedE2E,GrowthE2E
           - ScalingE2E,BackupE2E
           - DisasterRecoveryE2E
+          - RestarterE2E
+          - RestarterPoolsE2E,RestarterGrowthE2E
     env:
       K3D_VERSION: v5.8.3
       # Without an image, k3d starts the K3s release that was current when k3d was built.

@@ -177,7 +177,8 @@ final class Diagnosis {
       found.addConsequences(moveProblems.diagnoseMoveProgress().stream().toList());
     } else {
       found.addAll(obstacles);
-      if (moves.isPending() || !topics.diagnoseDeclaredTopics().isEmpty()) {
+      if (!backups.holdsProvisioner()
+          && (moves.isPending() || !topics.diagnoseDeclaredTopics().isEmpty())) {
         found.addConsequences(List.of(Causes.of(context, "not yet provisioned")));
       }
     }
