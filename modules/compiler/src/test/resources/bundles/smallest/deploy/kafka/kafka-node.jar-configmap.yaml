@@ -14,6 +14,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 4058c0288b095365f74314f090b4094d9ecd95cdfee58951e83d46112fe322fb
+    kafka-k3s/jar-sha256: 24510be859df2dcfe1bcc9d2c48b70421093ae7846b2cd59a855019a10125961
 binaryData:
   node.jar: BASE64

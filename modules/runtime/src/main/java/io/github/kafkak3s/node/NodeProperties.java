@@ -163,6 +163,14 @@ final class NodeProperties {
         client.put(name.substring(prefix.length()), options.getProperty(name));
       }
     }
+    // The config of a local broker also has the locations that MountedCertificate watches. Kafka's
+    // default SSL engine factory rejects a location next to an inline key or certificate.
+    if (client.containsKey("ssl.keystore.key")) {
+      client.remove("ssl.keystore.location");
+    }
+    if (client.containsKey("ssl.truststore.certificates")) {
+      client.remove("ssl.truststore.location");
+    }
     return client;
   }
 
