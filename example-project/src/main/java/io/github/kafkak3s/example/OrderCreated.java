@@ -28,7 +28,7 @@ public record OrderCreated(String orderId, String customerId, long totalCents, I
    * characters in the IDs.
    */
   public String toJson() {
-    return "{\"orderId\":\"%s\",\"customerId\":\"%s\",\"totalCents\":%d,\"at\":\"%s\"}"
+    return "{\"orderId\":\"%s\",\"customerId\":\"%s\",\"totalCents\":%s,\"at\":\"%s\"}"
         .formatted(orderId, customerId, totalCents, at);
   }
 }
