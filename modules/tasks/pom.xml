@@ -97,9 +97,13 @@
           <version>0.30.0</version>
           <scope>test</scope>
           <exclusions>
-            <!-- Jazzer depends on an older JUnit platform. -->
+            <!-- Jazzer depends on an older JUnit. -->
             <exclusion>
               <groupId>org.junit.platform</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.junit.jupiter</groupId>
               <artifactId>*</artifactId>
             </exclusion>
           </exclusions>
