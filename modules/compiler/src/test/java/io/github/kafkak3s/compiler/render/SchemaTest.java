@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The schemas are not part of this project, so the tests are skipped unless the system property
  * {@code kafka-k3s.schemas} points to a directory with them. It must contain {@code k8s-1.30} to
  * {@code k8s-1.36}, each with {@code <group>_<version>_<kind>.json} files, plus such files for
- * custom resources.
+ * custom resources. There is no schema for Gateways; in {@code GatewayE2E}, the API server
+ * validates them.
  */
 class SchemaTest {
   private static final SchemaRegistry REGISTRY =
@@ -45,6 +46,9 @@ class SchemaTest {
   @MethodSource("io.github.kafkak3s.compiler.SampleBundles#allBundleDirectories")
   void acceptsEveryGeneratedManifest(Path bundle) throws Exception {
     for (Manifest manifest : Manifest.readAll(bundle)) {
+      if (manifest.hasKind("Gateway")) {
+        continue;
+      }
       for (Path release : listReleaseDirectories()) {
         assertEquals(
             List.of(),
