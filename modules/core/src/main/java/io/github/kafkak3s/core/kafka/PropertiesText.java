@@ -38,7 +38,7 @@ public record PropertiesText(List<Entry> entries) {
   private static final class Recorder extends Properties {
     private static final long serialVersionUID = 1;
 
-    private final transient List<Entry> entries = new ArrayList<>();
+    private final transient List<PropertiesText.Entry> entries = new ArrayList<>();
     private final transient List<Integer> lines;
 
     Recorder(List<Integer> lines) {
@@ -48,7 +48,7 @@ public record PropertiesText(List<Entry> entries) {
     @Override
     public synchronized Object put(Object key, Object value) {
       int line = lines.get(Math.min(entries.size(), lines.size() - 1));
-      entries.add(new Entry((String) key, (String) value, line));
+      entries.add(new PropertiesText.Entry((String) key, (String) value, line));
       return null;
     }
   }
