@@ -159,7 +159,7 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
       if (partial || !field.required()) {
         value.put("anyOf", List.of(type, Map.of("type", "null")));
       } else {
-        value.putAll(type);
+        value.putAll(Json.inStableOrder(type));
       }
       properties.put(field.name(), value);
     }

@@ -2,6 +2,8 @@ package io.github.kafkak3s.core.yaml;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Builds JSON or YAML objects that preserve field order. */
 public final class Json {
@@ -14,5 +16,14 @@ public final class Json {
       object.put((String) fields[i], fields[i + 1]);
     }
     return object;
+  }
+
+  /**
+   * Returns a map whose order is the same in every JVM: an ordered map as it is, and any other map
+   * sorted by key.
+   */
+  public static <K, V> Map<K, V> inStableOrder(Map<K, V> map) {
+    boolean isOrdered = map instanceof LinkedHashMap || map instanceof SortedMap;
+    return isOrdered || map.size() < 2 ? map : new TreeMap<>(map);
   }
 }

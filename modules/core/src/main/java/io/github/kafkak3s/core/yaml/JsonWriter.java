@@ -2,11 +2,8 @@ package io.github.kafkak3s.core.yaml;
 
 import io.github.kafkak3s.core.diagnostics.Texts;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Serializes trees as JSON. Unordered maps are sorted by key to keep the output deterministic. */
 public final class JsonWriter {
@@ -37,9 +34,8 @@ public final class JsonWriter {
   }
 
   private static void appendMap(StringBuilder out, Map<?, ?> map, String line) {
-    boolean ordered = map instanceof LinkedHashMap || map instanceof SortedMap;
     Iterator<? extends Map.Entry<?, ?>> entries =
-        (ordered || map.size() < 2 ? map : new TreeMap<>(map)).entrySet().iterator();
+        Json.inStableOrder(map).entrySet().iterator();
     String inner = line + "  ";
     out.append('{');
     while (entries.hasNext()) {
