@@ -32,6 +32,7 @@ public final class ClientProgram {
   static final String TOPIC = "drill";
 
   private static final int PARTITIONS = 3;
+  private static final Duration LOGGED_PAUSE = Duration.ofSeconds(2);
 
   private final Properties connection;
 
@@ -107,7 +108,11 @@ public final class ClientProgram {
     int partition = number % PARTITIONS;
     long now = System.nanoTime();
     if (lastAcknowledged[partition] > 0) {
-      pauseNanos = Math.max(pauseNanos, now - lastAcknowledgedNanos[partition]);
+      long pause = now - lastAcknowledgedNanos[partition];
+      pauseNanos = Math.max(pauseNanos, pause);
+      if (pause > LOGGED_PAUSE.toNanos()) {
+        log("partition " + partition + " paused for " + Duration.ofNanos(pause).toMillis() + " ms");
+      }
     }
     lastAcknowledgedNanos[partition] = now;
     lastAcknowledged[partition] = number;
