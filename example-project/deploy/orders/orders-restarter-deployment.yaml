@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=41ffb50b2e
+            - orders=8527bbf81d
           resources:
             requests:
               cpu: 20m

@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: 41ffb50b2e
+    kafka-k3s/rollout: 8527bbf81d
     kafka-k3s/defaults: "9"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
@@ -21,7 +21,7 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: OnDelete
-  minReadySeconds: 10
+  minReadySeconds: 30
   revisionHistoryLimit: 10
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain

@@ -54,7 +54,7 @@ class ReadinessTest {
     assertTrue(set.contains("-javaagent:/etc/kafka-k3s/node.jar="), set);
     assertTrue(set.contains("name: kafka-node-program\n"), set);
     assertEquals(waitsForSync, set.contains("read -r state </tmp/readiness;"), set);
-    assertEquals(waitsForSync, set.contains("minReadySeconds: 10\n"), set);
+    assertTrue(set.contains("minReadySeconds: 30\n"), set);
   }
 
   @DisabledOnOs(OS.WINDOWS)

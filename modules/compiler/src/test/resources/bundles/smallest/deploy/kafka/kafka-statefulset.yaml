@@ -19,7 +19,7 @@ spec:
     type: RollingUpdate
     rollingUpdate:
       partition: 0
-  minReadySeconds: 10
+  minReadySeconds: 30
   revisionHistoryLimit: 10
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain

@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler.legacy;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.render.Labels;
 import io.github.kafkak3s.compiler.render.Probes;
@@ -13,9 +14,9 @@ import java.util.List;
  * Undoes defaults version 9. In earlier versions, the required anti-affinity of one pool also
  * excludes the pods of pools with {@code spread: preferred} or {@code none}, and the readiness
  * probe accepts a status of any age. {@link Probes#runsReadinessAgent} decides which pods have that
- * probe.
+ * probe. With it, Kubernetes waits only 10 s between restarts.
  */
-record BeforeLiveReadiness() implements Downgrade {
+record BeforeLiveReadiness(Cluster cluster) implements Downgrade {
 
   @Override
   public void downgradeStatefulSet(StatefulSet set, Pool pool) {
@@ -25,6 +26,9 @@ record BeforeLiveReadiness() implements Downgrade {
     if (readiness.getExec() != null) {
       readiness.getExec().setCommand(InSyncProbe.command(Probes.READINESS_FILE));
       readiness.setFailureThreshold(3);
+      if (!cluster.isScaledUp() && !cluster.hasRestarter()) {
+        set.getSpec().setMinReadySeconds(10);
+      }
     }
   }
 

@@ -48,7 +48,7 @@ public final class DowngradeChain implements LegacyOutputHooks {
 
   private Downgrade downgradeFor(Level level) {
     return switch (level) {
-      case LIVE_READINESS -> new BeforeLiveReadiness();
+      case LIVE_READINESS -> new BeforeLiveReadiness(cluster);
       case PROGRAM_CONFIG_MAPS -> new BeforeProgramConfigMaps(cluster);
       case CERTIFICATE_RELOAD -> new BeforeCertificateReload(cluster);
       case READINESS_AGENT -> new BeforeReadinessAgent(cluster);

@@ -79,7 +79,7 @@ public final class Probes {
   }
 
   /** Returns whether the pool's pods are ready only if they are in sync with other pods. */
-  static boolean readinessWaitsForSync(Cluster cluster, Pool pool) {
+  private static boolean readinessWaitsForSync(Cluster cluster, Pool pool) {
     return runsReadinessAgent(cluster, pool) && cluster.nodes().size() > 1;
   }
 

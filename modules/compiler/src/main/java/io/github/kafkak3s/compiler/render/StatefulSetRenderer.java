@@ -10,6 +10,13 @@ import io.github.kafkak3s.compiler.cluster.Pool;
 
 /** Renders a pool's StatefulSet. */
 final class StatefulSetRenderer {
+  /**
+   * The pause between pod restarts. A replaced pod has a new IP address, and a JVM caches the old
+   * one for 30 s. If the pod became a partition leader in that time, clients and followers would
+   * connect to the old address, and wait 10 s for the attempt to time out.
+   */
+  private static final int MIN_READY_SECONDS = 30;
+
   private StatefulSetRenderer() {}
 
   /**
@@ -25,7 +32,7 @@ final class StatefulSetRenderer {
     // whose other pods do not exist yet.
     spec.setPodManagementPolicy("Parallel");
     spec.setUpdateStrategy(updateStrategy(cluster));
-    spec.setMinReadySeconds(minReadySeconds(cluster, pool));
+    spec.setMinReadySeconds(MIN_READY_SECONDS);
     spec.setRevisionHistoryLimit(10);
     spec.setPersistentVolumeClaimRetentionPolicy(
         new StatefulSetPersistentVolumeClaimRetentionPolicy("Retain", "Retain"));
@@ -45,13 +52,5 @@ final class StatefulSetRenderer {
     RollingUpdateStatefulSetStrategy all = new RollingUpdateStatefulSetStrategy();
     all.setPartition(0);
     return new StatefulSetUpdateStrategy(all, "RollingUpdate");
-  }
-
-  /**
-   * Returns the pause between pod restarts. It is longer if readiness does not wait for in-sync
-   * replicas, or if topics are getting new replicas after a scale-up.
-   */
-  private static int minReadySeconds(Cluster cluster, Pool pool) {
-    return Probes.readinessWaitsForSync(cluster, pool) && !cluster.isScaledUp() ? 10 : 30;
   }
 }
