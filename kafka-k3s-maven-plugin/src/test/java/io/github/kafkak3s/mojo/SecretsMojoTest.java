@@ -133,8 +133,9 @@ class SecretsMojoTest {
         message.endsWith(" -Dkafka-k3s.newSecrets=true -Dkafka-k3s.secretsDirectory=safe"),
         message);
     assertTrue(
-        message.startsWith("No Secret was written to " + directory
-            + ": the cluster has a certificate authority, and its key is not there. Fetch"),
+        message.startsWith(
+            "No Secret was written to " + directory
+                + ": the cluster already has a CA, but the CA's private key is not in that directory. Fetch"),
         message);
     assertTrue(message.contains(" > " + directory + "/from_cluster.yaml\n"), message);
 

@@ -121,14 +121,14 @@ final class CompilationBuilder {
             .flatMap(each -> each.value().find(ImageSpec.DIGEST).stream())
             .filter(each -> each.value().equals(digest))
             .findFirst()
-            .ifPresent(
-                each -> findings.add(
-                    CompilerRules.VERSION_MISMATCH,
-                    each.location(),
-                    "environments with Kafka %s and %s share this image digest, so they would run the same version"
-                        .formatted(
-                            pinned.get(digest).tag().orElse(""), reference.tag().orElse("")),
-                    "write version and image.digest together in each environment, or remove the digest"));
+            .ifPresent(each -> findings.add(
+                CompilerRules.VERSION_MISMATCH,
+                each.location(),
+                ("environments that ask for Kafka %s and Kafka %s share this image digest. The digest "
+                        + "selects the image, so they would all run the same version")
+                    .formatted(
+                        pinned.get(digest).tag().orElse(""), reference.tag().orElse("")),
+                "set image.digest next to version in each environment, or remove the digest"));
       }
     }
   }

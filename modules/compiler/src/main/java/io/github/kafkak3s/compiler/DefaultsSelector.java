@@ -85,8 +85,11 @@ final class DefaultsSelector {
     // of an older version.
     while (defaults(now).level() != DowngradeChain.newestLevelReachableFrom(level)
         && committed.allPodsRestartWith(now.texts())) {
-      Optional<RenderedCluster> next =
-          tryRenderWith(defaults(now).withNextLevel(), "newer defaults", now, committed);
+      Optional<RenderedCluster> next = tryRenderWith(
+          defaults(now).withNextLevel(),
+          "the newer pod defaults of this plugin version",
+          now,
+          committed);
       if (next.isEmpty()) {
         return now;
       }
@@ -95,21 +98,25 @@ final class DefaultsSelector {
     Cluster cluster = now.cluster().orElseThrow();
     if (changesReleasedProvisionerOrBackup(now, committed)) {
       now = tryRenderWith(
-              defaults(now).withCurrentProvisioner(), "the current provisioner", now, committed)
+              defaults(now).withCurrentProvisioner(),
+              "the newer version of the provisioner, which manages topics and users",
+              now,
+              committed)
           .orElse(now);
     }
     if (cluster.hasAdmissionPolicy() && upgradesAdmissionPolicy(now, level, committed)) {
       now = tryRenderWith(
               defaults(now).withAdmissionPolicy(AdmissionPolicyVersion.CURRENT),
-              "the current admission policy",
+              "the newer version of the admission policy",
               now,
               committed)
           .orElse(now);
     }
     if (defaults(now).level() != level && committed.allPodsRestartWith(now.texts())) {
       now.notes()
-          .add("every pod restarts with this change, so newer defaults are applied as well: "
-              + level.describeChangesUpTo(defaults(now).level()));
+          .add(
+              "this change restarts every pod anyway, so the plugin's newer defaults are applied as well. "
+                  + level.describeChangesUpTo(defaults(now).level()));
     }
     return now;
   }
@@ -159,8 +166,10 @@ final class DefaultsSelector {
       if (error.severity() == Severity.ERROR) {
         currentRendering
             .notes()
-            .add("cannot apply %s, because line %s of kafka.yaml would then have an error (%s)"
-                .formatted(description, error.location().line(), error.message()));
+            .add(
+                ("cannot apply %s. The manifests keep the older version, because line %s of kafka.yaml"
+                        + " would otherwise have this error: %s")
+                    .formatted(description, error.location().line(), error.message()));
         return Optional.empty();
       }
     }

@@ -81,11 +81,16 @@ final class EnvironmentConflicts {
   }
 
   private String describeConflict(List<String> directories, List<String> sharedResources) {
-    String names = EnvironmentAdvice.joinNames(directories, directories.size());
+    String names =
+        "the environments " + EnvironmentAdvice.joinNames(directories, directories.size());
     return sharedResources.stream().anyMatch(statefulSets::contains)
         ? names
-            + " have the same namespace and name, so they would replace each other in one Kubernetes cluster. Unless they run in separate Kubernetes clusters, set another metadata.namespace in one of them"
-        : "%s both have %s, which would conflict in one Kubernetes cluster. Unless they run in separate Kubernetes clusters, change one of them"
+            + " have the same namespace and cluster name, so they would replace each other in one "
+            + "Kubernetes cluster. Unless they run in separate Kubernetes clusters, set another "
+            + "metadata.namespace in one of them"
+        : ("%s both use %s, which would conflict in one Kubernetes cluster. Unless the "
+                + "environments run in separate Kubernetes clusters, change these values in one "
+                + "environment")
             .formatted(
                 names,
                 String.join(

@@ -114,9 +114,9 @@ final class ExtraManifests {
       findings.add(
           PATCH_FAILED,
           pattern,
-          "the extra manifest %s has the same name as another file in the bundle"
+          "the extra manifest %s has the same file name as another file in the output directory"
               .formatted(manifest.get().name()),
-          "rename it");
+          "rename the extra manifest");
       return;
     }
     selection.texts().put(fileName, manifest.get().text());
@@ -129,8 +129,8 @@ final class ExtraManifests {
           findings.add(
               PATCH_FAILED,
               document.location(),
-              "the bundle already contains %s".formatted(kustomizeId(object)),
-              "remove it here, or change the generated one with spec.patches");
+              "the generated manifests already contain %s".formatted(kustomizeId(object)),
+              "remove the object from this file. To change a generated object, use spec.patches");
         }
       }
     }
@@ -155,14 +155,16 @@ final class ExtraManifests {
       findings.add(
           PATCH_FAILED,
           pattern.location(),
-          "the files of \"%s\" cannot be listed: %s".formatted(text, YamlSource.describeError(e)),
+          "the files that match \"%s\" in spec.extraManifests cannot be listed: %s"
+              .formatted(text, YamlSource.describeError(e)),
           "");
       return found;
     } catch (PatternSyntaxException e) {
       findings.add(
           WRONG_TYPE,
           pattern.location(),
-          "\"%s\" is not a pattern: %s".formatted(text, e.getDescription()),
+          "\"%s\" in spec.extraManifests is not a valid glob pattern: %s"
+              .formatted(text, e.getDescription()),
           "");
       return found;
     }
@@ -171,8 +173,9 @@ final class ExtraManifests {
           PATCH_FAILED,
           pattern.location(),
           found.isEmpty()
-              ? "no file matches \"%s\"".formatted(text)
-              : "more than %s files match \"%s\"".formatted(MAX_FILES, text),
+              ? "no file matches the pattern \"%s\" in spec.extraManifests".formatted(text)
+              : "more than %s files match the pattern \"%s\" in spec.extraManifests"
+                  .formatted(MAX_FILES, text),
           "");
     }
     return found;
@@ -225,16 +228,17 @@ final class ExtraManifests {
       own.add(
           PATCH_FAILED,
           SourceLocation.ofFile(name),
-          "this manifest is generated, and the output directory cannot be part of extraManifests",
-          "write a pattern that does not match the output directory");
+          "spec.extraManifests matches this file, but the plugin generated it. Generated files "
+              + "cannot be used as extra manifests",
+          "change the pattern in spec.extraManifests so that it does not match the output directory");
     }
     documents.forEach(document -> checkDocument(document, own));
     if (documents.isEmpty() && !own.hasErrors()) {
       own.add(
           PATCH_FAILED,
           SourceLocation.ofFile(name),
-          "this manifest contains no object",
-          "remove it");
+          "spec.extraManifests matches this file, but the file contains no Kubernetes object",
+          "delete the file, or change the pattern so that it does not match the file");
     }
     own.sorted()
         .forEach(f -> findings.add(
@@ -251,7 +255,8 @@ final class ExtraManifests {
           PATCH_FAILED,
           SourceLocation.ofFile(name),
           "the name of an extra manifest must end in .yaml or .yml",
-          "rename it, or write a pattern that does not match it");
+          "rename the file, or change the pattern in spec.extraManifests so that it does not "
+              + "match the file");
     }
     try {
       if (!path.toRealPath().startsWith(directory.toRealPath())) {
@@ -283,8 +288,9 @@ final class ExtraManifests {
       findings.add(
           PATCH_FAILED,
           document.location(),
-          "a kustomization cannot be part of the bundle, which already has a generated kustomization",
-          "write a pattern in extraManifests that does not match this file");
+          "a kustomization cannot be an extra manifest, because the plugin generates its own "
+              + "kustomization for the output directory",
+          "change the pattern in spec.extraManifests so that it does not match this file");
     }
     if (!document.textAt("kind").endsWith("List")
         && document.textAt("metadata", "name").isBlank()) {

@@ -28,7 +28,9 @@ final class NamespaceConflicts {
         && !first.cluster().equals(owner.cluster())
         && !first.text().equals(text)) {
       notes.add(
-          ("%s and %s both contain the Namespace %s, with different labels. In one Kubernetes cluster, each sync would overwrite the other's labels, so set \"namespace: {create: false}\" in one of them")
+          ("the environments %s and %s both generate the Namespace %s, with different labels. In"
+                  + " one Kubernetes cluster, they would overwrite each other's labels at every sync. Set"
+                  + " \"namespace: {create: false}\" in one of them")
               .formatted(first.directory(), owner.directory(), namespace));
     }
   }

@@ -165,7 +165,7 @@ class BackupObjectsTest {
         "nfs:nas | nfs:<server>:/<path> or pvc:<claim>/<path>",
         "s3://backups/kafka | s3:s3.amazonaws.com/backups/kafka,",
         "gs://backups/kafka | write gs:backups:/kafka",
-        "https://s3.example.com/backups | put s3: in front",
+        "https://s3.example.com/backups | add the prefix \"s3:\"",
         "s3://key:example@s3.example.com/backups | put them into the Secret",
         "sftp://backups:example@nas/bus | put them into the Secret",
       })

@@ -59,7 +59,9 @@ class EnvironmentsTest {
         compile("lint: {}", "prod: {}, dev: {}").environmentConflicts();
     assertEquals(List.of(List.of("prod", "dev")), List.copyOf(overlaps.keySet()));
     String line = overlaps.values().iterator().next();
-    assertTrue(line.startsWith("prod and dev have the same namespace and name, "), line);
+    assertTrue(
+        line.startsWith("the environments prod and dev have the same namespace and cluster name, "),
+        line);
   }
 
   @Test
@@ -80,7 +82,10 @@ class EnvironmentsTest {
     String line = compile(PORTS.formatted(31092), others + "}")
         .environmentConflicts()
         .get(List.of("prod", "dev"));
-    assertTrue(line.startsWith("prod and dev both have node port 31092, node port 31093, "), line);
+    assertTrue(
+        line.startsWith(
+            "the environments prod and dev both use node port 31092, node port 31093, "),
+        line);
     assertEquals(
         Map.of(),
         compile(PORTS.formatted(31092), others + ", spec: {" + PORTS.formatted(31192) + "}}")

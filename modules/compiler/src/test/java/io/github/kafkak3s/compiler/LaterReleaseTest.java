@@ -31,7 +31,7 @@ class LaterReleaseTest {
       delimiter = '|',
       value = {
         "4.3.99 | | 4.3.99 | kafka.yaml:5:12: info KK0005 unsupported-version: Kafka 4.3.99 is newer"
-            + " than this plugin: its options are checked against <newest>",
+            + " than this plugin, so the plugin checks your config properties against those of Kafka <newest>",
         "4.3.1 | 4.3.99 | 4.3.99 | kafka.yaml:6:42: info KK4016 version-mismatch: the image has Kafka"
             + " 4.3.99, not 4.3.1, so config properties are checked against the image's version"
       })

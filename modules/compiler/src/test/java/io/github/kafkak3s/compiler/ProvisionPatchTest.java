@@ -97,7 +97,9 @@ class ProvisionPatchTest {
   void warnsAboutJobOnlyFields() throws IOException {
     compile("Job", "a: {partitions: 3}", TOLERATION_PATCH, BACKOFF_LIMIT_PATCH);
     assertEquals(
-        List.of("a Deployment has replaced the Job jp-provision, and has no /spec/backoffLimit"),
+        List.of("this patch operation is ignored. It targets the Job jp-provision, which the plugin"
+            + " now generates as a Deployment, and the path /spec/backoffLimit does not apply"
+            + " to that Deployment"),
         findings.sorted().stream().map(Finding::message).toList());
   }
 

@@ -68,7 +68,8 @@ class ReleasedBundlesTest {
   private static final String SEVERAL_POOLS_CASE = "several-pools";
 
   private static final String OVERRIDDEN_VARIABLE_MESSAGE =
-      "the variable KAFKA_OPTS has no effect: the command of the container kafka replaces it";
+      "the patched environment variable KAFKA_OPTS has no effect, because the command of the"
+          + " container kafka overrides it";
 
   private static final String DEFAULTS_ANNOTATION_PREFIX = "    kafka-k3s/defaults: \"";
 
@@ -339,7 +340,7 @@ class ReleasedBundlesTest {
     SortedMap<String, String> kept = GoldenBundles.outputFiles(compileProject(
         project, readCommittedBundles(project).withAcceptedChanges(Map.of("kafka", "KK9501"))));
     assertEquals(0, countWithNewestDefaults(kept));
-    assertTrue(kept.get(NOTES_FILE).contains("cannot apply newer defaults"));
+    assertTrue(kept.get(NOTES_FILE).contains("cannot apply the newer pod defaults"));
     assertTrue(kept.get("kafka/kafka-statefulset.yaml").contains("kafka-k3s/accepted: KK9501"));
   }
 
@@ -370,7 +371,8 @@ class ReleasedBundlesTest {
     editKafkaYaml(project, text -> text + patch);
     SortedMap<String, String> after = compileToFiles(project);
     assertEquals(1, countWithDefaultsVersion(after, Defaults.Level.READINESS_AGENT));
-    assertTrue(after.get(NOTES_FILE).contains("Kafka finds no config"), after.get(NOTES_FILE));
+    assertTrue(
+        after.get(NOTES_FILE).contains("Kafka would not find its config"), after.get(NOTES_FILE));
   }
 
   @ParameterizedTest

@@ -33,8 +33,9 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           MISSING_FIELD,
           cluster.spec().get(KafkaSpec.RESTORE).location(),
-          "restore needs the repository in backup",
-          "add backup: {repository: …}, with every: never if this cluster only restores");
+          "spec.restore needs a backup repository to read from, but spec.backup is missing",
+          "add backup: {repository: …} to spec. If this cluster should only restore and never "
+              + "write backups, also set backup.every to never");
     }
   }
 
@@ -52,9 +53,9 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           WRONG_TYPE,
           backup.spec().get(BackupSpec.REPOSITORY).location(),
-          "the brokers run as different users, so they could not read each other's files in this"
-              + " directory",
-          "use an S3 server or restic's rest-server instead");
+          "the broker pools have different runAsUser values, so they could not read each "
+              + "other's backup files in this shared directory",
+          "set backup.repository to an S3 server or to restic's rest-server instead");
     }
   }
 
@@ -63,8 +64,9 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           WRONG_TYPE,
           backup.spec().get(BackupSpec.WHEN_LOST).location(),
-          "a lost cluster cannot restore itself, because bootstrap: false forbids it to start from"
-              + " empty disks",
+          "whenLost: restore cannot work together with bootstrap: false. After the loss of all "
+              + "disks, the cluster must start from empty disks before it can restore a backup, and "
+              + "bootstrap: false forbids that",
           cluster.release().isAtLeast(Threshold.GUARDED_FORMAT)
               ? "set whenLost: wait, or remove bootstrap: false"
               : "set whenLost: wait, or upgrade to Kafka %s and then remove bootstrap: false"
@@ -76,10 +78,10 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           WRONG_TYPE,
           cluster.spec().get(KafkaSpec.VERSION).location(),
-          ("Kafka %s can drop the last batch of a restored compacted topic, after which its readers"
-                  + " never reach the end (KAFKA-17076)")
+          ("Kafka %s can drop the last batch of a restored compacted topic (KAFKA-17076). "
+                  + "Consumers then never reach the end offset of that topic")
               .formatted(cluster.release().version()),
-          "set version: %s or later. It restores the backups of earlier versions too"
+          "set version: %s or later. That version can also restore backups that earlier versions made"
               .formatted(Threshold.CLEANER_KEEPS_LAST_BATCH.since()));
     }
   }
@@ -93,7 +95,9 @@ record BackupChecks(Cluster cluster, Findings findings) {
             backup.spec().get(BackupSpec.RESOURCES).location(),
             "the %s request of the backup pods, %s, is above their limit, %s"
                 .formatted(name, request, limit),
-            "set both requests.%1$s and limits.%1$s".formatted(name));
+            ("set both requests.%1$s and limits.%1$s in spec.backup.resources, with the request no"
+                    + " higher than the limit")
+                .formatted(name));
       }
     });
   }
@@ -103,8 +107,8 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           INVALID_NAME,
           pool.spec().location(),
-          "the pool name \"%s\" is reserved in a cluster with backup".formatted(pool.name()),
-          "choose another name");
+          "the pool name \"%s\" is reserved when spec.backup is set".formatted(pool.name()),
+          "rename the node pool");
     }
     if (!pool.has(Role.BROKER)) {
       return;
@@ -114,18 +118,20 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           INVALID_NAME,
           pool.spec().location(),
-          "the CronJob would be named \"%s\", which has %s characters, but the limit is %s"
+          "the backup CronJob would be named \"%s\", which has %s characters, but the limit is %s"
               .formatted(name, name.length(), MAX_CRON_JOB_NAME_LENGTH),
-          "choose a shorter name; names are never truncated");
+          "shorten metadata.name or the name of the node pool");
     }
     if (pool.storage().directory().equals(".")) {
       findings.add(
           WRONG_TYPE,
           cluster.spec().get(KafkaSpec.BACKUP).location(),
-          ("backup needs a directory next to the log directory, but the pool %s has logDir: \".\":"
-                  + " Kafka would not start with that directory among its partitions")
+          ("backups need a working directory next to Kafka's log directory, but the pool %s uses"
+                  + " the whole volume as its log directory (logDir: \".\"). Kafka would not start with "
+                  + "the working directory among its partition directories")
               .formatted(pool.name()),
-          "remove backup until these brokers are replaced by a pool without logDir");
+          "remove spec.backup until you have replaced these brokers with a pool that does not "
+              + "set logDir");
     }
   }
 
@@ -136,9 +142,10 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           WRONG_TYPE,
           cluster.spec().value(KafkaSpec.TOPICS).get(topic.name()).location(),
-          "\"%s\" has tiered storage, so a backup of the disks would miss its older records"
+          ("topic \"%s\" uses tiered storage, so a backup of the broker disks would miss its "
+                  + "older records")
               .formatted(topic.name()),
-          "add it to backup.exclude");
+          "add the topic to spec.backup.exclude");
     }
     if (topic.isAbsent()
         && backup
@@ -148,9 +155,9 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           WRONG_TYPE,
           cluster.spec().value(KafkaSpec.TOPICS).get(topic.name()).location(),
-          "\"%s\" has state: absent, so it would be deleted right after its restore"
+          "topic \"%s\" has state: absent, so it would be deleted right after it is restored"
               .formatted(topic.name()),
-          "remove state: absent");
+          "remove state: absent from the topic");
     }
   }
 }

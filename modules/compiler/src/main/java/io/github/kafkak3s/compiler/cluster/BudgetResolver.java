@@ -58,18 +58,19 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     } else if (maxUnavailable > 0) {
       return List.of(new ResolvedDisruptionBudget(name, role, maxUnavailable));
     } else if (pods == 1) {
-      notes.add(
-          "no PodDisruptionBudget is generated for %s, because it would block every drain of a single pod"
-              .formatted(name));
+      notes.add(("no PodDisruptionBudget is generated for %s, because there is only one pod, and a "
+              + "budget would block every kubectl drain of its node")
+          .formatted(name));
     } else if (voters > 0 && toleratedVoterFailures(voters) == 0) {
       findings.add(
           EVEN_VOTERS,
           spec.get(KafkaSpec.NODE_POOLS).location(),
-          "%s %s no failure, so draining a node stops the quorum"
-              .formatted(voters, voters == 1 ? "controller tolerates" : "controllers tolerate"),
+          ("a quorum of %s %s cannot tolerate any failure, so draining a Kubernetes node that "
+                  + "runs a controller takes the quorum down")
+              .formatted(voters, voters == 1 ? "controller" : "controllers"),
           voters == 1
               ? "set podDisruptionBudget: 1 to accept that outage, or run 3 controllers"
-              : "run 3 controllers, or 1");
+              : "run an odd number of controllers, such as 3 or 1");
     } else {
       reportNoToleratedFailure();
     }
@@ -85,7 +86,8 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     Finding finding = new Finding(
         rule,
         location,
-        ("%s=%s and %s=%s leave no spare replica for %s, so any restart blocks writes with acks=all")
+        ("%s=%s and %s=%s require every replica of %s to be in sync, so any broker restart "
+                + "blocks writes with acks=all")
             .formatted(
                 tightest.minIsrOption(),
                 tightest.minIsr(),

@@ -110,8 +110,9 @@ public final class ClusterResolver {
     rejectUnknownPodsInReformat(resolved);
     if (defaults.detectsBootstrapAutomatically(release)
         && !spec.value(KafkaSpec.REFORMAT).isEmpty()) {
-      notes.add("reformat has no effect any more, and can be removed: controllers join the running"
-          + " cluster with an empty disk by themselves");
+      notes.add(
+          "spec.reformat no longer has any effect, so you can remove it. A controller with an "
+              + "empty disk now rejoins the running cluster automatically");
     }
     spec.existingLogDir().ifPresent(logDir -> rejectNewClusterOnOldDisks(logDir.location()));
     spec.find(KafkaSpec.CLUSTER_ID).ifPresent(this::checkClusterId);
@@ -132,8 +133,8 @@ public final class ClusterResolver {
     if (spec.value(KafkaSpec.RESTARTER)
         && !cluster.hasRestarter()
         && cluster.nodes().size() > 1) {
-      notes.add("restarter has no effect, because the cluster has no PodDisruptionBudget."
-          + " Kubernetes updates each pool on its own");
+      notes.add("spec.restarter has no effect, because the cluster has no PodDisruptionBudget. "
+          + "Kubernetes restarts the pods of each node pool independently of the other pools");
     }
     return Optional.of(cluster);
   }
@@ -164,8 +165,8 @@ public final class ClusterResolver {
           .formatted(cluster.namespace()));
     }
     if (spec.value(KafkaSpec.STOPPED)) {
-      notes.add(
-          "the cluster is stopped: no pod runs, and its volumes are kept. Remove stopped to start it");
+      notes.add("spec.stopped is true, so the cluster runs no pods but keeps its volumes. To start "
+          + "the cluster, remove spec.stopped");
     }
   }
 
@@ -184,9 +185,11 @@ public final class ClusterResolver {
           UNSUPPORTED_VERSION,
           Severity.INFO,
           spec.get(KafkaSpec.VERSION).location(),
-          "Kafka %s is newer than this plugin: its options are checked against %s"
+          ("Kafka %s is newer than this plugin, so the plugin checks your config properties "
+                  + "against those of Kafka %s")
               .formatted(version, release.get().catalogueVersion()),
-          "make sure that its image exists: it is used as written"));
+          "make sure that an image for this Kafka version exists, because the plugin does not "
+              + "check that"));
     }
     return release;
   }
@@ -207,9 +210,11 @@ public final class ClusterResolver {
         .ifPresent(version -> findings.add(
             UNSUPPORTED_VERSION,
             policy.location(),
-            "Kubernetes %s has no ValidatingAdmissionPolicy: the API server would reject it"
+            ("Kubernetes %s does not support ValidatingAdmissionPolicy, so the API server would "
+                    + "reject the generated policy")
                 .formatted(version.value()),
-            "remove validatingAdmissionPolicy, or upgrade the cluster to 1.%s or later and set target.kubernetes"
+            ("remove spec.validatingAdmissionPolicy. To keep the policy, upgrade Kubernetes to "
+                    + "1.%s or later and update spec.target.kubernetes")
                 .formatted(ADMISSION_POLICY_MIN_MINOR)));
   }
 
@@ -221,7 +226,8 @@ public final class ClusterResolver {
           clusterId.location(),
           "the cluster id \"%s\" %s"
               .formatted(Texts.shortenForDisplay(clusterId.value()), problem.get()),
-          "remove clusterId to use a derived id, or generate one with kafka-storage.sh random-uuid");
+          "remove clusterId so that the plugin derives an id, or generate an id with "
+              + "kafka-storage.sh random-uuid");
     }
   }
 
@@ -235,17 +241,19 @@ public final class ClusterResolver {
       findings.add(
           InputRules.NEW_CLUSTER_ON_OLD_DISKS,
           logDir,
-          "logDir reuses existing disks, but clusterId is missing, so Kafka would reject the disks as"
-              + " another cluster's",
-          "set clusterId to the cluster.id in meta.properties on the disks. For new disks, remove logDir");
+          "storage.logDir is set to reuse existing disks, but spec.clusterId is missing. Kafka "
+              + "would not start, because the disks store a different cluster id",
+          "set clusterId to the cluster.id in meta.properties on the disks. If the disks are "
+              + "new, remove logDir instead");
     }
     if (spec.value(KafkaSpec.BOOTSTRAP)) {
       findings.add(
           InputRules.NEW_CLUSTER_ON_OLD_DISKS,
           logDir,
-          "logDir reuses existing disks, but bootstrap is true, so controllers with empty disks would form a"
-              + " new cluster without the existing topics",
-          "set \"bootstrap: false\", because the cluster has already formed. For new disks, remove logDir");
+          "storage.logDir is set to reuse existing disks, but spec.bootstrap is true. "
+              + "Controllers with empty disks would form a new cluster without the existing topics",
+          "set \"bootstrap: false\", because the cluster has already formed. If the disks are "
+              + "new, remove logDir instead");
     }
   }
 
@@ -259,7 +267,7 @@ public final class ClusterResolver {
         findings.add(
             WRONG_TYPE,
             pod.location(),
-            "reformat contains \"%s\", which is not a pod of this cluster".formatted(pod.value()),
+            "spec.reformat lists \"%s\", which is not a pod of this cluster".formatted(pod.value()),
             NearestName.didYouMeanHint(pod.value(), pods));
       }
     }
@@ -271,8 +279,9 @@ public final class ClusterResolver {
       findings.add(
           UNSUPPORTED_VERSION,
           logging.get(LoggingSpec.FORMAT).location(),
-          "Kafka %s cannot log JSON: log4j 1 has no such layout".formatted(release.version()),
-          "remove format, or upgrade to Kafka 4.0 or later");
+          "Kafka %s cannot write its logs as JSON, because it uses log4j 1, which has no JSON layout"
+              .formatted(release.version()),
+          "remove spec.logging.format, or upgrade to Kafka 4.0 or later");
     }
   }
 
@@ -296,8 +305,9 @@ public final class ClusterResolver {
         })
         .findFirst()
         .ifPresent(user -> notes.add(
-            ("pods in namespace %s cannot connect, such as the application of user %s: add it to"
-                    + " networkPolicy.clients, or set users.<name>.namespace")
+            ("the NetworkPolicy blocks clients in namespace %1$s, where the application of user "
+                    + "%2$s is assumed to run. If the application runs there, add %1$s to "
+                    + "networkPolicy.clients. Otherwise, set users.%2$s.namespace")
                 .formatted(cluster.namespace(), user.getKey())));
   }
 }

@@ -47,7 +47,7 @@ public final class ComputedOptions {
     FIELDS_BY_PROPERTY.put("allow.everyone.if.no.acl.found", "spec.users");
     FIELDS_BY_PROPERTY_PREFIX.put("authorizer.", "spec.authentication");
     FIELDS_BY_PROPERTY_PREFIX.put(
-        "listener.name.", "the fields authentication and tls of spec.listeners.<name>");
+        "listener.name.", "the authentication and tls fields of the listener in spec.listeners");
     FIELDS_BY_PROPERTY_PREFIX.put("ssl.", "spec.tls");
     FIELDS_BY_PROPERTY_PREFIX.put("sasl.", "spec.authentication");
   }

@@ -76,7 +76,9 @@ public final class DefaultRetention {
       String kept = pool.nodes().get(0).options().get(RETENTION_BYTES_PROPERTY);
       if (kept != null && !isRetentionSizeConfigured(cluster.spec(), pool)) {
         return List.of(
-            ("log.retention.bytes is %s MiB for each partition, derived from the disk size %s. To change this limit, set it in spec.config")
+            ("Kafka deletes the oldest records of a partition once it exceeds %s MiB. The plugin "
+                    + "derived this limit from the disk size %s. To change the limit, set "
+                    + "log.retention.bytes in spec.config")
                 .formatted(Long.parseLong(kept) / MEBI, pool.storage().size()));
       }
     }

@@ -36,20 +36,26 @@ public record Defaults(
    */
   public enum Level {
     INITIAL(""),
-    STABLE_ANTI_AFFINITY("another pool of brokers no longer restarts any pods"),
-    SAFER_STARTUP("the status of a failed pod says why it failed, the startup probe waits "
-        + "longer for a large disk, and metadataVersion no longer restarts any pods"),
-    PROVISIONER_DEPLOYMENT("topics and users also follow a reverted commit, and kubectl apply no "
-        + "longer reports an unchanged StatefulSet as configured"),
-    IN_SYNC_READINESS("rolling updates and kubectl drain wait until the replicas of a restarted "
-        + "broker are in sync"),
-    READINESS_AGENT("the readiness probe starts no JVM, and works with any number of topics"),
-    CERTIFICATE_RELOAD("a renewed certificate needs no restart, and a container that restarts "
-        + "during a rolling update keeps the configuration of its pod"),
-    PROGRAM_CONFIG_MAPS("node.jar has a ConfigMap of its own, with its SHA-256, pods on the host "
-        + "network can connect, and the certificate alert outlasts a new exporter pod"),
-    LIVE_READINESS("a broker or controller that falls behind is no longer ready, and a pool with "
-        + "spread: preferred or none can share Kubernetes nodes with the other pools");
+    STABLE_ANTI_AFFINITY("Adding a pool of brokers no longer restarts any pods."),
+    SAFER_STARTUP(
+        "The status of a failed pod shows why it failed. The startup probe waits longer for a"
+            + " large disk. Changing metadataVersion no longer restarts any pods."),
+    PROVISIONER_DEPLOYMENT(
+        "Topics and users are also updated when you revert a commit. An unchanged StatefulSet"
+            + " is no longer reported as configured by kubectl apply."),
+    IN_SYNC_READINESS(
+        "Rolling updates and kubectl drain wait until the replicas of a restarted broker are in sync."),
+    READINESS_AGENT(
+        "The readiness probe no longer starts a JVM, and works with any number of topics."),
+    CERTIFICATE_RELOAD(
+        "Kafka loads a renewed certificate without a restart. A container that restarts "
+            + "during a rolling update keeps the configuration that its pod started with."),
+    PROGRAM_CONFIG_MAPS(
+        "The plugin's helper program node.jar has a ConfigMap of its own, which shows its "
+            + "SHA-256. Pods on the host network can connect to Kafka. The certificate alert keeps "
+            + "firing when the exporter pod is replaced."),
+    LIVE_READINESS("A broker or controller that falls behind becomes unready. A pool with spread: "
+        + "preferred or none can share Kubernetes nodes with the other pools.");
 
     private final String change;
 
@@ -87,7 +93,7 @@ public record Defaults(
       StringBuilder all = new StringBuilder();
       for (Level level : values()) {
         if (level.compareTo(this) > 0 && level.compareTo(target) <= 0) {
-          all.append(all.isEmpty() ? "" : "; ").append(level.change);
+          all.append(all.isEmpty() ? "" : " ").append(level.change);
         }
       }
       return all.toString();

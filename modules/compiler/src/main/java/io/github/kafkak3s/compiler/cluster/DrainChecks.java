@@ -36,12 +36,13 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
       findings.add(
           WRONG_TYPE,
           cluster.spec().get(KafkaSpec.DRAIN).location(),
-          "drain contains every broker, so the replicas have nowhere to go",
-          "add a pool of brokers for them, or remove a pod from drain");
+          "spec.drain lists every broker, so no broker is left to take over their partition replicas",
+          "add another pool of brokers, or remove a pod from spec.drain");
     } else if (staying.size() < highestReplicationFactor()) {
-      notes.add(
-          ("drain leaves %s of %s brokers, but topics have up to %s replicas. Only topics with fewer replicas can move, so the drained brokers cannot be removed")
-              .formatted(staying.size(), brokers.size(), highestReplicationFactor()));
+      notes.add(("spec.drain leaves only %s of %s brokers, but some topics have %s replicas. Those "
+              + "topics cannot move off the drained brokers, so you will not be able to remove these "
+              + "brokers")
+          .formatted(staying.size(), brokers.size(), highestReplicationFactor()));
     }
   }
 
@@ -51,7 +52,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
       findings.add(
           WRONG_TYPE,
           throttle.location(),
-          "throttle is %s bytes per second, but must be between 1Ki and 1Ti"
+          "spec.rebalance.throttle is %s bytes per second, but must be between 1Ki and 1Ti"
               .formatted(throttle.value().toCanonicalForm()),
           "write a size with its unit, such as 20Mi");
     }
@@ -62,16 +63,16 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
         cluster.controllers().stream().anyMatch(node -> node.podName().equals(pod.value()));
     boolean wasBroker = cluster.defaults().quorum().placement().brokers().containsKey(pod.value());
     String help = wasBroker
-        ? "drain and remove a broker in separate commits. Keep it in nodePools until it is empty,"
-            + " then remove it from both nodePools and drain"
+        ? "keep the broker in spec.nodePools until spec.drain has moved all its replicas away. "
+            + "Then remove it from both fields in a later commit"
         : NearestName.didYouMeanHint(pod.value(), brokers);
     findings.add(
         WRONG_TYPE,
         pod.location(),
-        "drain contains \"%s\", which is not a %s of this cluster"
+        "spec.drain lists \"%s\", which is not a %s of this cluster"
             .formatted(pod.value(), isController ? "broker" : "pod"),
         isController
-            ? "remove it from drain, because a dedicated controller has no replicas to move"
+            ? "remove the pod from spec.drain, because a dedicated controller has no replicas to move"
             : help);
   }
 

@@ -48,36 +48,39 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
       findings.add(
           WRONG_TYPE,
           located.location(),
-          "only a listener for clients can have expose",
-          "write \"for: clients\", or remove expose");
+          "this listener has an expose field, but only client listeners can be exposed outside "
+              + "Kubernetes",
+          "set \"for: clients\" on the listener, or remove its expose field");
     }
     if (type == ExposureType.TRAEFIK && !isEncrypted) {
       findings.add(
           MISSING_FIELD,
           expose.get(ExposeSpec.TYPE).location(),
-          "type: Traefik needs TLS, because Traefik routes by the host name in the TLS handshake (SNI)",
-          "add spec.tls, or write type: NodePort");
+          "a listener with expose.type Traefik needs TLS, because Traefik routes by the host "
+              + "name in the TLS handshake (SNI)",
+          "add spec.tls, or set expose.type to NodePort");
     }
     if (type == ExposureType.TLS_ROUTE && !isEncrypted) {
       findings.add(
           MISSING_FIELD,
           expose.get(ExposeSpec.TYPE).location(),
-          "type: TLSRoute needs TLS, because the Gateway routes by the host name in the TLS handshake (SNI)",
-          "add spec.tls, or write type: NodePort");
+          "a listener with expose.type TLSRoute needs TLS, because the Gateway routes by the "
+              + "host name in the TLS handshake (SNI)",
+          "add spec.tls, or set expose.type to NodePort");
     }
     if (type != ExposureType.TLS_ROUTE && expose.find(ExposeSpec.GATEWAY).isPresent()) {
       findings.add(
           WRONG_TYPE,
           expose.get(ExposeSpec.GATEWAY).location(),
-          "gateway has no effect unless the type is TLSRoute",
-          "write type: TLSRoute, or remove gateway");
+          "expose.gateway has no effect unless expose.type is TLSRoute",
+          "set expose.type to TLSRoute, or remove expose.gateway");
     }
     if (type == ExposureType.NODE_PORT && expose.find(ExposeSpec.PORT).isEmpty()) {
       findings.add(
           MISSING_FIELD,
           located.location(),
-          "the field \"port\" is missing in expose",
-          "set port to the bootstrap node port, which must be 30000 or higher");
+          "this listener is exposed through node ports, but expose.port is missing",
+          "set expose.port to the node port that clients use to bootstrap. It must be 30000 or higher");
     }
     int defaultPort = switch (type) {
       case NODE_PORT -> 0;
@@ -94,7 +97,8 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
       findings.add(
           WRONG_TYPE,
           expose.get(ExposeSpec.HOST).location(),
-          "host must be a DNS name instead of the address %s, because each broker gets a subdomain of it"
+          ("expose.host must be a DNS name instead of the address %s, because each broker gets a"
+                  + " subdomain of it")
               .formatted(exposure.host()),
           "write a name such as kafka.example.com, with DNS entries for it and *.kafka.example.com");
     }
@@ -138,8 +142,10 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
       findings.add(
           WRONG_TYPE,
           location,
-          "this opens the ports %s, out of the range %s to %s".formatted(shown, lowest, highest),
-          isNodePort ? "write port: 30000" : "write a lower port");
+          ("listener %s needs the external ports %s (one for bootstrap and one per broker), but "
+                  + "only ports from %s to %s are allowed")
+              .formatted(name, shown, lowest, highest),
+          isNodePort ? "set expose.port to 30000" : "set expose.port to a lower port");
       return;
     }
     Set<String> others = new TreeSet<>();
@@ -153,9 +159,10 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
       findings.add(
           WRONG_TYPE,
           location,
-          "this opens the ports %s, which overlap those of listener %s"
-              .formatted(shown, String.join(", ", others)),
-          "choose another port, and leave room after the bootstrap port for one port per broker");
+          "listener %s needs the external ports %s, which overlap the ports of listener %s"
+              .formatted(name, shown, String.join(", ", others)),
+          "choose another expose.port. A listener uses that port for bootstrap, and the ports "
+              + "after it for the brokers, one port each");
     }
   }
 }

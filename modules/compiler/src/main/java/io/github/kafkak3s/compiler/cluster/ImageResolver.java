@@ -59,7 +59,7 @@ final class ImageResolver {
             CompilerRules.VERSION_MISMATCH,
             spec.find(ImageSpec.TAG).get().location(),
             misfit.get() + ", so its config properties and disk format may differ",
-            "change the tag or spec.version");
+            "change spec.image.tag or spec.version so that both refer to the same Kafka version");
       }
       KafkaRelease runs = releaseInImage(spec, release);
       if (runs != release) {

@@ -91,9 +91,11 @@ final class ListenerResolver {
       findings.add(
           WRONG_TYPE,
           certificate.get().location(),
-          "listener %s has its own certificate, which only an external listener can have"
+          ("listener %s has its own certificate (tls.secret), but only a listener that is "
+                  + "exposed outside Kubernetes can have one")
               .formatted(name),
-          "add expose, or remove tls from the listener. Clients in pods trust the certificate of spec.tls");
+          "add an expose field to the listener, or remove its tls field. Listeners inside "
+              + "Kubernetes use the certificate from spec.tls");
     }
     Optional<Exposure> exposure = listener
         .find(ListenerSpec.EXPOSE)
@@ -128,7 +130,9 @@ final class ListenerResolver {
               : "listener %s uses OAuth without TLS, so anyone on the network could copy"
                       .formatted(name)
                   + " the tokens",
-          isEncrypted ? "remove authentication" : "add spec.tls, and remove tls: false");
+          isEncrypted
+              ? "remove the authentication field from this listener"
+              : "enable TLS with spec.tls, and remove tls: false from this listener");
     }
     return new DeclaredListener(
         createListener(
@@ -216,9 +220,10 @@ final class ListenerResolver {
       findings.add(
           WRONG_TYPE,
           each.location(),
-          "Kafka allows only one listener for %s, but both %s and %s are declared for them"
+          ("Kafka allows only one listener for traffic between %1$s, but both %2$s and %3$s have"
+                  + " \"for: %1$s\"")
               .formatted(word, same.get(0).listener().name(), each.listener().name()),
-          "change one of them to \"for: clients\", or remove it");
+          "change one of the two listeners to \"for: clients\", or remove that listener");
     }
   }
 
@@ -251,16 +256,18 @@ final class ListenerResolver {
                     listener.portName(),
                     listener.portName().length(),
                     MAX_PORT_NAME_LENGTH),
-            "choose a shorter name");
+            "choose a shorter name for the listener");
       }
       String sameName = portNames.putIfAbsent(listener.portName(), listener.name());
       if (sameName != null) {
         findings.add(
             INVALID_NAME,
             each.location(),
-            "the name %s is already used by a default listener with a different purpose"
+            ("the listener name %s is already taken by a listener that the plugin adds by default "
+                    + "for other traffic")
                 .formatted(sameName),
-            "choose another name, or declare your own listener in place of that default listener");
+            "rename this listener, or replace the default listener by declaring another listener "
+                + "for its traffic");
       }
     }
   }

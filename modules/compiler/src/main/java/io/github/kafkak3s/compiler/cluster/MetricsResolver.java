@@ -24,7 +24,8 @@ record MetricsResolver(Findings findings) {
         findings.add(
             MISSING_FIELD,
             located.location(),
-            "no metrics would be exported, because exporter is none and jmxPort is not set",
+            "no metrics would be exported, because metrics.exporter is none and metrics.jmxPort "
+                + "is not set",
             "set jmxPort to the port of the JMX exporter agent, or remove metrics");
       }
       for (Located<Boolean> needing :
@@ -33,8 +34,8 @@ record MetricsResolver(Findings findings) {
           findings.add(
               WRONG_TYPE,
               needing.location(),
-              "alerts and dashboard need the exporter, but metrics.exporter is none",
-              "remove exporter: none");
+              "metrics.alerts and metrics.dashboard need the metrics exporter, but metrics.exporter is none",
+              "remove \"exporter: none\" from spec.metrics");
         }
       }
     }
@@ -45,7 +46,7 @@ record MetricsResolver(Findings findings) {
             MISSING_FIELD,
             clients.location(),
             "metrics.clients is empty, so no namespace could read the metrics",
-            "add the namespace of Prometheus"));
+            "add the namespace that Prometheus runs in to metrics.clients"));
   }
 
   private void rejectPortUsedByListener(Located<Integer> port, List<Listener> listeners) {
@@ -54,13 +55,15 @@ record MetricsResolver(Findings findings) {
         findings.add(
             WRONG_TYPE,
             port.location(),
-            "port %s is already used by the listener %s".formatted(port.value(), listener.name()),
-            "write the port that the JMX exporter agent opens");
+            "metrics.jmxPort is %s, but the listener %s already uses that port"
+                .formatted(port.value(), listener.name()),
+            "set metrics.jmxPort to the port that the JMX exporter agent listens on");
       } else if (listener.portName().equals(Metrics.PORT_NAME)) {
         findings.add(
             WRONG_TYPE,
             port.location(),
-            "the JMX port is named %s, which is also the port name of listener %s"
+            ("the container port for JMX metrics is named \"%s\", and the port of listener %s "
+                    + "would get the same name. Port names must be unique in a pod")
                 .formatted(Metrics.PORT_NAME, listener.name()),
             "rename the listener");
       }

@@ -57,7 +57,7 @@ record NameChecks(boolean isScaledUp, Findings findings) {
           name.location(),
           ("the name \"%s\" starts with a digit, but Service names must start with a letter")
               .formatted(name.value()),
-          "start it with a letter");
+          "choose a metadata.name that starts with a letter");
     }
     checkLength(name.value() + "-bootstrap", "the Service", MAX_LABEL_LENGTH, name.location());
     if (hasTopicsOrUsers(file.spec())) {
@@ -109,14 +109,17 @@ record NameChecks(boolean isScaledUp, Findings findings) {
           pool.location(),
           ("the pool name \"%s\" is reserved, because the pool's objects would have the same names as other generated objects")
               .formatted(poolName),
-          "choose another name");
+          "rename the node pool");
     }
     String object = Pool.objectName(file.name(), poolName);
     checkLength(
         object, "the StatefulSet", MAX_LABEL_LENGTH - REVISION_HASH_LENGTH, pool.location());
     String lastPod = object + "-" + (pool.value().value(PoolSpec.REPLICAS) - 1);
     checkLength(
-        PoolResolver.hostNameOf(file, lastPod), "the host", MAX_DNS_NAME_LENGTH, pool.location());
+        PoolResolver.hostNameOf(file, lastPod),
+        "the DNS host of a Kafka pod",
+        MAX_DNS_NAME_LENGTH,
+        pool.location());
     file.spec().value(KafkaSpec.LISTENERS).forEach((listener, written) -> {
       if (written.value().find(ListenerSpec.EXPOSE).isPresent()) {
         checkLength(
@@ -157,7 +160,7 @@ record NameChecks(boolean isScaledUp, Findings findings) {
             INVALID_NAME,
             entry.getValue().location(),
             "\"%s\" cannot be set, because it is %s".formatted(entry.getKey(), reason),
-            "remove it");
+            "remove this key");
       }
     }
   }

@@ -61,15 +61,16 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
           option.keyLocation(),
           "\"%s\" cannot be set, because the plugin does not support %s authentication"
               .formatted(name, other.group(1) == null ? "Kerberos" : other.group(1)),
-          "set authentication: scram-sha-512 (passwords), mutual-tls (certificates) or oauth"
-              + " (tokens)");
+          "remove the property, and set spec.authentication to scram-sha-512 (passwords), "
+              + "mutual-tls (certificates) or oauth (tokens)");
       return;
     }
     findings.add(
         InputRules.COMPILER_MANAGED_PROPERTY,
         option.keyLocation(),
-        "\"%s\" cannot be set in config, because the plugin generates it".formatted(name),
-        "remove it, and configure it through " + field);
+        "the Kafka property \"%s\" cannot be set under config, because the plugin generates it"
+            .formatted(name),
+        "remove the property. The plugin derives its value from " + field);
   }
 
   private void checkValue(KafkaOption definition, String name, Option option) {
@@ -82,7 +83,8 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
       findings.add(
           CompilerRules.INVALID_OPTION_VALUE,
           option.location(),
-          "Kafka would not start with this value of %s: %s".formatted(name, problem.get()),
+          "Kafka would not start, because the value of %s is invalid: %s"
+              .formatted(name, problem.get()),
           option.text().startsWith("$")
               ? "write the value itself, because variables are not expanded in kafka.yaml"
               : definition.unitHelp(option.text()));

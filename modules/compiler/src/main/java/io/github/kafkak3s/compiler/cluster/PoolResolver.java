@@ -86,7 +86,8 @@ record PoolResolver(
         findings.add(
             MISSING_FIELD,
             pool.location(),
-            ("pool %s needs firstNodeId, because the cluster has several pools and node ids must never change")
+            ("node pool \"%s\" has no firstNodeId. With several pools, each pool needs this field "
+                    + "so that its Kafka node ids never change")
                 .formatted(name),
             "set firstNodeId to 0 for the first pool, 100 for the next, and so on");
       }
@@ -107,14 +108,14 @@ record PoolResolver(
             WRONG_TYPE,
             role.location(),
             "the role %s is listed twice".formatted(role.value().configValue()),
-            "remove one of them");
+            "remove the duplicate from roles");
       }
     }
     if (roles.isEmpty()) {
       findings.add(
           WRONG_TYPE,
           pool.roles().location(),
-          "this pool has no role",
+          "the roles list of this node pool is empty",
           "set roles to [controller], [broker] or [controller, broker]");
     }
     return Collections.unmodifiableSet(roles);
@@ -141,7 +142,7 @@ record PoolResolver(
                       other.name(),
                       other.firstNodeId(),
                       other.lastNodeId()),
-              "give one of them another firstNodeId");
+              "change firstNodeId of one of the two pools, so that every Kafka node has a unique id");
         }
       }
     }
@@ -154,8 +155,8 @@ record PoolResolver(
     findings.add(
         CompilerRules.MISSING_ROLE,
         file.spec().get(KafkaSpec.NODE_POOLS).location(),
-        "no pool has the role %s, so %s".formatted(role.configValue(), consequence),
-        "add %s to the roles of a pool".formatted(role.configValue()));
+        "no node pool has the %s role, so %s".formatted(role.configValue(), consequence),
+        "add \"%s\" to the roles of a pool in spec.nodePools".formatted(role.configValue()));
   }
 
   private Quorum resolveQuorum(List<PoolWithNodeIds> pools, String image) {

@@ -73,7 +73,8 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
           CompilerRules.HEAP_ABOVE_LIMIT,
           Severity.ERROR,
           pool.find(PoolSpec.HEAP).map(Located::location).orElse(limit.location()),
-          ("the heap of %sm does not fit into the memory limit of %s, so the container would be OOMKilled")
+          ("the JVM heap of %sm does not fit into the memory limit of %s, so the container would"
+                  + " be OOMKilled")
               .formatted(heap, limit.value().toCanonicalForm()),
           "set resources.limits.memory to at least %sMi, twice the heap".formatted(2L * heap)));
     }
@@ -124,7 +125,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
                   text,
                   isMilli
                       ? "tiny, because the unit m means thousandths of a byte"
-                      : "less than 1 MiB"),
+                      : "less than 1 MiB, which is too small for memory or storage"),
           "write the size with a binary unit, such as %s"
               .formatted(isMilli ? text.substring(0, text.length() - 1) + "Mi" : "512Mi or 10Gi"));
     }
@@ -140,7 +141,8 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
         findings.add(
             COMPILER_MANAGED_PROPERTY,
             option.location(),
-            "\"%s\" conflicts with the heap size that the plugin sets".formatted(option.value()),
+            "the JVM option \"%s\" conflicts with the heap size that the plugin sets"
+                .formatted(option.value()),
             "remove this option, and set the pool's heap field instead");
       }
     }
@@ -159,7 +161,9 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
                   request.isExplicit() ? "" : " (the default)",
                   limit.value().toCanonicalForm(),
                   limit.isExplicit() ? "" : " (the default)"),
-          "set both resources.requests.%s and resources.limits.%s".formatted(name, name));
+          ("set both resources.requests.%s and resources.limits.%s, with the request no higher "
+                  + "than the limit")
+              .formatted(name, name));
     }
   }
 

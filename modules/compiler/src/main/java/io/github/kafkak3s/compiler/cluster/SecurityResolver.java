@@ -83,7 +83,8 @@ final class SecurityResolver {
       findings.add(
           MISSING_FIELD,
           authentication.location(),
-          "%s authentication requires tls".formatted(authentication.value().yamlValue()),
+          "%s authentication requires TLS, but spec.tls is not set"
+              .formatted(authentication.value().yamlValue()),
           "add tls: {secret: %s%s}, and create that Secret with mvn kafka-k3s:secrets"
               .formatted(cluster, TLS_SECRET_SUFFIX));
     }
@@ -91,7 +92,8 @@ final class SecurityResolver {
       findings.add(
           USERS_WITHOUT_AUTHENTICATION,
           spec.value(KafkaSpec.USERS).values().iterator().next().location(),
-          "users have no effect without authentication, so every client has full access",
+          "spec.users has no effect, because authentication is not enabled. Every client has "
+              + "full access",
           "set authentication: scram-sha-512, or remove users");
     }
     Optional<OAuth> oauth = resolveOAuth();
@@ -127,20 +129,25 @@ final class SecurityResolver {
       findings.add(
           MISSING_FIELD,
           provider.location(),
-          "oauth has no effect without authentication, so every client has full access",
-          "set \"authentication: oauth\". To keep a listener open, set \"authentication: none\" on that listener");
+          "spec.oauth has no effect, because authentication is not enabled. Every client has "
+              + "full access",
+          "set \"authentication: oauth\". To let clients use one listener without "
+              + "authentication, set \"authentication: none\" on that listener");
     } else if (authentication == Authentication.MUTUAL_TLS) {
       findings.add(
           WRONG_TYPE,
           provider.location(),
           "oauth cannot be combined with mutual-tls authentication, because a user has different principals in certificates (CN=shop) and in tokens (shop)",
-          "set authentication to oauth, or to scram-sha-512, which accepts both passwords and tokens");
+          "set spec.authentication to oauth. If some clients need passwords, set it to "
+              + "scram-sha-512, which accepts both passwords and tokens");
     } else if (authentication == Authentication.OAUTH && MetricsResolver.needsExporterUser(spec)) {
       findings.add(
           WRONG_TYPE,
           spec.find(KafkaSpec.METRICS).get().location(),
-          "the metrics exporter cannot authenticate with a token",
-          "set authentication to scram-sha-512, which accepts both passwords and tokens, or set metrics.exporter to none");
+          "the cluster accepts only OAuth tokens, but the metrics exporter cannot authenticate "
+              + "with a token",
+          "set spec.authentication to scram-sha-512, which accepts both passwords and tokens. "
+              + "Alternatively, set metrics.exporter to none");
     }
     Optional<OAuth> oauth = OAuth.of(provider.value());
     Located<String> issuer = provider.value().get(OAuthSpec.ISSUER);
@@ -148,9 +155,11 @@ final class SecurityResolver {
       findings.add(
           MISSING_FIELD,
           issuer.location(),
-          "the URL of the signing keys cannot be derived from the issuer %s"
+          ("the brokers need the URL of the OAuth provider's signing keys (JWKS), but the plugin"
+                  + " cannot derive it from the issuer %s")
               .formatted(issuer.value()),
-          "set jwksEndpointUrl to the value of jwks_uri in %s/.well-known/openid-configuration"
+          ("set spec.oauth.jwksEndpointUrl to the value of jwks_uri in "
+                  + "%s/.well-known/openid-configuration")
               .formatted(issuer.value().replaceFirst("/$", "")));
     }
     if (oauth.filter(OAuth::isRequiredScopeMissing).isPresent()) {
@@ -173,9 +182,10 @@ final class SecurityResolver {
           secret.isPresent() ? WRONG_TYPE : MISSING_FIELD,
           tls.location(),
           secret.isPresent()
-              ? "tls has both secret and certManager"
-              : "tls has neither secret nor certManager",
-          "set either secret, to use an existing certificate, or certManager, to have cert-manager issue the certificate");
+              ? "spec.tls sets both secret and certManager, but only one of them can provide the certificate"
+              : "spec.tls sets neither secret nor certManager, so the brokers have no certificate",
+          "set exactly one of the two fields. Use secret for an existing certificate, or "
+              + "certManager to have cert-manager issue the certificate");
       return Optional.empty();
     }
     return Optional.of(new Security(
@@ -194,7 +204,7 @@ final class SecurityResolver {
           MISSING_FIELD,
           issuer.get(TlsSpec.CertManager.KIND).location(),
           "cert-manager has no issuers of the kind " + kind,
-          "write Issuer or ClusterIssuer, or add the group of the external issuer");
+          "set kind to Issuer or ClusterIssuer. For an external issuer, also set group to its API group");
     }
     return new Security.Issuer(
         issuer.value(TlsSpec.CertManager.GROUP), kind, issuer.value(TlsSpec.CertManager.ISSUER));
@@ -272,12 +282,12 @@ final class SecurityResolver {
           findings.add(
               INVALID_ACL,
               operation.location(),
-              "the operation %s does not exist for the resource type %s in Kafka %s"
+              "the ACL operation \"%s\" does not exist for the resource type %s in Kafka %s"
                   .formatted(
                       toKebabCase(operation.value()),
                       toKebabCase(resource),
                       release.minorVersion()),
-              "use one of " + describeSupportedOperations(resource));
+              "use one of these operations: " + describeSupportedOperations(resource));
         }
         permissions.add(new Permission(
             acl.value(UserSpec.Acl.TYPE) == PermissionType.DENY,
@@ -318,9 +328,10 @@ final class SecurityResolver {
           .forEach(pattern -> findings.add(
               STREAMS_WITHOUT_CREATE,
               pattern.location(),
-              "user \"%s\" may write to the undeclared topics %s but may not create them, which Kafka Connect needs for source connectors"
+              ("user \"%s\" may write to the topics %s, but may not create them, and they are not in"
+                      + " spec.topics. Kafka Connect source connectors need permission to create their topics")
                   .formatted(name, pattern.value()),
-              "add acls: [{operations: [create], resource: topic, name: \"%s\"}]"
+              "add acls: [{operations: [create], resource: topic, name: \"%s\"}] to the user"
                   .formatted(pattern.value())));
       return;
     }
@@ -337,9 +348,11 @@ final class SecurityResolver {
         findings.add(
             STREAMS_WITHOUT_CREATE,
             pattern.location(),
-            "user \"%s\" may read and write the topics %s but may not create them, which Kafka Streams needs"
+            ("user \"%s\" may read and write the topics %s but may not create them. A Kafka "
+                    + "Streams application needs permission to create its internal topics")
                 .formatted(name, pattern.value()),
-            "set \"streams: %s\", which grants access to the application's topics, group and transactions"
+            ("set \"streams: %s\" on the user. This grants access to the application's topics, "
+                    + "group and transactions")
                 .formatted(id));
       }
     }
@@ -394,8 +407,11 @@ final class SecurityResolver {
             MISSING_TOPIC,
             pattern.location(),
             isPrefix
-                ? "no declared topic starts with \"%s\"".formatted(start)
-                : "the topic \"%s\" is not declared in spec.topics".formatted(name),
+                ? ("this permission matches no topic in spec.topics, because no topic name there starts "
+                        + "with \"%s\"")
+                    .formatted(start)
+                : "this permission refers to the topic \"%s\", which is not declared in spec.topics"
+                    .formatted(name),
             hint);
       }
     }

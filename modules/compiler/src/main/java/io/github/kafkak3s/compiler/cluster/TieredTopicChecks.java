@@ -46,7 +46,7 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
               RETENTION_WITHOUT_EFFECT,
               declaredOptions.get(option).keyLocation(),
               "topic \"%s\" has no tiered storage, so its %s has no effect".formatted(name, option),
-              "add %s: true, or use %s instead"
+              "add %s: true to the topic's config, or use %s instead"
                   .formatted(REMOTE_STORAGE_ENABLE, option.replace("local.", "")));
         }
       }
@@ -94,7 +94,8 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
       findings.add(
           RETENTION_WITHOUT_EFFECT,
           enable.keyLocation(),
-          "topic \"%s\" has %s=true, but all its records also stay on the local disks"
+          ("topic \"%s\" has %s=true, but its local retention equals its total retention, so all"
+                  + " its records also stay on the brokers' disks")
               .formatted(name, REMOTE_STORAGE_ENABLE),
           "add %s or %s to limit how much stays on local disk after the upload"
               .formatted(LOCAL_RETENTION_MS, LOCAL_RETENTION_BYTES));
@@ -120,8 +121,9 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
               + (differs ? ", but remote.log.copy.disable=true" : "")
               + REJECTION_SUFFIX,
           differs
-              ? "write %s: -2, which means the same as %s".formatted(option, all)
-              : "lower %s to at most %s, which covers both local and uploaded records"
+              ? "set %s to -2, which tells Kafka to use the value of %s".formatted(option, all)
+              : ("lower %1$s so that it does not exceed %2$s. The limit in %2$s applies to local and "
+                      + "uploaded records together")
                   .formatted(option, all));
     }
   }

@@ -88,7 +88,7 @@ final class TopicResolver {
               spec.location(),
               "the topic names \"%s\" and \"%s\" differ only in '.' and '_', so Kafka would reject the second topic"
                   .formatted(other, name),
-              "rename one of them");
+              "rename one of the two topics");
         }
       }
     });
@@ -158,7 +158,8 @@ final class TopicResolver {
       findings.add(
           UNKNOWN_OPTION,
           option.location(),
-          "Kafka would reject the topic because of its %s: %s".formatted(name, problem.get()),
+          "Kafka would reject the topic, because the value of %s is invalid: %s"
+              .formatted(name, problem.get()),
           status.option().map(definition -> definition.unitHelp(text)).orElse(""));
       return Optional.empty();
     }
@@ -178,7 +179,7 @@ final class TopicResolver {
           "topic \"%s\" has the replication factor %s, but there %s, so Kafka would reject the topic"
               .formatted(
                   name, factor, brokers == 1 ? "is 1 broker" : "are " + brokers + " brokers"),
-          "write replicationFactor: %s or less".formatted(brokers));
+          "set replicationFactor to %s or less".formatted(brokers));
       return;
     }
     String option = Replication.MIN_ISR;
@@ -202,7 +203,7 @@ final class TopicResolver {
           spec.value(TopicSpec.CONFIG).get(option).location(),
           "topic \"%s\" has %s replicas and %s=1, so an acknowledged record may be stored on only one disk"
               .formatted(name, factor, option),
-          "write %s: 2".formatted(option));
+          "set \"%s: 2\" in the topic's config".formatted(option));
     }
   }
 

@@ -103,7 +103,8 @@ public final class AcceptedChanges {
     List<String> removed = before.protectedPodsRemovedBy(after);
     return removed.isEmpty() || accepted.contains(QUORUM_CHANGE.id())
         ? Optional.empty()
-        : Optional.of("remove " + String.join(", ", removed) + ", with replicas and votes");
+        : Optional.of("remove " + String.join(", ", removed)
+            + ", which may still hold replicas or quorum votes");
   }
 
   /** Concatenates two space-separated lists of accepted rule ids. */

@@ -70,9 +70,11 @@ final class PatchApplier {
       findings.add(
           PATCH_FAILED,
           done.get(0).location(),
-          "the patches of %s remove part of the setup that copies the ConfigMap, so Kafka finds no config"
+          ("the patches for %s remove generated settings that copy the Kafka config from the "
+                  + "ConfigMap into the pod, so Kafka would not find its config")
               .formatted(target),
-          "add to the lists and keys of the object instead of replacing them");
+          "change the patches so that they add entries to the generated lists and maps instead "
+              + "of replacing them");
     }
     return mergePatchedVariables(patched, done);
   }
@@ -124,9 +126,10 @@ final class PatchApplier {
             PATCH_FAILED,
             Severity.WARNING,
             operation.location(),
-            "a Deployment has replaced the Job %s, and has no %s"
+            ("this patch operation is ignored. It targets the Job %s, which the plugin now "
+                    + "generates as a Deployment, and the path %s does not apply to that Deployment")
                 .formatted(patch.name(), operation.path()),
-            "remove this operation"));
+            "remove this operation from spec.patches"));
       }
     }
     return patched;
@@ -141,8 +144,10 @@ final class PatchApplier {
         findings.add(
             UNKNOWN_ENVIRONMENT,
             patch.location(),
-            "there is no object %s to patch".formatted(target),
-            hint.isEmpty() ? "the objects are " + String.join(", ", rendered) : hint);
+            "this patch targets %s, but the plugin generates no such object".formatted(target),
+            hint.isEmpty()
+                ? "target one of the generated objects: " + String.join(", ", rendered)
+                : hint);
       }
     }
   }
@@ -162,7 +167,7 @@ final class PatchApplier {
         findings.add(
             PATCH_FAILED,
             operation.location(),
-            "the %s operation cannot be applied to %s (%s)"
+            "the \"%s\" operation of this patch cannot be applied to %s: %s"
                 .formatted(
                     operation.kind().opName(),
                     formatTarget(patch.kind(), patch.name()),
@@ -192,7 +197,8 @@ final class PatchApplier {
       String[] path = field.toArray(String[]::new);
       if (after == null || !before.textAt(path).equals(after.textAt(path))) {
         throw new JsonPatch.Failure(
-            "it changes %s, from which the file name and references of other objects are derived"
+            ("a patch must not change %s, because the file name and references from other objects "
+                    + "depend on it")
                 .formatted(String.join(".", field)));
       }
     }
@@ -208,7 +214,7 @@ final class PatchApplier {
         YamlWriter.write(operation.value());
       } catch (IllegalArgumentException e) {
         throw new JsonPatch.Failure(
-            "its value is not possible in a manifest (%s); use op: remove to remove something"
+            "its value cannot be written to a manifest (%s). To delete a field, use op: remove"
                 .formatted(e.getMessage()));
       }
     }

@@ -87,10 +87,13 @@ record PatchedEnvVarMerger(boolean appendsListValues, Findings findings) {
         PATCH_FAILED,
         Severity.WARNING,
         location,
-        "the variable %s has no effect: the command of the container %s replaces it"
+        ("the patched environment variable %s has no effect, because the command of the "
+                + "container %s overrides it")
             .formatted(name, container),
         LIST_SEPARATORS.containsKey(name)
-            ? help + ", or change restart: with the newer defaults the command adds it"
+            ? help
+                + ". Alternatively, change spec.restart. This restarts the pods with the plugin's newer"
+                + " defaults, which append your value instead of overriding it"
             : help));
   }
 }

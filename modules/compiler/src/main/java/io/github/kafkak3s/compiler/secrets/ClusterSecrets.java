@@ -99,8 +99,8 @@ final class ClusterSecrets {
     Optional<String> certificate = SecretManifest.readValue(text, CERTIFICATE_ENTRY);
     Optional<String> key = SecretManifest.readValue(text, PRIVATE_KEY_ENTRY);
     if (certificate.isEmpty() || key.isEmpty()) {
-      throw new GeneralSecurityException(
-          "it is not a Secret with a readable " + CERTIFICATE_ENTRY + " and " + PRIVATE_KEY_ENTRY);
+      throw new GeneralSecurityException("the file is not a Secret with a readable "
+          + CERTIFICATE_ENTRY + " and " + PRIVATE_KEY_ENTRY);
     }
     return CertificateAuthority.fromPem(certificate.get(), key.get());
   }

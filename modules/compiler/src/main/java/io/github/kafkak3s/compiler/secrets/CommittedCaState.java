@@ -92,8 +92,8 @@ public record CommittedCaState(Path file, boolean hasExistingSecrets, boolean is
     }
     if (!isKeyInCaList(certificate, TlsIdentity.parseCertificates(Files.readString(file)))) {
       throw new GeneralSecurityException(
-          "its certificate authority differs from " + file.getFileName()
-              + " beside the manifests (delete that file if the cluster has a new one)");
+          "the CA in that directory differs from the CA certificate in " + file.getFileName()
+              + " next to the manifests. If the cluster really has a new CA, delete that certificate file");
     }
     return false;
   }

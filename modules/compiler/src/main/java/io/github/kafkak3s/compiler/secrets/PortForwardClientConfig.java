@@ -114,12 +114,14 @@ public record PortForwardClientConfig(ClientOptions client, Map<String, String> 
     Optional<String> chain = SecretManifest.readValue(secret, ClusterSecrets.CERTIFICATE_ENTRY);
     Optional<String> key = SecretManifest.readValue(secret, ClusterSecrets.PRIVATE_KEY_ENTRY);
     if (chain.isEmpty() || key.isEmpty()) {
-      throw new IOException("the Secret " + name + " has no certificate yet\n  help: check"
-          + " why cert-manager does not issue it: kubectl get certificaterequest -A -o wide");
+      throw new IOException("the Secret " + name
+          + " has no certificate yet\n  help: to see why cert-manager has not issued the "
+          + "certificate, run kubectl get certificaterequest -A -o wide");
     }
     if (!key.get().contains("BEGIN PRIVATE KEY")) {
-      throw new IOException("the key in the Secret " + name + " is not in PKCS#8 format, which"
-          + " Java requires\n  help: set privateKey: {encoding: PKCS8} in its Certificate");
+      throw new IOException("the key in the Secret " + name
+          + " is not in PKCS#8 format, which Java requires\n  help: set privateKey: {encoding: "
+          + "PKCS8} in the cert-manager Certificate for that Secret");
     }
     tls.remove("ssl.keystore.location");
     tls.put("ssl.keystore.type", "PEM");

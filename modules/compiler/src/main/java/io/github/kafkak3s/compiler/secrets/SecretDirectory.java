@@ -134,8 +134,8 @@ public final class SecretDirectory {
     if (mustFetchExistingSecrets()) {
       throw new GeneralSecurityException(
           secrets.needsGeneratedCa()
-              ? "the cluster has a certificate authority, and its key is not there"
-              : "the cluster has users, and their passwords are not there");
+              ? "the cluster already has a CA, but the CA's private key is not in that directory"
+              : "the cluster already has users, but their passwords are not in that directory");
     }
     importFetched(directory);
     Optional<String> issuerCa =
@@ -159,7 +159,8 @@ public final class SecretDirectory {
         // Brokers and clients must trust the same CA, so a missing CA is never regenerated.
         if (!kept.isEmpty()) {
           throw new GeneralSecurityException(
-              name + SUFFIX + " is missing: it holds the CA that signed the other Secrets");
+              name + SUFFIX
+                  + " is missing. That file holds the CA that signed the certificates in the other Secrets");
         }
         CertificateAuthority made = CertificateAuthority.createForCluster(secrets.clusterName());
         directory.create(name + SUFFIX, secrets.generateCaManifest(made));
@@ -249,7 +250,8 @@ public final class SecretDirectory {
     Map<String, String> found = SecretManifest.splitKubectlOutput(Files.readString(fetched));
     if (found.isEmpty() && !committed.isDeclaredNew()) {
       throw new GeneralSecurityException(FETCHED_SECRETS_FILE
-          + " has no Secret: kubectl failed, or its context is another cluster");
+          + " contains no Secret. Either kubectl failed to fetch the Secrets, or its context "
+          + "points to another cluster");
     }
     List<String> names = new ArrayList<>(secrets.secretNamesExceptCa());
     if (secrets.needsGeneratedCa()) {
@@ -345,7 +347,8 @@ public final class SecretDirectory {
     try {
       return secrets.parseCaSecret(readSecretFile(name));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new GeneralSecurityException(name + SUFFIX + " cannot sign: " + e.getMessage(), e);
+      throw new GeneralSecurityException(
+          name + SUFFIX + " cannot be used to sign certificates: " + e.getMessage(), e);
     }
   }
 

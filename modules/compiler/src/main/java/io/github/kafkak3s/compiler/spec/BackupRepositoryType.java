@@ -52,7 +52,8 @@ record BackupRepositoryType() implements ValueType.Scalar<BackupRepository> {
           PLAIN_SECRET,
           scalar.location(),
           "the repository URL contains credentials, which would be committed to Git",
-          "remove them from the URL, and put them into the Secret of backup.secret");
+          "remove the credentials from the URL, and put them into the Secret that "
+              + "spec.backup.secret names");
       return Optional.empty();
     }
     Matcher nfs = NFS.matcher(text);
@@ -75,10 +76,11 @@ record BackupRepositoryType() implements ValueType.Scalar<BackupRepository> {
   private static Optional<String> correctBucketUrl(String text) {
     Matcher s3 = S3_BUCKET_URL.matcher(text);
     if (s3.matches()) {
-      return Optional.of(("restic would take \"%1$s\" for the host. If it is the bucket, write"
-              + " s3:s3.amazonaws.com/%2$s, or s3:https://<host>/%2$s for another server. If it is"
-              + " the host, write s3:https://%2$s")
-          .formatted(s3.group(1), text.substring("s3://".length())));
+      return Optional.of(
+          ("the backup tool restic would read \"%1$s\" as the host name. If it is the bucket, "
+                  + "write s3:s3.amazonaws.com/%2$s, or s3:https://<host>/%2$s for another server. If it "
+                  + "is the host, write s3:https://%2$s")
+              .formatted(s3.group(1), text.substring("s3://".length())));
     }
     Matcher other = OTHER_BUCKET_URL.matcher(text);
     return other.matches()
@@ -102,7 +104,7 @@ record BackupRepositoryType() implements ValueType.Scalar<BackupRepository> {
       return "for an NFS share, write nfs:" + text;
     }
     return text.matches("https?://.*")
-        ? "put s3: in front for an S3 server, or rest: for restic's rest-server"
+        ? "add the prefix \"s3:\" for an S3 server, or \"rest:\" for restic's rest-server"
         : "use one of the supported backends: " + BACKENDS;
   }
 

@@ -36,8 +36,9 @@ public final class KafkaFileReader {
   static final String ENVIRONMENTS = "environments";
 
   private static final String MANIFEST_INPUT_HELP =
-      "to check it, run mvn kafka-k3s:lint -Dkafka-k3s.manifests=%s. To convert it, rename the"
-          + " file and run mvn kafka-k3s:init -Dkafka-k3s.manifests=<its new name>";
+      "to check this manifest, run mvn kafka-k3s:lint -Dkafka-k3s.manifests=%s. To convert "
+          + "it to a KafkaCluster, rename the file and run mvn kafka-k3s:init "
+          + "-Dkafka-k3s.manifests=<its new name>";
 
   /** The directory of the GitOps objects, which cannot be used as a cluster or environment name. */
   public static final String RESERVED_DIRECTORY = "gitops";
@@ -109,7 +110,7 @@ public final class KafkaFileReader {
         findings.add(
             WRONG_TYPE,
             named.location(),
-            "environments is empty",
+            "the environments field is present, but lists no environment",
             "add an environment, or remove the field");
       }
     } else {
@@ -143,7 +144,7 @@ public final class KafkaFileReader {
                   Texts.shortenForDisplay((version + " " + document.textAt("kind")).strip()), KIND),
           isFirst
               ? MANIFEST_INPUT_HELP.formatted(file)
-              : "move it to a separate file, and list that file under spec.extraManifests");
+              : "move the manifest to a separate file, and list that file under spec.extraManifests");
       return true;
     }
     return false;
@@ -184,9 +185,10 @@ public final class KafkaFileReader {
           "the environments %s have the same clusterId, so Kafka could not tell their disks apart"
               .formatted(EnvironmentAdvice.joinNames(names, names.size())),
           location.pointer().startsWith("/" + ENVIRONMENTS + "/")
-              ? "set a different clusterId, or remove it so that one is derived"
-              : "if one of these clusters is already running, move clusterId to"
-                  + " environments.<name>.spec of that cluster. Otherwise, remove it");
+              ? "set a different clusterId, or remove clusterId so that the plugin derives an id for "
+                  + "each environment"
+              : "if one of these clusters is already running, move clusterId to "
+                  + "environments.<name>.spec of that cluster. Otherwise, remove clusterId");
     });
   }
 
@@ -250,9 +252,10 @@ public final class KafkaFileReader {
               WRONG_TYPE,
               Severity.WARNING,
               entry.keyLocation(),
-              "\"%s\" is ignored, because a name without a value removes an entry in an environment"
+              ("\"%s\" is ignored, because it has no value. In an environment, a name without a "
+                      + "value removes an inherited entry instead of adding an entry")
                   .formatted(name),
-              "write \"%s: {}\" to add it".formatted(name)));
+              "write \"%s: {}\" to add the entry".formatted(name)));
         }
       }
     }

@@ -94,9 +94,10 @@ record MapType<T>(ValueType<String> key, ValueType<T> value)
         findings.add(
             WRONG_TYPE,
             entry.keyLocation(),
-            "the field \"%s\" is directly under %s, where a name is expected"
+            ("the field \"%s\" is directly under %s, but that level must hold names of your "
+                    + "choice, each with its own fields")
                 .formatted(entry.name(), SectionType.dottedPathOf(map)),
-            "add a line with a name of your choice, and indent the fields under that name");
+            "add a line with a name above this field, and indent the fields under that name");
         return true;
       } else {
         String name = Texts.shortenForDisplay(named.name());

@@ -78,7 +78,7 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
         findings.add(
             WRONG_TYPE,
             map.get("op").orElse(map).location(),
-            "op must be one of %s, but it is \"%s\""
+            "the op field of a patch operation must be one of %s, but it is \"%s\""
                 .formatted(String.join(", ", OPS), Texts.shortenForDisplay(op)),
             NearestName.didYouMeanHint(op, OPS));
       }
@@ -105,8 +105,10 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
         findings.add(
             WRONG_TYPE,
             map.get(name).orElse(map).location(),
-            "\"%s\" is not a JSON pointer".formatted(Texts.shortenForDisplay(text)),
-            "start it with '/', as in /spec/replicas. Within a name, write ~1 for '/' and ~0 for '~'");
+            "the patch path \"%s\" is not a valid JSON pointer"
+                .formatted(Texts.shortenForDisplay(text)),
+            "start the path with '/', as in /spec/replicas. Within a name, write ~1 for '/' and "
+                + "~0 for '~'");
         return null;
       }
       return text;

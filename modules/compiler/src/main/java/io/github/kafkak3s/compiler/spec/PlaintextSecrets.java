@@ -72,7 +72,7 @@ public final class PlaintextSecrets {
         "\"%s\" contains a secret in plain text. Anyone who can read this repository, its history or"
                 .formatted(Texts.shortenForDisplay(name))
             + " the generated ConfigMap can see it",
-        "replace the exposed secret with a new one, store that in a mounted file, and refer to it as"
-            + " ${file:/path/file.properties:key}");
+        "replace the exposed secret with a new one. Store the new secret in a file that is "
+            + "mounted into the pods, and refer to it as ${file:/path/file.properties:key}");
   }
 }

@@ -67,7 +67,7 @@ public final class RestoreSpec extends SpecSection<RestoreSpec> {
           MISSING_FIELD,
           get(TOPICS).location(),
           "restore.topics is empty",
-          "add a topic, or remove topics to restore all of them");
+          "list the topics to restore, or remove the field restore.topics to restore all topics");
     }
     Set<String> taken = new HashSet<>();
     restoredNamesByTopic().forEach((name, newName) -> {
@@ -75,8 +75,8 @@ public final class RestoreSpec extends SpecSection<RestoreSpec> {
         findings.add(
             INVALID_NAME,
             value(TOPICS).get(name).location(),
-            "two topics would be restored as \"%s\"".formatted(newName),
-            "give each topic its own name with as");
+            "two topics would be restored under the same name \"%s\"".formatted(newName),
+            "set the \"as\" field in restore.topics so that each topic gets a different name");
       }
     });
   }

@@ -68,8 +68,8 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
             TopicRules.INVALID_NAME,
             scalar.location(),
             "%s is an internal topic, which Kafka creates itself".formatted(name),
-            "remove it. To change its replication factor or partition count, set Kafka's properties"
-                + " under spec.config");
+            "remove this topic from kafka.yaml. To change its replication factor or partition "
+                + "count, set Kafka's properties under spec.config");
         return Optional.empty();
       }
       if (!name.matches(SYNTAX) || name.equals(".") || name.equals("..")) {

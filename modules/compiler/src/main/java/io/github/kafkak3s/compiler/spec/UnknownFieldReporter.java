@@ -122,10 +122,11 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
     if (entry.value() instanceof YamlMap item && !item.entries().isEmpty()) {
       Optional<String> field = findFieldAcceptingEntry(item);
       if (field.isPresent()) {
-        return Optional.of("move it under %s".formatted(field.get()));
+        return Optional.of("move this entry under \"%s\"".formatted(field.get()));
       }
     } else if (name.indexOf('.') > 0 && allowedNames.contains("config")) {
-      return Optional.of("move it under config, because it looks like a Kafka config property");
+      return Optional.of(
+          "move this entry under \"config\", because it looks like a Kafka config property");
     }
     return findEquivalentField(name).isPresent()
         ? Optional.empty()
@@ -182,7 +183,7 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
       return fieldLocationHint("spec", name);
     }
     return TOP_LEVEL_FIELDS.contains(name)
-        ? Optional.of("move it to the top level of kafka.yaml, without indentation")
+        ? Optional.of("move this field to the top level of kafka.yaml, without indentation")
         : Optional.empty();
   }
 
@@ -207,7 +208,8 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
       return Optional.empty();
     }
     return Optional.of(
-        "set it with a patch in spec.patches that adds the path %s/%s.".formatted(path, name)
+        "set this Kubernetes field with a patch in spec.patches that adds the path %s/%s."
+                .formatted(path, name)
             + " The patch replaces any generated value at that path");
   }
 }

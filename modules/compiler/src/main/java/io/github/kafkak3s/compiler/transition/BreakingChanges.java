@@ -39,6 +39,11 @@ final class BreakingChanges {
     return environment.isEmpty() ? "" : " -Dkafka-k3s.environment=" + environment;
   }
 
+  /** Returns the command that shows the state of this environment's running cluster. */
+  String statusCommand() {
+    return "mvn kafka-k3s:status" + environmentOption();
+  }
+
   /** Records the rule ids that the new manifests already list as accepted breaking changes. */
   void markAcceptedInManifests(Set<String> rules) {
     inManifests.addAll(rules);
@@ -86,24 +91,25 @@ final class BreakingChanges {
    */
   void reportStoredValueChange(
       Rule rule, SourceLocation location, String message, String help, String value) {
-    String condition =
-        "If status shows that the disks already have the new %s, keep your change".formatted(value);
-    report(rule, location, message, help, condition + " and add " + acceptOption(rule));
+    String condition = "Keep your change only if %s shows that the disks already have the new %s"
+        .formatted(statusCommand(), value);
+    report(rule, location, message, help, condition + ". " + acceptSentence("In that case", rule));
   }
 
   /** Reports a change that is safe only after the user runs a command in the cluster. */
   void reportChangeNeedingCommand(
       Rule rule, SourceLocation location, String message, String help, String command) {
-    String accept = acceptSentence("Once that is done, or if nothing runs yet", rule);
-    report(rule, location, message, help, accept + ". The command is: " + command);
+    String accept = acceptSentence("After that, or if the cluster is not deployed yet", rule);
+    report(
+        rule,
+        location,
+        message,
+        help,
+        accept + ". This command changes the running cluster: " + command);
   }
 
   private static String acceptSentence(String condition, Rule rule) {
-    return condition + ", add " + acceptOption(rule);
-  }
-
-  private static String acceptOption(Rule rule) {
-    return "-Dkafka-k3s.accept=" + rule.id();
+    return condition + ", run generate with -Dkafka-k3s.accept=" + rule.id();
   }
 
   private boolean report(
@@ -115,7 +121,9 @@ final class BreakingChanges {
       }
       return false;
     }
-    String advice = environment.isEmpty() ? help : help + " (in environments." + environment + ")";
+    String advice = environment.isEmpty()
+        ? help
+        : help + ". This concerns environments." + environment + " in kafka.yaml";
     findings.add(rule, location, message, isError ? advice + ". " + howToAccept : advice);
     return isError;
   }

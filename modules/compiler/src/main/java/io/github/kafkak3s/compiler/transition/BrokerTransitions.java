@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
   private static final int MAX_LISTED_NAMES = 4;
   private static final String RESTARTER_ADVICE =
-      "set restarter: true in spec. The restarter restarts one pod at a time, and only while all other pods are ready";
+      "set spec.restarter to true. This adds a Deployment that restarts the Kafka pods one "
+          + "at a time, and only while all other pods are ready";
 
   void checkChanges() {
     checkStaleImageDigests();
@@ -44,7 +45,9 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     if (needed > Math.max(1, requiredKubernetesNodeCount(before))) {
       breaking.addStep(
           ROLLING_RESTART,
-          "the cluster now needs %s Kubernetes nodes, because its pods may not share a node. With fewer nodes, a pod stays Pending, and after a full restart that pod can be a controller"
+          ("make sure that you have at least %s Kubernetes nodes, because pod anti-affinity "
+                  + "keeps the Kafka pods on separate nodes. With fewer nodes, a pod stays Pending. After"
+                  + " a restart of all pods, the Pending pod could be a controller")
               .formatted(needed));
     }
   }
@@ -78,8 +81,11 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     if (!excluded.isEmpty()) {
       breaking.addStep(
           ROLLING_RESTART,
-          ("before the push, make sure that a Kubernetes node is free for %s. The running pods have older defaults, so they do not share"
-                  + " their nodes despite spread. If no node is free, undo this change, deploy a new value of restart, and then repeat the change")
+          ("before you deploy this change, make sure that a Kubernetes node is free for %s. The "
+                  + "running pods still have the anti-affinity rules of an older plugin version, which "
+                  + "keep new pods off their nodes regardless of the spread field. If no node is free, "
+                  + "undo this change and first deploy a new value of spec.restart, which updates those "
+                  + "rules. Then repeat the change")
               .formatted(joinAbbreviated(excluded)));
     }
   }
@@ -114,7 +120,8 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
             container.node().locationOf("image"),
             "the tag of %s changes from %s to %s, but the digest is unchanged. The digest selects the image, so the pods keep running %s"
                 .formatted(now.repository(), old, tag, old),
-            "write the digest of %s, or remove the digest".formatted(tag));
+            "replace the digest in kafka.yaml with the digest of the %s image, or remove the digest"
+                .formatted(tag));
       }
     });
   }
@@ -127,9 +134,10 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     if (upgradeDropsOldClients()) {
       breaking.addStep(
           OLD_CLIENTS_REJECTED,
-          "before the push, check for old clients. Kafka 4 supports only Java clients from 2.1 on, and"
-              + " rejects those before 0.11. To find them on the running brokers, see mvn"
-              + " kafka-k3s:explain -Drule=KK9520");
+          "before you deploy this upgrade, check whether any application uses an old Kafka "
+              + "client. Kafka 4 supports only Java clients of version 2.1 or later, and rejects "
+              + "clients older than 0.11. To learn how to find old clients on the running brokers, "
+              + "run mvn kafka-k3s:explain -Drule=KK9520");
     }
     for (KafkaNode was : before.nodes().values()) {
       KafkaNode now = after.nodes().get(was.podName());
@@ -141,11 +149,11 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
         breaking.reportChange(
             DOWNGRADE,
             was.container().node().locationOf("image"),
-            ("Kafka is downgraded from %s to %s. An older release does not start on "
-                    + "the metadata of a newer release")
+            ("this change downgrades Kafka from %s to %s. An older release does not start with "
+                    + "cluster metadata in the format of a newer release")
                 .formatted(was.release().minorVersion(), now.release().minorVersion()),
-            ("restore the version. A downgrade is possible only if kafka-features describe "
-                    + "shows metadata version %s or older")
+            ("set spec.version back to its previous value. A downgrade is possible only if "
+                    + "kafka-features.sh describe shows metadata version %s or older")
                 .formatted(now.release().minorVersion()));
         return;
       }
@@ -169,15 +177,16 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     if (sets.isEmpty()) {
       return;
     }
-    String restart = "this change restarts the pods of " + joinAbbreviated(sets);
+    String restart = "this change restarts the pods of the StatefulSet%s %s"
+        .formatted(sets.size() == 1 ? "" : "s", joinAbbreviated(sets));
     if (after.hasRestarter()) {
-      breaking.addStep(ROLLING_RESTART, restart + ", one at a time");
+      breaking.addStep(ROLLING_RESTART, restart + ", one pod at a time");
       return;
     }
     breaking.addStep(
         ROLLING_RESTART,
-        restart + ". Push it while every pod is ready"
-            + (after.hasDisruptionBudget() ? ", or " + RESTARTER_ADVICE : ""));
+        restart + ". Deploy the change only while every Kafka pod is ready"
+            + (after.hasDisruptionBudget() ? ". Alternatively, " + RESTARTER_ADVICE : ""));
     Map<String, KafkaNode> voting = before.nodes(Role.CONTROLLER);
     List<String> controllers = statefulSetsContaining(voting, sets);
     List<String> brokers = statefulSetsContaining(before.nodes(Role.BROKER), sets);
@@ -185,12 +194,12 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     if (controllers.size() > 1 && controllers.size() > (voters - 1) / 2) {
       reportSimultaneousRestart(
           controllers,
-          "With %s of %s controllers down, there is no quorum"
+          "With %s of %s controllers down, the controller quorum loses its majority"
               .formatted(controllers.size(), voters));
     } else if (brokers.size() > 1 && brokers.size() > before.toleratedBrokerFailures()) {
       reportSimultaneousRestart(
           brokers,
-          "With %s brokers down, the partitions that they share accept no writes"
+          "With %s brokers down, partitions that have replicas on those brokers can reject writes"
               .formatted(brokers.size()));
     }
   }
@@ -203,7 +212,8 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
             .formatted(sets.size(), joinAbbreviated(sets), consequence),
         after.hasDisruptionBudget()
             ? RESTARTER_ADVICE
-            : "change one pool per commit. Change shared settings, such as the version, when traffic is low");
+            : "change only one node pool per commit. If a setting affects all pools, such as "
+                + "spec.version, deploy it when traffic is low");
   }
 
   /** Returns the StatefulSets whose first pod is in {@code pods}. */

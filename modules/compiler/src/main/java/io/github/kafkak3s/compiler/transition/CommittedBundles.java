@@ -211,7 +211,7 @@ public final class CommittedBundles {
             InputRules.UNREADABLE_INPUT,
             Severity.ERROR,
             SourceLocation.ofFile(displayNameOf(directory)),
-            "this cannot be read: " + YamlSource.describeError(e),
+            "this directory of generated manifests cannot be read: " + YamlSource.describeError(e),
             "");
         sources.put(directory, new FileReadResult(Optional.empty(), List.of(fault)));
       }

@@ -46,7 +46,8 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
     if (isChanged(PARTITIONS)) {
       breaking.addStep(
           NOT_RETROACTIVE,
-          "existing topics keep their partition count, because num.partitions applies only to new topics. Add partitions to each topic that needs more",
+          "add partitions to each existing topic that needs more. The new value of "
+              + "num.partitions applies only to topics that are created later",
           buildToolCommand(
               "kafka-topics", "--alter --topic … --partitions " + settingValue(after, PARTITIONS)));
     }
@@ -57,8 +58,8 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
           NOT_RETROACTIVE,
           before.explicitSetting(TIERED_STORAGE_ENABLE).orElseThrow().location(),
           TIERED_STORAGE_ENABLE
-              + " is no longer true, but existing topics stay tiered. Brokers do not start while any topic"
-              + " has remote.storage.enable=true",
+              + " is no longer true, but existing topics still use tiered storage. The brokers will "
+              + "not start while any topic has remote.storage.enable=true",
           "keep tiered storage if you need the uploaded records, because turning it off deletes them."
               + " Otherwise, first deploy remote.storage.enable: false and"
               + " remote.log.delete.on.disable: true in the config of each tiered topic");
@@ -77,7 +78,9 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
       // not in sync until its data has been copied.
       breaking.addStep(
           MIN_ISR_CHANGE_IGNORED,
-          "once every topic has its new replicas, raise %s, which is still %s. If you raise it earlier, writes fail until the replicas are copied"
+          ("once the new replicas of every topic are in sync, raise %s in the running cluster, "
+                  + "where it is still %s. If you raise it earlier, writes fail until the replicas are "
+                  + "copied")
               .formatted(MIN_ISR, retainedMinIsr),
           command);
       return;
@@ -85,9 +88,12 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
     breaking.reportChangeNeedingCommand(
         MIN_ISR_CHANGE_IGNORED,
         before.explicitSetting(MIN_ISR).orElseThrow().location(),
-        "%1$s changes from %2$s to %3$s in the manifests, but the running cluster keeps %2$s. Since Kafka 4.1, this setting is stored in the cluster metadata"
+        ("%1$s changes from %2$s to %3$s in the manifests, but the running cluster keeps %2$s."
+                + " Since Kafka 4.1, this setting is stored in the cluster metadata, which overrides "
+                + "the config file")
             .formatted(MIN_ISR, retainedMinIsr, now),
-        "first change the setting in the running cluster",
+        "first change min.insync.replicas in the running cluster with the command at the end "
+            + "of this message",
         command);
   }
 
@@ -106,8 +112,8 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
                       settingValue(before, partitions),
                       settingValue(after, partitions),
                       topic),
-              "restore the old value, because Kafka uses the partition count to locate groups and"
-                  + " transactions"));
+              "set the property back to its previous value. Kafka uses this partition count to find"
+                  + " the coordinator of each group or transaction"));
     }
     compareInternalTopicSetting(prefix + "min.isr", topic, MIN_ISR);
     compareInternalTopicSetting(prefix + "segment.bytes", topic, "segment.bytes");
@@ -121,7 +127,8 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
     if (isChanged(option) && !isUpdatedByProvisioner(topic, topicProperty)) {
       breaking.addStep(
           NOT_RETROACTIVE,
-          "change %s of the existing topic %s, which would otherwise stay at %s"
+          ("change %s of the existing topic %s yourself. Kafka applies the new broker setting "
+                  + "only when it creates this topic, so the topic would keep the value %s")
               .formatted(topicProperty, topic, settingValue(before, option)),
           buildToolCommand(
               "kafka-configs",
@@ -192,20 +199,22 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
     Map<String, String> factors = new LinkedHashMap<>();
     INTERNAL_TOPICS_BY_PREFIX.forEach(
         (prefix, topic) -> factors.put(prefix + "replication.factor", topic));
-    factors.put(DEFAULT_REPLICATION_FACTOR, "topics created with defaults");
+    factors.put(DEFAULT_REPLICATION_FACTOR, "each topic created with default settings");
     factors.forEach((option, topics) -> {
       boolean isRaised = isUpdatedByProvisioner(topics, StateLine.REPLICAS)
           && Digits.parseOrMinusOne(settingValue(after, option), 4)
               > Digits.parseOrMinusOne(settingValue(before, option), 4);
       if (isChanged(option) && !isRaised) {
-        kept.add("%s (%s instead of %s)"
+        kept.add("%s (stays at %s instead of %s)"
             .formatted(topics, settingValue(before, option), settingValue(after, option)));
       }
     });
     if (!kept.isEmpty()) {
       breaking.addStep(
           REPLICATION_CHANGED,
-          "existing topics keep their replication factor unless they declare replicationFactor. This affects "
+          "the new replication factor applies only to new topics. An existing topic keeps its "
+              + "replication factor unless you set its replicationFactor in spec.topics. This affects"
+              + " "
               + Texts.joinWithAnd(kept));
     }
   }
@@ -221,8 +230,10 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
     if (order > 0 && !after.desiredState().has(Kind.FEATURE, "metadata.version")) {
       breaking.addStep(
           NOT_RETROACTIVE,
-          ("once every pod runs Kafka %s, raise the metadata version, which is still %s. This"
-                  + " cannot be undone. Do not use --release-version, which also makes the quorum dynamic")
+          ("once every pod runs Kafka %s, finish the upgrade by raising the metadata version, "
+                  + "which is still %s. This cannot be undone. Do not use the --release-version option of"
+                  + " kafka-features.sh, because it also converts a static controller quorum to a dynamic"
+                  + " quorum")
               .formatted(
                   after.release().map(KafkaRelease::minorVersion).orElse(now.get()), was.get()),
           buildToolCommand("kafka-features", "upgrade --metadata " + now.get()));
@@ -232,9 +243,10 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
           .ifPresent(script -> breaking.reportChange(
               NOT_RETROACTIVE,
               script.location(),
-              "metadataVersion is lowered from %2$s to %1$s, but the running cluster keeps %2$s"
+              "this change lowers metadataVersion from %2$s to %1$s, but the running cluster stays at %2$s"
                   .formatted(now.get(), was.get()),
-              "restore metadataVersion, because Kafka cannot lower it"));
+              "set spec.metadataVersion back to its previous value, because Kafka cannot lower the "
+                  + "metadata version of a cluster"));
     }
   }
 

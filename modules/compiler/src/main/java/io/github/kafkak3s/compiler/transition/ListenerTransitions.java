@@ -59,14 +59,17 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
     breaking.reportChange(
         TWO_PHASE_LISTENER_CHANGE,
         was.location(),
-        "the %s listener changes from %s to %s in one step. During the rolling restart, old and new Kafka nodes cannot connect to each other"
+        ("the %s listener changes from %s to %s in one step. During the rolling restart, Kafka"
+                + " nodes that have restarted cannot connect to those that have not")
             .formatted(
                 role == Role.BROKER ? "inter-broker" : "controller",
                 was.describeListener(old),
                 now.describeListener(next)),
         isToTls == was.listenersByName().get(old).protocol().isEncrypted()
-            ? "restore the name and port of the listener " + old
-            : "set plaintext: %s under tls in this commit, and take the next step once every pod has restarted"
+            ? "in spec.listeners, go back to the previous name and port of the listener " + old
+            : ("set spec.tls.plaintext to \"%s\" in this commit. A migration to TLS goes through the"
+                    + " values used, open and closed, and a migration back reverses that order. Deploy each"
+                    + " value only after every pod has restarted with the previous one")
                 .formatted(step));
     return true;
   }
@@ -94,13 +97,15 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
                           ? " loses its external address"
                           : " gets the external address " + to)
                       + ". Clients that use the old address can no longer connect")
-                  .orElse(" is removed or changed. Its clients cannot connect to brokers that"
-                      + " have restarted"),
+                  .orElse(
+                      " is removed or changed. Clients that use this listener can no longer connect to a "
+                          + "broker once that broker has restarted"),
           kept.stream()
               .filter(name ->
                   was.listenersByName().get(name).externalAddress().isEmpty() == known.isEmpty())
               .findFirst()
-              .map(name -> "move the clients to " + was.describeListener(name) + " first")
+              .map(name -> "before you deploy this change, switch those clients to the listener "
+                  + was.describeListener(name))
               .orElseGet(() -> helpForKeepingListener(first, was, now)));
     }
     checkCertificateHostNames(was, now);
@@ -117,9 +122,11 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
         && now.listenersByName().values().stream()
             .anyMatch(each -> each.protocol().equals(gone.protocol()));
     return isReplaced
-        ? "to keep the listener, add \"%s: {port: %s, for: clients}\" under listeners"
+        ? "to keep the listener, add \"%s: {port: %s, for: clients}\" under spec.listeners"
             .formatted(name, gone.port())
-        : "keep this listener, add a second client listener, and move the clients to the new listener first";
+        : "keep this listener for now, and add a second client listener in spec.listeners. "
+            + "Change or remove the old listener only after all clients have switched to the new "
+            + "one";
   }
 
   /**
@@ -135,7 +142,8 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
     if (!names.isEmpty() && !secrets.isEmpty()) {
       breaking.addStep(
           SECRET_NEEDED,
-          "before the push, renew the certificate in the Secret %s, so that it includes %s for external clients"
+          ("before you deploy this change, renew the certificate in the Secret %s so that it "
+                  + "includes %s. Otherwise, external clients fail to verify the host name")
               .formatted(String.join(", ", secrets), String.join(", ", names)));
     }
   }

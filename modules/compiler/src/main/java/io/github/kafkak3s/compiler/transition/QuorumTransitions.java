@@ -31,7 +31,8 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
           IndexedBundle.configLocationOf(before.nodes().values().iterator().next()),
           "this change adds controllers and enables TLS. The new controllers cannot join, because"
               + " the running Kafka nodes do not accept TLS yet",
-          "add tls in a separate commit, and add the controllers once every pod has restarted");
+          "deploy spec.tls first, in a commit of its own. Add the controllers once every pod "
+              + "has restarted");
     }
     if (before.nodes().values().stream().anyMatch(DynamicQuorum::isUsedBy)) {
       compareDynamicQuorum();
@@ -74,14 +75,15 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     boolean isRejected = breaking.reportChange(
         QUORUM_CHANGE,
         changed.get().property().keyLocation(),
-        ("the voters of a static quorum change (%s). During the rolling restart, controllers with "
-                + "different voter lists can elect different leaders, and new controllers with empty "
-                + "disks can erase the cluster")
+        ("this change alters controller.quorum.voters (%s), but the cluster has a static "
+                + "quorum. During the rolling restart, controllers with different voter lists can elect"
+                + " different leaders. New controllers with empty disks can even erase the cluster "
+                + "metadata")
             .formatted(describeVoterChanges(added, gone)),
         gone.isEmpty()
             ? scaleUpInstruction(now.size(), added.size())
-            : "restore the number, names and addresses of the controllers. To add brokers, use a"
-                + " separate pool");
+            : "keep the previous number, names and addresses of the controllers. If you need more "
+                + "brokers, add a separate node pool with only the broker role");
     return isRejected && gone.isEmpty();
   }
 
@@ -94,9 +96,11 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
       breaking.reportChange(
           QUORUM_CHANGE,
           voters.property().keyLocation(),
-          "the voters of a static quorum get other node ids (%s)"
+          ("this change gives the controllers other node ids in controller.quorum.voters (%s), "
+                  + "but the voters of a static quorum must not change")
               .formatted(describeVoterChanges(added, gone)),
-          "resolve %s. This error disappears once you restore or accept the node ids"
+          ("fix the error %s about the changed node ids first. This error disappears once you "
+                  + "undo or accept that change")
               .formatted(NODE_ID_CHANGE.id()));
     }
   }
@@ -113,19 +117,24 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
    */
   private String scaleUpInstruction(int controllers, int added) {
     if (controllers % 2 == 0) {
-      return "for more brokers, restore replicas%s and add the pool %s. For more controllers, use an odd number, such as %s"
+      return ("if you want more brokers, set replicas back to its previous value%s. Then add \"%s\""
+              + " to spec.nodePools. If you want more controllers, use an odd number of them, such as"
+              + " %s")
           .formatted(firstNodeIdHelp(), brokerPoolSnippet(added), controllers + 1);
     }
     if (after.isReleaseBefore(Threshold.QUORUM_UPGRADE)) {
-      return "first upgrade to Kafka 4.1 or later, in which controllers can join a running cluster";
+      return "first upgrade to Kafka 4.1 or later, and add the controllers afterwards. The plugin "
+          + "can add controllers to a running cluster only from that version on";
     }
     if (!before.release().equals(after.release())) {
-      return "change the version in a separate commit, and add the controllers afterwards";
+      return "deploy the new spec.version first, in a commit of its own. Add the controllers afterwards";
     }
     return after.nodes().values().stream()
             .anyMatch(node -> node.formatCommand().guard() == EmptyDiskGuard.OPEN_POLICY)
-        ? "set bootstrap: false, so that the new controllers join the running cluster"
-        : "change the image and the inter-node listeners in a separate commit, and add the controllers afterwards";
+        ? "set bootstrap: false in spec, so that the new controllers join the running cluster "
+            + "instead of forming a new one"
+        : "first deploy any change to the image or to the listeners between Kafka nodes, in a "
+            + "commit of its own. Add the controllers afterwards";
   }
 
   /**
@@ -135,7 +144,7 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
   private String firstNodeIdHelp() {
     return after.statefulSets().size() > 1
         ? ""
-        : ", set firstNodeId: %s,"
+        : " and set firstNodeId: %s in the existing pool"
             .formatted(after.nodes().values().stream()
                 .flatMap(node -> node.nodeId().stream())
                 .reduce(Math::min)
@@ -188,13 +197,15 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
                 BrokerTransitions.joinAbbreviated(pods),
                 hasMajority ? "" : ". The remaining controllers would not be a majority"),
         hasMajority
-            ? "keep the controllers. If you accept the change instead, generate prints the command that removes the voters"
+            ? "keep these controllers. If you do remove them, you must also remove them from the "
+                + "quorum, with a command that generate then prints"
             : "keep at least %s controllers".formatted(voters / 2 + 1 | 1));
     if (hasMajority) {
       breaking.addStep(
           QUORUM_CHANGE,
-          "once the pods are gone, remove their controllers from the quorum. Until then, they count"
-              + " as voters that are down",
+          "once the pods of the removed controllers are gone, remove those controllers from the"
+              + " quorum. Until then, they count as failed voters, so the quorum tolerates fewer "
+              + "failures",
           removeControllersCommand(gone.values()));
     }
   }
@@ -225,8 +236,8 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
   }
 
   private static String describeVoterChanges(Set<String> added, Set<String> removed) {
-    String plus = added.isEmpty() ? "" : "added " + String.join(", ", added);
-    String minus = removed.isEmpty() ? "" : "removed " + String.join(", ", removed);
-    return plus + (plus.isEmpty() || minus.isEmpty() ? "" : "; ") + minus;
+    String plus = added.isEmpty() ? "" : "it adds " + String.join(", ", added);
+    String minus = removed.isEmpty() ? "" : "it removes " + String.join(", ", removed);
+    return plus + (plus.isEmpty() || minus.isEmpty() ? "" : " and ") + minus;
   }
 }

@@ -48,7 +48,9 @@ final class RemovedObjects {
         // it can delete the policy. The user must delete it manually.
         breaking.addStep(
             IMMUTABLE_CHANGE,
-            "after the push, delete the admission policy, and sync again. Until then, the API server rejects these manifests",
+            "after you push this change to Git, delete the ValidatingAdmissionPolicy yourself and"
+                + " then sync again. As long as the policy exists, it makes the API server reject the "
+                + "new manifests",
             ("kubectl patch %1$sbinding,%1$s %2$s --type=merge -p '{\"metadata\":{\"finalizers\":null}}'"
                     + " && kubectl delete %1$sbinding,%1$s %2$s")
                 .formatted(ADMISSION_POLICY_KIND.toLowerCase(Locale.ROOT), object.name()));

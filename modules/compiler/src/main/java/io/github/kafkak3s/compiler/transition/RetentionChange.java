@@ -32,7 +32,7 @@ record RetentionChange(IndexedBundle before, IndexedBundle after, BreakingChange
     if (retentionBytesOf(after) < bytes) {
       reportLoweredLimit(
           RETENTION_BYTES,
-          "the size limit of each partition drops from %s to %s bytes"
+          "the retention size limit of each partition drops from %s to %s bytes"
               .formatted(bytes == Long.MAX_VALUE ? "unlimited" : bytes, retentionBytesOf(after)),
           bytes == Long.MAX_VALUE ? -1 : bytes);
     }

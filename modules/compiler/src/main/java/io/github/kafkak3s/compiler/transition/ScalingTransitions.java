@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  */
 record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
   private static final String WAIT_COMMAND = "mvn kafka-k3s:status -Dkafka-k3s.wait=600";
-  private static final String EMPTY_STATUS = "status shows \"empty, safe to remove\"";
+  private static final String EMPTY_STATUS = "\"empty, safe to remove\"";
 
   /**
    * Reports brokers that the change removes. Brokers are matched by pod name, because a renamed pod
@@ -58,24 +58,30 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
       breaking.reportChange(
           BROKER_REMOVED,
           location,
-          "%s before a drain was deployed. Partitions without another replica would lose their records"
+          ("%s before their replicas were moved away with spec.drain. Partitions without another"
+                  + " replica would lose their records")
               .formatted(describeRemoval(undrained)),
           drainHelp(undrained));
     } else if (before.isStopped()) {
       breaking.reportChange(
           BROKER_REMOVED,
           location,
-          "%s while the cluster is stopped, so the drain may not have run. Partitions without another replica would lose their records"
+          ("%s while the cluster is stopped, so spec.drain may not have moved their replicas "
+                  + "away yet. Partitions without another replica would lose their records")
               .formatted(describeRemoval(gone)),
-          "start the cluster in a separate commit, and remove the brokers once " + EMPTY_STATUS);
+          ("first start the cluster, by removing spec.stopped in a commit of its own. Remove the"
+                  + " brokers once %s shows them as %s")
+              .formatted(breaking.statusCommand(), EMPTY_STATUS));
     } else {
       if (after.hasAdmissionPolicy()) {
         breaking.recordDrainedRemoval(before.annotatesAsDraining(gone));
       }
       breaking.addStep(
           BROKER_REMOVED,
-          "push this change only after the drain was deployed and status has shown %s as \"empty, safe to remove\""
-              .formatted(BrokerTransitions.joinAbbreviated(gone)));
+          ("deploy this change only after the commit with spec.drain has been deployed and %s "
+                  + "has shown %s as %s. Otherwise, you remove brokers that still hold replicas")
+              .formatted(
+                  breaking.statusCommand(), BrokerTransitions.joinAbbreviated(gone), EMPTY_STATUS));
     }
   }
 
@@ -90,17 +96,21 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     List<String> deleted =
         gone.stream().filter(pod -> !after.nodes().containsKey(pod)).toList();
     if (deleted.stream().anyMatch(before.nodes(Role.CONTROLLER)::containsKey)) {
-      return "restore the pool's name. A pool with controllers cannot be renamed or replaced";
+      return "give the node pool its previous name again. A pool with controllers cannot be "
+          + "renamed or replaced";
     }
     boolean mayBeRenamed = !deleted.isEmpty() && controllersThatBecomeBrokers().isEmpty();
-    return (mayBeRenamed ? "restore the pool's name, or " : "") + drainHelp(gone);
+    return (mayBeRenamed
+            ? "if you only renamed the node pool, give it its previous name again. Otherwise, "
+            : "")
+        + drainHelp(gone);
   }
 
   /** Returns the commits that remove brokers safely, beginning with any brokers to add. */
   private String drainHelp(List<String> leaving) {
     List<String> steps = new ArrayList<>();
     List<String> promoted = controllersThatBecomeBrokers();
-    String keep = "Keep the old brokers in nodePools, and add ";
+    String keep = "Keep the old brokers in spec.nodePools, and add ";
     String spread =
         ". Set spread: preferred on both pools, unless each broker has its own Kubernetes node";
     if (!promoted.isEmpty()) {
@@ -113,12 +123,14 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
       steps.add(keep + "the new brokers" + spread);
     }
     steps.add((steps.isEmpty() ? keep : "Add ")
-        + "drain: [%s] to spec".formatted(String.join(", ", leaving)));
-    steps.add("Once %s, remove the old brokers from both spec.nodePools and spec.drain"
-        .formatted(EMPTY_STATUS));
+        + "drain: [%s] to spec, which moves the replicas of these pods to the other brokers"
+            .formatted(String.join(", ", leaving)));
+    steps.add(
+        "Once %s shows the old brokers as %s, remove them from both spec.nodePools and spec.drain"
+            .formatted(breaking.statusCommand(), EMPTY_STATUS));
     return IntStream.range(0, steps.size())
         .mapToObj(index -> "(%s) %s".formatted(index + 1, steps.get(index)))
-        .collect(Collectors.joining(". ", "deploy these steps one at a time. ", ""));
+        .collect(Collectors.joining(". ", "deploy each of these steps as a separate commit. ", ""));
   }
 
   private List<String> controllersThatBecomeBrokers() {
@@ -137,22 +149,29 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     List<String> drained = podsWithNewStateLine(Kind.DRAIN);
     if (after.desiredState().replicatesAllTopics()
         && !before.nodes().keySet().containsAll(after.nodes().keySet())) {
-      addWaitStep("the new pods join the running cluster, and then get their share of the"
-          + " replicas. The old pods restart if their config changes");
+      addWaitStep(
+          "after you deploy this change, the new pods join the running cluster, and partition "
+              + "replicas are copied to them automatically. The existing pods restart if their config"
+              + " changes");
     } else if (!added.isEmpty()) {
-      addWaitStep("the provisioner moves a share of the existing replicas and leaders to "
-          + BrokerTransitions.joinAbbreviated(added));
+      addWaitStep(
+          "after you deploy this change, a share of the existing partition replicas and leaders"
+              + " is moved automatically to "
+              + BrokerTransitions.joinAbbreviated(added));
     }
     if (!drained.isEmpty()) {
-      addWaitStep("the provisioner moves the replicas of %s to the other brokers"
-          .formatted(BrokerTransitions.joinAbbreviated(drained)));
+      addWaitStep(
+          ("after you deploy this change, the partition replicas on %s are moved automatically "
+                  + "to the other brokers")
+              .formatted(BrokerTransitions.joinAbbreviated(drained)));
     }
   }
 
   private void addWaitStep(String move) {
     breaking.addStep(
         ROLLING_RESTART,
-        move + ". To wait for the moves, run " + WAIT_COMMAND + breaking.environmentOption());
+        move + ". To wait until the replicas have moved, run " + WAIT_COMMAND
+            + breaking.environmentOption());
   }
 
   private List<String> podsWithNewStateLine(Kind kind) {

@@ -68,7 +68,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
             old.location(),
             "this change removes the volume \"%s\" from StatefulSet %s. The cluster would lose the data on that volume"
                 .formatted(claim, name),
-            "restore the volume in the pool's storage field");
+            "add the volume back to the storage field of the node pool");
       } else if (!Transitions.haveEqualValuesAt(old, newClaims.get(claim), "metadata")
           || !Transitions.haveEqualValuesAt(old, newClaims.get(claim), "spec")) {
         comparePvcTemplate(was, old, newClaims.get(claim));
@@ -94,10 +94,11 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         breaking.reportStoredValueChange(
             STORAGE_SHRINK,
             directories.get(i).location(),
-            "the log directory of StatefulSet %s changes from %s to %s. A pod whose records are in the old directory exits when it restarts"
+            ("the log directory of StatefulSet %s changes from %s to %s. Kafka will exit at the "
+                    + "next restart if its records are still in the old directory")
                 .formatted(name, directory, newDirectory),
-            "restore storage.logDir",
-            "directory");
+            "set storage.logDir of the node pool back to its previous value",
+            "log directory");
         return;
       }
     }
@@ -107,10 +108,11 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       breaking.reportStoredValueChange(
           STORAGE_SHRINK,
           was.locationOf(RUN_AS_USER_PATH),
-          "the user of StatefulSet %s changes from %s to %s. A pod whose files belong to the old user exits when it restarts"
+          ("the user id (runAsUser) of StatefulSet %s changes from %s to %s. Kafka will exit at "
+                  + "the next restart if its files still belong to the old user")
               .formatted(name, user, newUser),
-          "restore runAsUser",
-          "owner");
+          "set runAsUser back to its previous value",
+          "file owner");
     }
   }
 
@@ -150,7 +152,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
           was.locationOf("spec", "resources", "requests", "storage"),
           "the volume \"%s\" of StatefulSet %s shrinks from %s to %s, but an existing PVC cannot shrink"
               .formatted(claim, set.name(), size, newSize),
-          "restore the size");
+          "set storage.size of the node pool back to its previous value");
       addRecreateStep(set);
     } else if (size.equals(newSize)) {
       reportImmutableChange(
@@ -166,7 +168,10 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         reportImmutableChange(set, was.location(), change);
         breaking.addStep(
             IMMUTABLE_CHANGE,
-            "expand the existing PVCs. If storage class %s cannot expand volumes, restore the size instead, because log.retention.bytes grows with the size and would fill the old volumes"
+            ("expand the existing PVCs yourself, because Kubernetes applies the new size only to "
+                    + "new PVCs. If storage class %s cannot expand volumes, go back to the previous "
+                    + "storage.size instead. The plugin raises log.retention.bytes along with the size, so "
+                    + "the old volumes would fill up")
                 .formatted(oldClass),
             "for pod in %s; do kubectl -n %s patch pvc %s-$pod -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"%s\"}}}}'; done"
                 .formatted(joinPodNames(set), set.namespace(), claim, newSize));
@@ -181,7 +186,8 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         STORAGE_SHRINK,
         location,
         message,
-        "restore the storage class. The new class applies only to new PVCs, and "
+        "set storage.class of the node pool back to its previous value. The new class applies"
+            + " only to new PVCs, and "
             + onlyCopy
                 .map(data -> "the existing PVCs hold the only copy of " + data)
                 .orElse("you would have to replace the disk of each pod"));
@@ -190,10 +196,14 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         STORAGE_SHRINK,
         onlyCopy
             .map(data ->
-                "keep the PVCs of %s, because they hold the only copy of %s. Add Kafka nodes before you replace them (docs/scaling.md)"
+                ("do not delete the PVCs of StatefulSet %s, because they hold the only copy of %s. "
+                        + "Before you replace these PVCs, add more Kafka nodes, as docs/scaling.md describes")
                     .formatted(set.name(), data))
             .orElse(
-                "deleting a PVC destroys the partitions that have no other replica. For one pod of %s at a time, move such partitions away with drain, and then replace the pod's PVC (docs/replace-a-disk.md)"
+                ("to use the new storage class, replace the PVCs of StatefulSet %s, one pod at a time."
+                        + " Deleting a PVC destroys the partitions that have no other replica, so first move "
+                        + "them away by listing the pod in spec.drain. Then replace the PVC as "
+                        + "docs/replace-a-disk.md describes")
                     .formatted(set.name())));
   }
 
@@ -221,18 +231,22 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     String effect = "Storage class %s does not expand existing volumes"
         .formatted(claim.textAt("spec", "storageClassName"));
     if (!retention.equals(newRetention)) {
-      effect += ", but the brokers restart, and %s changes from %s to %s per partition"
+      effect += ". The brokers would still restart, and %s would change from %s to %s per partition"
           .formatted(RETENTION_BYTES, retention, newRetention);
     }
     breaking.reportChange(
         IMMUTABLE_CHANGE,
         claim.location(),
-        change + ", which the API server rejects. " + effect,
-        "restore the size. To keep more records, check the free space on the Kubernetes nodes and set %s in spec.config"
+        change + ", but the API server rejects changes to the PVC template of a StatefulSet. "
+            + effect,
+        ("set storage.size of the node pool back to its previous value. To keep more records, "
+                + "raise %s in spec.config instead, after you have checked the free disk space on the "
+                + "Kubernetes nodes")
             .formatted(RETENTION_BYTES));
     breaking.addStep(
         IMMUTABLE_CHANGE,
-        "before the push, check the free space on the Kubernetes nodes of %s. %s"
+        ("before you deploy this change, check that the Kubernetes nodes that run StatefulSet "
+                + "%s have enough free disk space. %s")
             .formatted(set.name(), effect));
     addRecreateStep(set);
   }
@@ -254,8 +268,10 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     breaking.reportChange(
         IMMUTABLE_CHANGE,
         location,
-        what + ". The API server rejects this change, so the sync will fail",
-        "undo the change, or accept it and then replace the StatefulSet with the command that generate prints, which keeps the pods");
+        what + ". The API server rejects this change to an existing StatefulSet, so applying the "
+            + "manifests will fail",
+        "undo the change. If you keep it, you must recreate the StatefulSet, and generate "
+            + "then prints a command that does not stop the pods");
     addRecreateStep(set);
   }
 
@@ -266,7 +282,10 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
   private void addRecreateStep(K8sObject set) {
     breaking.addStep(
         IMMUTABLE_CHANGE,
-        "right after the push, delete StatefulSet %s without its pods, and sync again. Until then, the API server rejects the new StatefulSet. Argo CD still applies the new ConfigMap, so a pod that restarts meanwhile gets the new configuration with its old volumes"
+        ("right after you push this change to Git, delete StatefulSet %s with "
+                + "--cascade=orphan, which keeps its pods running. Then sync again. Until you do, the "
+                + "API server rejects the new StatefulSet, but Argo CD still applies the new ConfigMap."
+                + " A pod that restarts in the meantime gets the new configuration with its old volumes")
             .formatted(set.name()),
         "kubectl -n %s delete statefulset %s --cascade=orphan"
             .formatted(set.namespace(), set.name()));
@@ -282,7 +301,10 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     if (hasNodeLocalVolume(was) && !labels.isEmpty()) {
       breaking.addStep(
           ROLLING_RESTART,
-          "the pods of %s stay on the Kubernetes nodes that hold their volumes. Before the push, give those nodes the labels %s, or the pods become Pending. To move the pods, follow \"Moving to other nodes\" in docs/kubernetes-nodes.md"
+          ("the pods of StatefulSet %s can run only on the Kubernetes nodes that hold their "
+                  + "local volumes. Before you deploy this change, give those nodes the labels %s, or the"
+                  + " pods become Pending. To move the pods instead, follow \"Moving to other nodes\" in "
+                  + "docs/kubernetes-nodes.md")
               .formatted(name, String.join(", ", labels)));
     }
   }

@@ -33,19 +33,22 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
     if (!reordered.isEmpty()) {
       breaking.addStep(
           PARTITIONS_INCREASED,
-          "this change adds partitions to %s, which cannot be undone. Records with the same key may be read out of order during the change"
+          ("this change adds partitions to %s, which cannot be undone. Keys then map to other "
+                  + "partitions, so records with the same key may be read out of order during the change")
               .formatted(String.join(", ", reordered)));
     }
     reportRemovedDeclarations(
         Kind.TOPIC,
         TOPIC_DROPPED,
-        "An undeclared topic stays in the cluster with all its records",
-        "to keep the records, do nothing. To delete a topic and its records for good, declare it with state: absent");
+        "Removing a topic from kafka.yaml does not delete it, so it stays in the cluster with"
+            + " all its records",
+        "to keep the records, do nothing. To delete a topic and its records permanently, list"
+            + " it in spec.topics with state: absent");
     reportRemovedDeclarations(
         Kind.USER,
         USER_DROPPED,
-        "An undeclared user keeps its credentials and ACLs in the cluster",
-        "to delete a user, declare it with state: absent");
+        "Removing a user from kafka.yaml does not delete it, so its credentials and ACLs still work",
+        "to delete a user, list it in spec.users with state: absent");
   }
 
   /** Returns the committed topics or users that are not declared absent, sorted by name. */
@@ -88,7 +91,8 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
           was.location(),
           "the partition count of topic %s drops from %s to %s, but Kafka cannot remove partitions"
               .formatted(name, partitions.getAsInt(), fewer.getAsInt()),
-          "set partitions: %s, or declare a topic with another name and copy the records"
+          ("set partitions back to %s. If you need fewer partitions, declare a new topic with "
+                  + "another name and copy the records to it")
               .formatted(partitions.getAsInt()));
     }
     int present = partitions.orElse(defaultPartitionCount(before));
@@ -103,15 +107,16 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
       breaking.reportChange(
           REPLICATION_CHANGED,
           was.location(),
-          "the replication factor of topic %s drops from %s to %s. The provisioner deletes the other replicas, and %s"
+          ("the replication factor of topic %s drops from %s to %s. The surplus replicas are "
+                  + "deleted when you deploy this change, so %s")
               .formatted(
                   name,
                   replicas,
                   lower,
                   lower == 1
-                      ? "one lost disk then loses records"
+                      ? "the loss of one disk then destroys records"
                       : "the topic survives fewer failures"),
-          "restore replicationFactor: %s unless you intend this".formatted(replicas));
+          "set replicationFactor back to %s, unless you want fewer replicas".formatted(replicas));
     }
   }
 
@@ -130,7 +135,8 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
         was.location(),
         "the partition count of the compacted topic %s rises from %s to %s. Most keys move to another partition, and their outdated values stay in the old partition forever"
             .formatted(name, partitions, newPartitions),
-        "restore partitions: %s, or declare a topic with another name and copy the records"
+        ("set partitions back to %s. If you need more partitions, declare a new topic with "
+                + "another name and copy the records to it")
             .formatted(partitions));
     return Optional.empty();
   }

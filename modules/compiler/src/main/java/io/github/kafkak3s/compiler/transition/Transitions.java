@@ -34,7 +34,11 @@ import java.util.stream.Stream;
  */
 public final class Transitions {
   private static final String MOVED_DIRECTORY_MESSAGE =
-      "this cluster has moved from the directory %s. Deleting its Application or Kustomization too early deletes the brokers. (1) %s the old directory, and commit. (2) Create the Application or Kustomization for the new directory. (3) Once it is Synced or Ready, delete the old Application or Kustomization";
+      "the manifests of this cluster have moved from %s to a new directory. If you delete "
+          + "the old Argo CD Application or Flux Kustomization too early, the brokers are deleted"
+          + " with it, so keep to this order. (1) %s the old directory, and commit. (2) Create an"
+          + " Application or Kustomization for the new directory. (3) Once the new one is Synced "
+          + "or Ready, delete the old one";
   private static final String EXPLAIN_ENVIRONMENTS_COMMAND =
       "mvn kafka-k3s:explain -Dpage=environments";
 
@@ -138,9 +142,9 @@ public final class Transitions {
   /**
    * Adds manual steps for the Secrets that must be created.
    *
-   * @param when the prefix of each instruction. It is "before the push" for a running cluster,
-   *     whose rolling update would otherwise stall, and empty for a new cluster, whose namespace
-   *     does not exist yet
+   * @param when the prefix of each instruction. It is "before you deploy this change" for a running
+   *     cluster, whose rolling update would otherwise stall, and empty for a new cluster, whose
+   *     namespace does not exist yet
    */
   private void addCreateSecretsSteps(
       String when, Set<String> existingSecrets, IndexedBundle after) {
@@ -154,7 +158,8 @@ public final class Transitions {
     for (String secret : issued) {
       breaking.addStep(
           SECRET_NEEDED,
-          "%screate the Secret %s with the listener's certificate, if it does not exist yet"
+          ("%screate the Secret %s with the TLS certificate and key of the external listener, "
+                  + "unless that Secret already exists")
               .formatted(when, secret),
           "kubectl -n %s create secret tls %s --cert=tls.crt --key=tls.key"
               .formatted(after.namespacedClusterName().replaceFirst("/.*", ""), secret));
@@ -162,7 +167,7 @@ public final class Transitions {
     if (!secrets.isEmpty()) {
       breaking.addStep(new ManualStep(
           SECRET_NEEDED,
-          "%screate the Secrets that the pods need, unless they exist: %s"
+          "%screate any of these Secrets that do not exist yet, because the pods need them to start: %s"
               .formatted(when, String.join(", ", secrets)),
           "mvn kafka-k3s:secrets" + breaking.environmentOption(),
           !existingSecrets.isEmpty()));
@@ -235,8 +240,8 @@ public final class Transitions {
           before.statefulSets().values().iterator().next().location(),
           "renaming cluster %s to %s creates a new cluster with empty disks. All records stay on the old disks"
               .formatted(before.namespacedClusterName(), after.namespacedClusterName()),
-          "restore metadata.name and metadata.namespace. For a second cluster, use a separate"
-              + " kafka.yaml and outputDirectory");
+          "set metadata.name and metadata.namespace back to their previous values. If you want "
+              + "a second cluster, use a separate kafka.yaml and outputDirectory");
       addCreateSecretsSteps("", Set.of(), after);
       return false;
     }
@@ -252,9 +257,10 @@ public final class Transitions {
         breaking.reportStoredValueChange(
             NODE_ID_CHANGE,
             was.get().location(),
-            "the node.id of pod %s changes from %s to %s. Kafka does not start on a disk that has another node id"
+            ("the node.id of pod %s changes from %s to %s. Kafka does not start on a disk that was"
+                    + " formatted with another node id")
                 .formatted(pod, was.get().text(), now.get().text()),
-            "restore firstNodeId of the pod's pool",
+            "set firstNodeId of the pod's node pool back to its previous value",
             "node id");
       }
     });
@@ -274,7 +280,7 @@ public final class Transitions {
       new ListenerTransitions(before, after, breaking).checkChanges();
     }
     new TopicTransitions(before, after, breaking).checkChanges();
-    addCreateSecretsSteps("before the push, ", before.missingSecretNames(), after);
+    addCreateSecretsSteps("before you deploy this change, ", before.missingSecretNames(), after);
     removed.collectRemovals(before, after, breaking);
     if (!cannotGrow) {
       scaling.addReplicaMoveSteps();
@@ -299,7 +305,9 @@ public final class Transitions {
       String[] identity = after.namespacedClusterName().split("/", 2);
       breaking.addStep(
           ROLLING_RESTART,
-          "if you deploy with kubectl apply, delete the old provisioning Job, because it would not run again after a revert. Run kubectl -n %s delete job -l kafka-k3s/cluster=%s"
+          ("if you deploy with kubectl apply, delete the finished Job that applied the previous "
+                  + "topics and users. Otherwise, that Job would not run again if you revert this change."
+                  + " To delete it, run kubectl -n %s delete job -l kafka-k3s/cluster=%s")
               .formatted(identity[0], identity[1]));
     }
   }
@@ -317,9 +325,11 @@ public final class Transitions {
         .ifPresent(was -> breaking.reportStoredValueChange(
             CLUSTER_ID_CHANGE,
             was.location(),
-            "the cluster id changes from %s to %s. Kafka does not start on a disk that has another cluster id"
+            ("the cluster id changes from %s to %s. Kafka does not start on a disk that was "
+                    + "formatted with another cluster id")
                 .formatted(was.text(), String.join(", ", now)),
-            "if the cluster has run with the old id, set clusterId: " + was.text(),
+            "if the cluster has already run with the old id, keep that id by setting clusterId: "
+                + was.text(),
             "cluster id"));
   }
 
@@ -333,16 +343,19 @@ public final class Transitions {
         breaking.reportChange(
             REFORMAT_LEFT_ON,
             was.location(),
-            "%s is still listed under reformat. If it loses its disk again, it formats a new disk without warning"
+            ("pod %s is still listed in spec.reformat, which allows it to format an empty disk. If"
+                    + " the pod loses its disk again, it starts with an empty disk without any warning")
                 .formatted(pod),
-            "remove the pod from reformat once it is ready and its replicas are in sync");
+            "remove the pod from spec.reformat once it is ready and its replicas are in sync");
       }
     });
     after.podsAllowedToReformat().forEach((pod, now) -> {
       if (!before.podsAllowedToReformat().containsKey(pod)) {
         breaking.addStep(
             REFORMAT_LEFT_ON,
-            "remove %s from reformat once its replicas are in sync, and run generate again"
+            ("once the replicas of pod %s are in sync, remove the pod from spec.reformat and run "
+                    + "generate again. While it is listed there, the pod formats any empty disk without "
+                    + "warning")
                 .formatted(pod));
       }
     });

@@ -59,7 +59,7 @@ class PatchApplierTest {
       value = {
         "StatefulSet | kafak   | did you mean \"StatefulSet/kafka\"?",
         "statefulset | kafka   | did you mean \"StatefulSet/kafka\"?",
-        "Deployment  | gateway | the objects are Namespace/kafka, ServiceAccount/kafka"
+        "Deployment  | gateway | target one of the generated objects: Namespace/kafka, ServiceAccount/kafka"
       })
   void reportsMissingTarget(String kind, String name, String help) {
     render(parsePatch(kind, name, "{op: add, path: /spec/x, value: 1}"));
@@ -81,7 +81,7 @@ class PatchApplierTest {
     assertEquals("KK0011", finding.rule().id());
     assertEquals("/spec/patches/0/patch/1", finding.location().pointer());
     assertEquals(
-        "the test operation cannot be applied to Service/kafka (the test fails: /spec/type is \"ClusterIP\", not \"NodePort\")",
+        "the \"test\" operation of this patch cannot be applied to Service/kafka: the test fails: /spec/type is \"ClusterIP\", not \"NodePort\"",
         finding.message());
     assertNull(Trees.valueAt(treeOfFile(objects, "kafka-service.yaml"), "spec", "x"));
   }
@@ -105,7 +105,7 @@ class PatchApplierTest {
     render(parsePatch("Service", "kafka", operation));
     Finding finding = onlyFinding();
     assertEquals("KK0011", finding.rule().id());
-    assertTrue(finding.message().contains("it changes " + field + ","), finding.message());
+    assertTrue(finding.message().contains("must not change " + field + ","), finding.message());
   }
 
   @ParameterizedTest
@@ -120,7 +120,7 @@ class PatchApplierTest {
     render(parsePatch("Service", "kafka", operation));
     Finding finding = onlyFinding();
     assertEquals("KK0011", finding.rule().id());
-    assertTrue(finding.message().contains("use op: remove to remove something"), finding.message());
+    assertTrue(finding.message().contains("To delete a field, use op: remove"), finding.message());
   }
 
   @Test

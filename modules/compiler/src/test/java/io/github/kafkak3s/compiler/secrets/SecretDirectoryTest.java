@@ -232,7 +232,7 @@ class SecretDirectoryTest {
     Map<String, String> before = readAllFiles();
     Cluster grown = SecuredCluster.withUsers("shop", "billing");
     assertEquals(
-        "orders-ca.yaml is missing: it holds the CA that signed the other Secrets",
+        "orders-ca.yaml is missing. That file holds the CA that signed the certificates in the other Secrets",
         assertThrows(GeneralSecurityException.class, () -> generateSecrets(grown))
             .getMessage());
     assertEquals(before, readAllFiles());
@@ -280,7 +280,7 @@ class SecretDirectoryTest {
 
     Cluster grown = SecuredCluster.withUsers("shop", "billing");
     assertEquals(
-        "the cluster has a certificate authority, and its key is not there",
+        "the cluster already has a CA, but the CA's private key is not in that directory",
         assertThrows(GeneralSecurityException.class, () -> generateSecrets(grown, true))
             .getMessage());
     assertEquals(List.of(".gitignore"), List.copyOf(readAllFiles().keySet()));
@@ -288,7 +288,8 @@ class SecretDirectoryTest {
     Path answer = directory().resolve("from_cluster.yaml");
     Files.writeString(answer, "");
     assertEquals(
-        "from_cluster.yaml has no Secret: kubectl failed, or its context is another cluster",
+        "from_cluster.yaml contains no Secret. Either kubectl failed to fetch the Secrets, or its"
+            + " context points to another cluster",
         assertThrows(GeneralSecurityException.class, () -> generateSecrets(grown, true))
             .getMessage());
 

@@ -47,11 +47,12 @@ class TransitionsTest {
             .collect(Collectors.joining())
         + changes.steps().values().stream()
             .flatMap(List::stream)
-            .map(step -> "by hand: %s: %s\n  %s\n"
+            .map(step -> "manual step for %s: %s\n  %s\n"
                 .formatted(step.rule().id(), step.instruction(), step.command()))
             .collect(Collectors.joining())
         + changes.deleteCommands().values().stream()
-            .map(command -> "after kubectl apply: " + command + "\n")
+            .map(command -> "If you deploy with kubectl apply, delete the removed objects with: "
+                + command + "\n")
             .collect(Collectors.joining());
     change.assertExpectedOutput(said);
 
@@ -140,7 +141,7 @@ class TransitionsTest {
     BundleChanges changes = Transitions.compareBundles(
         CommittedBundles.of(output, "deploy"), bundles, Set.of(), new Findings());
     assertEquals(
-        "create the Secrets that the pods need, unless they exist: "
+        "create any of these Secrets that do not exist yet, because the pods need them to start: "
             + "kafka-tls, kafka-user-reports, kafka-user-shop",
         changes.steps().get("kafka").get(0).instruction());
   }
@@ -195,7 +196,7 @@ class TransitionsTest {
         findingsFor(output, change.compileRevert(), Set.of("KK9505")).get(0);
     assertEquals(TransitionRules.QUORUM_CHANGE, refused.rule());
     assertEquals(
-        "keep at least 3 controllers. To continue anyway, add -Dkafka-k3s.accept=KK9504",
+        "keep at least 3 controllers. To continue anyway, run generate with -Dkafka-k3s.accept=KK9504",
         refused.help());
   }
 
@@ -214,7 +215,7 @@ class TransitionsTest {
     writeCommittedBundles(output, change);
     List<Bundle> after = change.compileAfterChange();
     String help = findingsFor(output, after, Set.of()).get(0).help();
-    assertTrue(help.endsWith("keep your change and add -Dkafka-k3s.accept=" + rule), help);
+    assertTrue(help.endsWith("In that case, run generate with -Dkafka-k3s.accept=" + rule), help);
     assertEquals(List.of(), findingsFor(output, after, Set.of(rule)));
   }
 
