@@ -21,8 +21,8 @@ spec:
     num.partitions: 6
     # Left out: num.io.threads (from a Secret)
     # Left out: background.threads (only the running pod knows its value)
-    # Left out: ssl.enabled.protocols: TLSv1.3 (KK0007: "ssl.enabled.protocols" cannot be set in
-    # config, because the plugin generates it)
+    # Left out: ssl.enabled.protocols: TLSv1.3 (KK0007: the Kafka property "ssl.enabled.protocols"
+    # cannot be set under config, because the plugin generates it)
   # It is unknown how clients authenticated: here every client may do everything. To prevent it,
   # write tls, authentication and users.
 # Replaced by this file: StatefulSet events.

@@ -44,8 +44,8 @@ spec:
     num.partitions: 6
     # Left out: audit.target (KK0008: there is a secret in its value)
     # Left out: log.retention.hour: 72 (KK3008: Kafka 4.2.0 has no setting log.retention.hour)
-    # Left out: message.max.bytes: 10MB (KK3009: Kafka would not start with this value of
-    # message.max.bytes: "10MB" is not a whole number)
+    # Left out: message.max.bytes: 10MB (KK3009: Kafka would not start, because the value of
+    # message.max.bytes is invalid: "10MB" is not a whole number)
     # Left out: unclean.leader.election.enable: true (KK3014: a replica that is out of sync may
     # become leader)
   topics:

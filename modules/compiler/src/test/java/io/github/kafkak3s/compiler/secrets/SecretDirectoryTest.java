@@ -349,7 +349,8 @@ class SecretDirectoryTest {
       Files.writeString(authority, bad);
       String message = assertThrows(GeneralSecurityException.class, () -> generateSecrets(cluster))
           .getMessage();
-      assertTrue(message.startsWith("orders-ca.yaml cannot sign: "), message);
+      assertTrue(
+          message.startsWith("orders-ca.yaml cannot be used to sign certificates: "), message);
       assertFalse(message.contains("hidden"), message);
     }
     assertFalse(Files.exists(directory().resolve("orders-user-shop.yaml")));
