@@ -58,7 +58,7 @@ class EnvironmentAdviceTest {
   @Test
   void advisesLowerReplicationOnlyInSingleBrokerEnvironment() {
     assertEquals(
-        "write replicationFactor: 1 or less (make the change in environments.dev only, because"
+        "set replicationFactor to 1 or less (make the change in environments.dev only, because"
             + " spec.topics.orders.replicationFactor also applies to prod)",
         helpTextOfRule(
             "KK0003",
