@@ -53,24 +53,41 @@ public final class ExplainMojo extends AbstractClusterMojo {
     if (isSkippedInAllModules("explain", ExplainMojo.class, goal -> goal.skipExplain)) {
       return;
     }
-    List<CompileStep> modules = new ArrayList<>();
-    List<CompileStep> clusters = new ArrayList<>();
+    new ExplainTask(module(), environment, pod, this::stepsPerModule, this::stepsPerCluster)
+        .run(rule, page);
+  }
+
+  /** Returns a step for the default kafka.yaml and output directory of each module. */
+  private List<CompileStep> stepsPerModule() {
+    List<CompileStep> steps = new ArrayList<>();
     for (MavenProject project : module().session().getProjects()) {
       MavenModule module = module().forProject(project);
-      PomConfiguration pom = module.pom();
-      modules.add(
+      steps.add(
           project == module().project()
               ? new CompileStep(module, file, outputDirectory, null)
               : new CompileStep(
                   module,
                   null,
-                  pom.outputDirectoryOf(PomConfiguration.CLI_EXECUTION_ID).toFile(),
+                  module
+                      .pom()
+                      .outputDirectoryOf(PomConfiguration.CLI_EXECUTION_ID)
+                      .toFile(),
                   null));
+    }
+    return steps;
+  }
+
+  /** Returns a step for every kafka.yaml that a module is configured to compile. */
+  private List<CompileStep> stepsPerCluster() {
+    List<CompileStep> steps = new ArrayList<>();
+    for (MavenProject project : module().session().getProjects()) {
+      MavenModule module = module().forProject(project);
+      PomConfiguration pom = module.pom();
       for (String id : pom.executionIdsPerCluster()) {
-        clusters.add(new CompileStep(
+        steps.add(new CompileStep(
             module, pom.kafkaYamlPath(id).toFile(), pom.outputDirectoryOf(id).toFile(), null));
       }
     }
-    new ExplainTask(module(), environment, pod, modules, clusters).run(rule, page);
+    return steps;
   }
 }

@@ -62,7 +62,7 @@ public final class InitMojo extends AbstractGoalMojo {
 
   private static String pluginConfigurationHint(MavenProject project, MojoExecution execution) {
     String where = project.getFile() == null
-        ? "a pom.xml (packaging pom will do)"
+        ? "a pom.xml (it can have the packaging pom)"
         : project.getFile().getName();
     // Print the XML on only two lines to keep the output short. The user's editor can reformat it.
     return """

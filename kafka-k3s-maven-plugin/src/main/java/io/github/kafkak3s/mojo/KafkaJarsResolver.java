@@ -119,8 +119,8 @@ record KafkaJarsResolver(
       KafkaRelease known = KafkaReleases.find(release.catalogueVersion()).orElseThrow();
       try {
         KafkaJars jars = resolve(known);
-        log.warn("Kafka " + release.version() + " is not in the Maven repositories; running "
-            + known.version() + " instead");
+        log.warn("Kafka " + release.version() + " is not in the Maven repositories, so Kafka "
+            + known.version() + " runs instead");
         return jars;
       } catch (TaskExecutionException unavailable) {
         throw e;
@@ -209,8 +209,9 @@ record KafkaJarsResolver(
         .map(repository -> repository.getId() + " (" + repository.getUrl() + ")")
         .collect(Collectors.joining(", "));
     String offline = session.isOffline()
-        ? "\nMaven is offline: download it first with " + goOfflineCommand
-        : "\nIf another repository or a mirror has it, add that to settings.xml";
+        ? "\nMaven is in offline mode. While you are online, download Kafka with "
+            + goOfflineCommand
+        : "\nIf another repository or a mirror has the artifact, add that repository to settings.xml";
     String text = "Kafka " + release.version() + " cannot be started without " + kafka + missing
         + ": " + rootCauseMessage(failure) + "\nSearched the local repository"
         + (looked.isEmpty() ? "" : " and " + looked) + offline;

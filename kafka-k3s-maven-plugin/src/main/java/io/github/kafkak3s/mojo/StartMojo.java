@@ -98,13 +98,13 @@ public final class StartMojo extends AbstractLocalMojo {
               + ". Read the address from client.properties instead");
     }
     getLog()
-        .info("Tests find the brokers in the system property "
-            + properties.bootstrapServersPropertyName() + ", or in "
+        .info("Tests can read the bootstrap servers from the system property "
+            + properties.bootstrapServersPropertyName() + ", or from "
             + step.paths()
                 .displayPath(module.executionDirectory().resolve("local/client.properties")));
     users.ifPresent(each -> getLog()
-        .info("The client configuration of each user is in the directory of the system property "
-            + properties.usersPropertyName() + ": " + step.paths().displayPath(each)
-            + "/<name>.properties"));
+        .info("The system property " + properties.usersPropertyName()
+            + " names the directory with the client configuration of each user: "
+            + step.paths().displayPath(each) + "/<name>.properties"));
   }
 }

@@ -126,8 +126,8 @@ class GenerateMojoTest {
     String bundle = generate.module().paths().displayPath(directory.resolve("deploy")) + "/shop";
     assertTrue(
         message.endsWith("\nIf " + bundle
-            + " was never applied to a cluster, restore the last applied version from Git,"
-            + " or delete it, and run generate again"),
+            + " was never applied to a cluster, delete it, or restore from Git the version"
+            + " that was last applied. Then run generate again"),
         message);
   }
 

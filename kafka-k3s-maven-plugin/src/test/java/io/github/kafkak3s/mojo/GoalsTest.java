@@ -114,7 +114,8 @@ class GoalsTest {
   void explainFailsWithoutRule(ExplainMojo explain) {
     MojoFailureException fault = assertThrows(MojoFailureException.class, explain::execute);
     assertEquals(
-        "Select a rule by its id or name, such as -Drule=KK3501, or a page, such as -Dpage=backup",
+        "Choose what to explain. For a rule, pass its id or name, such as"
+            + " -Drule=KK3501. For a page of the manual, pass its name, such as -Dpage=backup",
         fault.getMessage());
   }
 

@@ -71,9 +71,11 @@ class SecretsMojoTest {
         .info("Wrote to " + directory + ", readable only by you: orders-tls, orders-user-shop");
     verify(log)
         .info(
-            "To create them in the cluster: kubectl create -f %1$s/orders-ca.yaml && kubectl create -f %1$s/orders-tls.yaml -f %1$s/orders-user-shop.yaml"
+            "To create the Secrets in the cluster, run: kubectl create -f %1$s/orders-ca.yaml && kubectl create -f %1$s/orders-tls.yaml -f %1$s/orders-user-shop.yaml"
                 .formatted(directory));
-    verify(log).info("Or encrypt each for Git, and list it under extraManifests:");
+    verify(log)
+        .info("To keep the Secrets in Git instead, encrypt each file with one of these"
+            + " commands, and list the result under extraManifests in kafka.yaml:");
     verify(log).info("  kubeseal -o yaml < " + directory + "/orders-tls.yaml > sealed.yaml");
     verify(log)
         .info("  sops encrypt --encrypted-regex '^(data|stringData)$' " + directory
@@ -83,8 +85,10 @@ class SecretsMojoTest {
     Files.delete(temporary.resolve("orders/orders-user-shop.yaml"));
     secrets.execute();
     String file = directory + "/orders-user-shop.yaml";
-    verify(log).info("To create them in the cluster: kubectl create -f " + file);
-    verify(log).info("To replace existing ones: kubectl replace -f " + file);
+    verify(log).info("To create the Secrets in the cluster, run: kubectl create -f " + file);
+    verify(log)
+        .info("To replace Secrets that already exist in the cluster, run: kubectl replace -f "
+            + file);
 
     Files.delete(temporary.resolve("orders/orders-user-shop.yaml"));
     Files.delete(temporary.resolve("orders/orders-ca.yaml"));
@@ -103,8 +107,8 @@ class SecretsMojoTest {
   @InjectMojo(goal = "secrets", pom = "pom.xml")
   void printsRestoreCommandWhenSecretsExistLocally(SecretsMojo secrets) throws Exception {
     String directory = configureSecretsDirectory(secrets);
-    String back = "To create all missing Secrets, for example after the namespace was deleted:"
-        + " kubectl create -f " + directory;
+    String back = "To create all missing Secrets, for example after the namespace was deleted,"
+        + " run: kubectl create -f " + directory;
     secrets.execute();
     verify(log, never()).info(back);
     secrets.execute();
@@ -113,7 +117,7 @@ class SecretsMojoTest {
     Files.delete(temporary.resolve("orders/orders-user-shop.yaml"));
     secrets.execute();
     verify(log, times(2)).info(back);
-    verify(log, times(3)).info(startsWith("If kubectl answers that namespace orders is not found"));
+    verify(log, times(3)).info(startsWith("If kubectl reports that namespace orders is not found"));
   }
 
   @Test
@@ -152,7 +156,8 @@ class SecretsMojoTest {
     Path bundle = Files.createDirectory(temporary.resolve("orders"));
     Files.createFile(bundle.resolve("kustomization.yaml"));
     assertEquals(
-        "No Secret was written to " + directory + ", which has manifests for Git: set"
+        "No Secret was written to " + directory
+            + ", because the files in that directory are committed to Git. Set"
             + " kafka-k3s.secretsDirectory to another directory",
         assertThrows(MojoFailureException.class, secrets::execute).getMessage());
     assertEquals(1, bundle.toFile().list().length);

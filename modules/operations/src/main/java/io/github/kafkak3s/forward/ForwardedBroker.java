@@ -46,8 +46,8 @@ record ForwardedBroker(
     try {
       server = new ServerSocket(port, 50, InetAddress.getByName(BrokerAddresses.ADVERTISED_HOST));
     } catch (BindException e) {
-      System.out.println("port " + port
-          + " of this machine is in use: choose another one with kafka-k3s.forward.port");
+      System.out.println("Port " + port
+          + " of this machine is in use. Choose another port with -Dkafka-k3s.forward.port");
       return false;
     }
     forward.start();
@@ -57,7 +57,7 @@ record ForwardedBroker(
           Socket client = server.accept();
           startDaemonThread(() -> proxyConnection(client));
         } catch (IOException e) {
-          System.out.println("port " + port + ": " + e.getMessage());
+          System.out.println("Port " + port + " cannot be forwarded: " + e.getMessage());
         }
       }
     });

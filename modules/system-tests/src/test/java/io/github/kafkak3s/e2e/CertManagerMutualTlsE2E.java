@@ -67,8 +67,8 @@ class CertManagerMutualTlsE2E {
         testCluster.project().startMvn("forward", "-Dkafka-k3s.forward.port=39092")) {
       Wait.until(
           "forward is ready or has failed",
-          () -> forward.output().contains("For clients: ") || !forward.isAlive());
-      assertTrue(forward.output().contains("For clients: "), forward.output());
+          () -> forward.output().contains("Clients can connect with ") || !forward.isAlive());
+      assertTrue(forward.output().contains("Clients can connect with "), forward.output());
     }
   }
 

@@ -76,7 +76,7 @@ class GrowthE2E {
               .startMvn("forward", "-Dkafka-k3s.forward.port=" + findFreePortRange())) {
             Wait.until(
                 "forward is ready",
-                () -> forward.output().contains("For clients: ") || !forward.isAlive());
+                () -> forward.output().contains("Clients can connect with ") || !forward.isAlive());
             assertTrue(forward.isAlive(), forward::output);
             String classPath = Stream.concat(
                     LocalBundles.jars(TestCluster.KAFKA_VERSION).classPath().stream(),

@@ -140,8 +140,8 @@ class ForwardedPortsTest {
       assertFalse(ports.awaitFirstConnection());
     }
     assertEquals(
-        List.of("port " + port
-            + " of this machine is in use: choose another one with kafka-k3s.forward.port"),
+        List.of("Port " + port
+            + " of this machine is in use. Choose another port with -Dkafka-k3s.forward.port"),
         output);
   }
 

@@ -29,8 +29,9 @@ record BackupPasswordStep(
     Path directory = secretOf(cluster).directory();
     String shown = step.paths().displayPath(directory);
     if (Files.exists(directory.resolve("kustomization.yaml"))) {
-      failures.add("The backup password was not written to " + shown + ", which has manifests for"
-          + " Git. Set kafka-k3s.secretsDirectory to another directory");
+      failures.add("The backup password was not written to " + shown
+          + ", because the files in that directory are committed to Git. Set"
+          + " kafka-k3s.secretsDirectory to another directory");
       return;
     }
     try {
@@ -43,8 +44,9 @@ record BackupPasswordStep(
         .spec()
         .optionalValue(BackupSpec.SECRET)
         .ifPresent(name -> step.log()
-            .info("Create the Secret " + name + " yourself, with the storage"
-                + " credentials: see mvn kafka-k3s:explain -Dpage=backup"));
+            .info("Create the Secret " + name
+                + " yourself, with the credentials of the backup storage. For instructions, run"
+                + " mvn kafka-k3s:explain -Dpage=backup"));
   }
 
   private void createPasswordIfMissing(Cluster cluster) throws IOException {
@@ -53,7 +55,7 @@ record BackupPasswordStep(
     String file = BuildModule.quoteIfNeeded(
         step.paths().displayPath(secret.directory().resolve(secret.fileName())));
     String useCopy = " If the cluster has no Secret " + secret.secretName()
-        + ", create it from your copy: kubectl create -f " + secret.fileName();
+        + ", create it from your saved copy: kubectl create -f " + secret.fileName();
     List<Cluster> others = clusters.stream()
         .filter(other -> !other.directory().equals(cluster.directory()))
         .filter(other -> shareRepository(cluster, other))
@@ -62,30 +64,37 @@ record BackupPasswordStep(
     String sharing = cluster.directory() + " shares its backup repository with "
         + String.join(", ", others.stream().map(Cluster::directory).toList());
     if (secret.exists()) {
-      log.info("Kept the backup password in " + file);
+      log.info("Kept the existing backup password in " + file);
       if (shared.isPresent() && !secret.read().orElse(shared.get()).equals(shared.get())) {
-        log.warn(sharing + ", but has another password. Only the password of the first backup"
-            + " opens the repository. Use that password everywhere, or separate repositories");
+        log.warn(
+            sharing + ", but has a different backup password. Only the password of the first backup"
+                + " opens the repository. Use that password for all of these clusters, or give"
+                + " each cluster its own repository");
       }
     } else if (backupOf(cluster).restore().isPresent()) {
-      log.warn("No backup password was created, because the restore needs the original." + useCopy);
+      log.warn("No backup password was created, because the restore needs the original password."
+          + useCopy);
     } else if (shared.isPresent()) {
       secret.create(shared.get());
-      log.info("Wrote the shared backup password. To create its Secret: kubectl create -f " + file);
-      log.warn(sharing + ", so they have one password, and can read and delete each other's"
-          + " backups. To prevent that, set backup.repository in each environment");
+      log.info(
+          "Wrote the shared backup password. To create its Secret, run: kubectl create -f " + file);
+      log.warn(
+          sharing + ". These clusters therefore use the same password, and can read and delete each"
+              + " other's backups. To prevent that, set backup.repository in each environment");
     } else if (!isRepositoryNew
         && (mayBeDeployed(cluster) || others.stream().anyMatch(this::mayBeDeployed))) {
       log.warn("No backup password was created, because the repository of " + cluster.directory()
           + " may already have backups, which only the original password opens." + useCopy);
-      log.info("Only if no backup has ever been made: "
+      log.info("Only if no backup has ever been made, create a new password with: "
           + step.module().rerunCommand("secrets", "newBackupPassword"));
     } else {
       secret.create(Passwords.random());
-      log.info("Wrote a new backup password. To create its Secret: kubectl create -f " + file);
-      log.warn("Keep a copy of " + file + " outside the cluster, such as in a password manager."
-          + " Without it no backup can be restored, and mvn clean deletes it here");
-      log.info("If kubectl answers AlreadyExists, the cluster already has its password. Delete the"
+      log.info("Wrote a new backup password. To create its Secret, run: kubectl create -f " + file);
+      log.warn(
+          "Keep a copy of " + file + " outside the cluster, such as in a password manager."
+              + " No backup can be restored without this password, and mvn clean deletes the local file");
+      log.info("If kubectl reports AlreadyExists, the cluster already has a backup password."
+          + " In that case, delete the"
           + " new file, and keep your earlier copy");
     }
   }

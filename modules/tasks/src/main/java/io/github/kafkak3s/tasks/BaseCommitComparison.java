@@ -27,7 +27,9 @@ record BaseCommitComparison(
     if (base.isEmpty()) {
       if (ciBaseCommit.isCiBuild()) {
         String problem =
-            "the CI environment does not identify it. Set -Dkafka-k3s.base=origin/main, or name the branch that is deployed. In builds of that branch itself, use HEAD~1";
+            "the CI environment does not identify that commit. Set -Dkafka-k3s.base to the"
+                + " branch that is deployed, such as origin/main. In builds of that branch"
+                + " itself, use HEAD~1";
         step.log().warn(comparisonSkippedMessage("the deployed commit", problem));
       }
       return;
@@ -65,7 +67,7 @@ record BaseCommitComparison(
           .failOnErrors(step.relativeOutputPath(), findings);
     } catch (TaskFailureException e) {
       throw new TaskFailureException(
-          "%s\nThis change is unsafe for a cluster that runs the manifests of %s. To correct or accept the change, run: git restore --source=%s %s && %s"
+          "%s\nThis change is unsafe for a cluster that runs the manifests of %s. To correct or accept the change, restore the deployed manifests and generate them again: git restore --source=%s %s && %s"
               .formatted(
                   e.getMessage(),
                   revision,

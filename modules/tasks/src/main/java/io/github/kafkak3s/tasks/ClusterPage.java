@@ -53,14 +53,16 @@ record ClusterPage(BuildModule module, String page, String environment, String p
         .filter(each -> !each.brokers().isEmpty())
         .toList();
     if (environment != null && chosen.isEmpty()) {
-      throw new TaskFailureException("kafka-k3s.environment: there is no cluster " + environment);
+      throw new TaskFailureException(
+          "kafka-k3s.environment: there is no cluster for the environment " + environment);
     }
     if (chosen.size() != 1) {
       return chosen.isEmpty() ? text : exampleNamesNotice(chosen) + text;
     }
     CommittedManifests cluster = chosen.get(0);
     if (pod != null && !cluster.isKafkaPod(pod)) {
-      throw new TaskFailureException("pod: " + cluster.directory() + " has no pod " + pod);
+      throw new TaskFailureException("The cluster in " + cluster.directory() + " has no pod " + pod
+          + ". Set -Dpod to one of its Kafka pods");
     }
     Optional<String> failed = Optional.ofNullable(pod);
     return isRunbook

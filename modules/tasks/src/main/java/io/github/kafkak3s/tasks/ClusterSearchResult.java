@@ -84,7 +84,7 @@ final class ClusterSearchResult {
       }
       for (K8sObject object : set.ofKind(KafkaFileReader.KIND)) {
         if (object.node().textAt("apiVersion").equals(KafkaFileReader.API_VERSION)) {
-          lines.add(object.location() + ": this is a kafka.yaml, not a manifest; rehearse it with"
+          lines.add(object.location() + ": this is a kafka.yaml, not a manifest. Rehearse it with"
               + " -Dkafka-k3s.file instead of -Dkafka-k3s.manifests");
         }
       }
@@ -113,15 +113,16 @@ final class ClusterSearchResult {
    */
   String noClusterMessage() {
     if (files == 0) {
-      return subject + " has no manifests: no file in it is named *.yaml, *.yml or *.json";
+      return subject + " has no manifests, because no file in it is named *.yaml, *.yml or *.json";
     }
     return subject + " has no pod that runs Kafka, in " + files
         + (files == 1 ? " file" : " files")
         + (lines.isEmpty() ? " without any workload" : ":\n  " + joinTruncated(lines, "\n  "))
         + "\nNothing was started. A pod counts as Kafka if its image is apache/kafka,"
         + " confluentinc/cp-kafka or bitnami/kafka, or if a command or script in the manifests calls"
-        + " kafka-server-start.sh. Render charts first (helm template); pods that an operator"
-        + " creates are not in the manifests.";
+        + " kafka-server-start.sh. Render Helm charts first with helm template. Pods that"
+        + " an operator creates cannot be rehearsed, because they are not in the"
+        + " manifests.";
   }
 
   private static String joinTruncated(List<String> texts, String separator) {

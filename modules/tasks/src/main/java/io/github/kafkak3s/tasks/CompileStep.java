@@ -291,12 +291,12 @@ public record CompileStep(
     }
     if (!fullCompilation.environments().contains(environment)) {
       String declared = fullCompilation.environments().isEmpty()
-          ? "the file declares no environments"
-          : "the environments are " + String.join(", ", fullCompilation.environments());
+          ? "The file declares no environments"
+          : "The environments are " + String.join(", ", fullCompilation.environments());
       findings.add(
           InputRules.UNKNOWN_ENVIRONMENT,
           SourceLocation.ofFile(fileName()),
-          "there is no environment \"" + environment + "\"; " + declared,
+          "there is no environment \"" + environment + "\". " + declared,
           NearestName.didYouMeanHint(environment, fullCompilation.environments()));
       return Optional.empty();
     }

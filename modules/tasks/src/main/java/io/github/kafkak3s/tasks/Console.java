@@ -51,8 +51,8 @@ record Console(BuildModule module, FindingFormatter text) {
     return findings
         .filter(finding -> finding.severity() != Severity.INFO)
         .min(Comparator.comparing(Finding::severity))
-        .map(finding ->
-            "Explained by: " + module.explainRuleCommand(finding.rule().id()));
+        .map(finding -> "For an explanation, run: "
+            + module.explainRuleCommand(finding.rule().id()));
   }
 
   /**

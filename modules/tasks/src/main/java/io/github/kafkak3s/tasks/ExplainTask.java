@@ -8,21 +8,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Prints a rule's documentation or a page of the manual, adapted to the clusters of the build. Each
  * parameter of the goal is null if it is not set.
  *
- * @param modules the default kafka.yaml and output directory of each module
+ * @param modules the default kafka.yaml and output directory of each module; called only for a page
+ *     that shows the names of a cluster
  * @param clusters every kafka.yaml that a module is configured to compile, with its output
- *     directory
+ *     directory; called only for the GitOps page
  */
 public record ExplainTask(
     BuildModule module,
     String environment,
     String pod,
-    List<CompileStep> modules,
-    List<CompileStep> clusters) {
+    Supplier<List<CompileStep>> modules,
+    Supplier<List<CompileStep>> clusters) {
   public void run(String rule, String page) throws TaskFailureException {
     if (page != null) {
       printPage(page);
@@ -30,7 +32,8 @@ public record ExplainTask(
     }
     if (rule == null) {
       throw new TaskFailureException(
-          "Select a rule by its id or name, such as -Drule=KK3501, or a page, such as -Dpage=backup");
+          "Choose what to explain. For a rule, pass its id or name, such as"
+              + " -Drule=KK3501. For a page of the manual, pass its name, such as -Dpage=backup");
     }
     Optional<RuleTable.Row> found = RuleTable.find(rule);
     if (found.isEmpty()) {
@@ -46,7 +49,7 @@ public record ExplainTask(
     String text = ManualPages.readPage(name);
     printEvenIfQuiet(
         GitOpsPage.NAME.equals(name + ".md")
-            ? GitOpsPage.fillForCurrentBuild(text, module, clusters)
+            ? GitOpsPage.fillForCurrentBuild(text, module, clusters.get())
             : new ClusterPage(module, name, environment, pod)
                 .fillInClusterNames(text, this::findClustersOfAllModules));
   }
@@ -54,7 +57,7 @@ public record ExplainTask(
   /** Returns the clusters of all modules, from the committed manifests or else from kafka.yaml. */
   private List<CommittedManifests> findClustersOfAllModules() {
     Map<Path, List<CommittedManifests>> byDirectory = new LinkedHashMap<>();
-    for (CompileStep step : modules) {
+    for (CompileStep step : modules.get()) {
       byDirectory.computeIfAbsent(
           step.outputDirectory(), path -> ClusterPage.findGeneratedClusters(step));
     }

@@ -79,7 +79,7 @@ record FixTask(CompileStep step, LintOptions options) {
             createLinter(step.paths(), options, step.file(), step.relativeOutputPath()))
         .fix(text);
     if (fixed.findings().isEmpty()) {
-      log.info(step.kafkaYamlDisplayPath() + ": nothing to fix automatically");
+      log.info(step.kafkaYamlDisplayPath() + " has no findings that can be fixed automatically");
       return;
     }
     // Add the byte order mark again, because decoding removed it. The file is always written as

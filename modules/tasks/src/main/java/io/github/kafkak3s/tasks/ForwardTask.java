@@ -22,8 +22,9 @@ import java.util.stream.IntStream;
  *
  * @param context the kubectl context, or null for the current context
  * @param user the Kafka user, or null to choose the only user
+ * @param firstPort the local port of the first broker; further brokers use the following ports
  */
-public record ForwardTask(KafkaJarsProvider jars, String context, String user, String forwardPort) {
+public record ForwardTask(KafkaJarsProvider jars, String context, String user, String firstPort) {
   public void run(CompileStep step) throws TaskExecutionException, TaskFailureException {
     Optional<Compilation> compilation = step.compileAndPrintFindings("forward");
     if (compilation.isEmpty()) {
@@ -31,13 +32,10 @@ public record ForwardTask(KafkaJarsProvider jars, String context, String user, S
     }
     step.requireSingleEnvironment(compilation.get());
     GoalParameters.failUnlessValid(
-        GoalParameters.isPort(forwardPort),
-        "forward.port",
-        forwardPort,
-        "is not a port, such as 9092");
+        GoalParameters.isPort(firstPort), "forward.port", firstPort, "is not a port, such as 9092");
     KafkaFile source = compilation.get().files().values().iterator().next();
     Cluster cluster = LocalSecrets.resolveCluster(source).orElseThrow();
-    forwardPortsUntilStopped(step.module(), cluster, Integer.parseInt(forwardPort));
+    forwardPortsUntilStopped(step.module(), cluster, Integer.parseInt(firstPort));
   }
 
   private void forwardPortsUntilStopped(BuildModule module, Cluster cluster, int port)
@@ -71,8 +69,8 @@ public record ForwardTask(KafkaJarsProvider jars, String context, String user, S
       module.log().info("Bootstrap address: " + servers);
       module
           .log()
-          .info(
-              "For clients: " + module.paths().displayPath(directory.resolve("client.properties")));
+          .info("Clients can connect with the configuration in "
+              + module.paths().displayPath(directory.resolve("client.properties")));
       ForegroundWaiter.awaitUserStop(module, ports::isRunning);
     } catch (IOException e) {
       throw new TaskExecutionException("Ports cannot be forwarded: " + e.getMessage(), e);
@@ -106,7 +104,7 @@ public record ForwardTask(KafkaJarsProvider jars, String context, String user, S
       throw new TaskFailureException(
           users.isEmpty()
               ? "Clients of " + cluster.name() + " must authenticate, but kafka.yaml has no users"
-              : "Choose the user that clients authenticate as with kafka-k3s.user: "
+              : "Choose the Kafka user that clients authenticate as. Set -Dkafka-k3s.user to one of these: "
                   + String.join(", ", users));
     }
     return Optional.of(users.get(0));

@@ -36,15 +36,24 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
    * explicitly sets {@code validatingAdmissionPolicy} to false.
    */
   private static final String NO_ADMISSION_POLICY_HINT =
-      "%s has no admission policy, so kubectl delete -k or deleting the namespace destroys all records without confirmation. Set validatingAdmissionPolicy: true in %s (docs/protection.md)";
+      "%s has no admission policy that protects it. Running kubectl delete -k or"
+          + " deleting the namespace would destroy all records without confirmation. To"
+          + " prevent that, set validatingAdmissionPolicy: true in %s (docs/protection.md)";
 
   private static final String BOOTSTRAP_WARNING =
-      "%s: once the cluster is running, set bootstrap: false in %s. Otherwise, if all controllers lose their disks, they form a new cluster, and the surviving brokers abandon their records (docs/running.md#disable-bootstrapping)";
+      "%s: once the cluster is running, set bootstrap: false in %s. Otherwise, if all"
+          + " controllers lose their disks, they form a new, empty cluster. The surviving"
+          + " brokers then abandon their records (docs/running.md#disable-bootstrapping)";
 
   private static final String PRUNE_HINT =
-      "%s: Argo CD and Flux delete the objects that this change removes. If you deploy with kubectl apply, wait for the rollout and then run: %s";
+      "%s: Argo CD and Flux delete the objects that this change removes. If you"
+          + " deploy with kubectl apply, wait for the rollout, and then delete those"
+          + " objects yourself: %s";
   private static final String UNUSED_ACCEPT_WARNING =
-      "kafka-k3s.accept=%1$s has no effect, because the manifests in %2$s already contain this change or do not need it. If the API server rejected a committed removal, run: git restore --source=%3$s^ %2$s && %4$s -Dkafka-k3s.accept=%1$s";
+      "kafka-k3s.accept=%1$s has no effect, because the manifests in %2$s already"
+          + " contain this change or do not need it. If the API server rejected a commit"
+          + " that removes Kafka nodes, restore the earlier manifests and accept the change"
+          + " again: git restore --source=%3$s^ %2$s && %4$s -Dkafka-k3s.accept=%1$s";
 
   /** Prints a summary of the written files, related notices, and the manual steps. */
   void printWriteSummary(OutputComparison comparison, WriteResult writeResult) {
@@ -61,7 +70,7 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
       hasNew |= item.state() == FileState.MISSING;
       if (item.state() == FileState.GONE) {
         log.warn(
-            "%s %s. Delete it only if no running cluster is deployed from it, because Argo CD and Flux would prune that cluster. If another kafka.yaml generates it, set outputDirectory"
+            "%s %s. Delete it only if no running cluster is deployed from it, because Argo CD and Flux would prune that cluster. If another kafka.yaml generates it, give each kafka.yaml its own outputDirectory"
                 .formatted(step.paths().displayPath(item.path()), item.state().description()));
       }
     }
@@ -92,7 +101,7 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
             log.info(PRUNE_HINT.formatted(displayDirectory(directory), command)));
     printManualSteps(true);
     if (hasNew && GitCheckout.isWorkingTree(step.outputDirectory())) {
-      log.info("Before git commit, add the new files: git add "
+      log.info("Some of the files are new. Add them to Git before you commit: git add "
           + BuildModule.quoteIfNeeded(step.outputDisplayPath()));
     }
   }
@@ -122,8 +131,8 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
         .collect(Collectors.joining(" and "));
     return directories.isEmpty()
         ? ""
-        : ("\nIf %s was never applied to a cluster, restore the last applied version from Git, or delete it,"
-                + " and run generate again")
+        : ("\nIf %s was never applied to a cluster, delete it, or restore from Git the"
+                + " version that was last applied. Then run generate again")
             .formatted(directories);
   }
 
@@ -164,14 +173,18 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
       for (ManualStep each : left) {
         if (each.needsExistingSecrets()) {
           fetchSecretsCommand(directory).ifPresent(command -> {
-            log.warn("- if the cluster is already running, first fetch its Secrets");
+            log.warn("- if the cluster is already running, first fetch its Secrets, because the new"
+                + " Secrets must match them");
             log.warn("  " + command);
           });
         }
         log.warn("- " + each.instruction());
         String command = each.command();
         log.warn("  "
-            + (command.isEmpty() ? step.module().explainRuleCommand(each.rule().id()) : command));
+            + (command.isEmpty()
+                ? "For instructions, run: "
+                    + step.module().explainRuleCommand(each.rule().id())
+                : command));
       }
     });
   }
@@ -197,7 +210,7 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
   static String manualStepsHeading(String directory, boolean isWritten) {
     return isWritten
         ? "Manual steps for %s:".formatted(directory)
-        : "Nothing was written. Manual steps for %s, only after this change has been accepted and applied:"
+        : "Nothing was written. Perform these manual steps for %s only after this change has been accepted and applied:"
             .formatted(directory);
   }
 

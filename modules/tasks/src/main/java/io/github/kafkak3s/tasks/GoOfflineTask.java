@@ -38,7 +38,10 @@ public record GoOfflineTask(KafkaJarsProvider jars, File file, File manifests) {
     clusters.forEach(cluster -> releases.add(cluster.release(module.log())));
     for (KafkaRelease release : releases) {
       KafkaRelease fetched = jars.resolve(release, module.log()).release();
-      module.log().info("Kafka " + fetched.version() + " is in the local repository");
+      module
+          .log()
+          .info("Kafka " + fetched.version()
+              + " is in the local repository, so it can be started offline");
     }
   }
 }

@@ -46,11 +46,14 @@ final class ImportTask {
   String generateKafkaYaml(Path manifests, String name) throws TaskFailureException {
     ReadResult found = readClusters(manifests);
     ImportedCluster cluster = chooseCluster(found, manifests, name);
-    found.errors().forEach(fault -> log.warn("Not read: " + fault));
+    found
+        .errors()
+        .forEach(fault -> log.warn("This input could not be read, and was not imported: " + fault));
     String text = generateKafkaYaml(cluster, manifests);
     linter().apply(text).stream()
         .filter(finding -> finding.severity() == Severity.ERROR)
-        .forEach(finding -> log.warn("Fix manually: " + finding));
+        .forEach(finding -> log.warn(
+            "The imported kafka.yaml has an error that you must fix manually: " + finding));
     return text;
   }
 
@@ -94,13 +97,16 @@ final class ImportTask {
       throw new TaskFailureException(readResult.errors().stream()
           .map(Finding::toString)
           .collect(Collectors.joining(
-              "\n", "kafka-k3s.manifests: no Kafka was found, and this could not be read:\n", "")));
+              "\n",
+              "kafka-k3s.manifests: no Kafka cluster was found. These inputs could not be read:\n",
+              "")));
     }
     if (readResult.clusters().isEmpty()) {
       throw new TaskFailureException("kafka-k3s.manifests: " + paths.displayPath(manifests)
-          + " has neither a pod that runs Kafka nor a Kafka resource of Strimzi with its node pools."
-          + " Convert charts (helm template) and compose files (kompose convert) first, and set"
-          + " replicas: 0 back to its original value");
+          + " has neither a pod that runs Kafka nor a Strimzi Kafka resource with its node"
+          + " pools. Render Helm charts with helm template first, and convert Compose files"
+          + " with kompose convert. If a workload is scaled to replicas: 0, set it back to"
+          + " its original value");
     }
     List<ImportedCluster> choice = named.isEmpty() ? readResult.clusters() : named;
     boolean isByName =
@@ -115,21 +121,24 @@ final class ImportTask {
         .collect(Collectors.joining());
     if (named.isEmpty() && name != null) {
       throw new TaskFailureException("kafka-k3s.name: \"" + Texts.shortenForDisplay(name)
-          + "\" is not the name of one of these:" + all);
+          + "\" is not the name of a cluster in the manifests. Choose one of these:" + all);
     }
-    throw new TaskFailureException("one kafka.yaml is one cluster; choose one of these with "
-        + (isByName ? "-Dkafka-k3s.name:" : "-Dkafka-k3s.manifests:") + all);
+    throw new TaskFailureException(
+        "The manifests have several clusters, but a kafka.yaml describes only one."
+            + " Choose one of these with "
+            + (isByName ? "-Dkafka-k3s.name:" : "-Dkafka-k3s.manifests:") + all);
   }
 
   String generateKafkaYaml(ImportedCluster cluster, Path manifests) {
     String how = cluster.canReuseDisks()
-        ? ": it reuses the disks of that cluster; follow docs/taking-over-disks.md. For a new"
-            + " cluster leave out clusterId, bootstrap, runAsUser and logDir."
-        : ": a new cluster, with empty disks. Beside the old one it needs another name"
-            + " or namespace.";
+        ? ". This file reuses the disks of the old cluster, so follow"
+            + " docs/taking-over-disks.md. For a new cluster, remove clusterId, bootstrap,"
+            + " runAsUser and logDir."
+        : ". This file describes a new cluster with empty disks. To run it next to the"
+            + " old cluster, give it another name or namespace.";
     List<String> head = List.of(
         "yaml-language-server: $schema=" + KafkaYamlSchema.FILE_NAME,
-        "Made of " + paths.relativeToProject(manifests) + how);
+        "Imported from " + paths.relativeToProject(manifests) + how);
     return new ClusterImport(linter(), this::compileToModel).renderKafkaYaml(cluster, head);
   }
 

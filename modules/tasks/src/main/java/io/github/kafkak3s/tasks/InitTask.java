@@ -27,7 +27,7 @@ public record InitTask(
     Path target = file.toPath().toAbsolutePath().normalize();
     if (KafkaYaml.exists(target)) {
       throw new TaskFailureException(
-          paths.displayPath(target) + " already exists; init overwrites nothing");
+          paths.displayPath(target) + " already exists, and init never overwrites a file");
     }
     String text = manifests == null
         ? StarterFile.render(
@@ -50,7 +50,8 @@ public record InitTask(
           .info("Wrote " + paths.displayPath(target)
               + (newSchema ? " and " + paths.displayPath(schema) : ""));
     } catch (FileAlreadyExistsException e) {
-      throw new TaskFailureException(e.getFile() + " already exists; init overwrites nothing", e);
+      throw new TaskFailureException(
+          e.getFile() + " already exists, and init never overwrites a file", e);
     } catch (IOException e) {
       throw new TaskExecutionException("Cannot write " + paths.displayPath(target) + ": " + e, e);
     }
@@ -62,8 +63,9 @@ public record InitTask(
 
   private String chooseClusterName(Path base) throws TaskFailureException {
     if (name != null) {
-      String fault = "is not a valid name: use at most 40 lower-case letters, digits and hyphens,"
-          + " starting with a letter; reserved are " + String.join(", ", StarterFile.RESERVED);
+      String fault = "is not a valid name. Use at most 40 lower-case letters, digits and hyphens,"
+          + " and start with a letter. These names are reserved: "
+          + String.join(", ", StarterFile.RESERVED);
       GoalParameters.failUnlessValid(StarterFile.isValidName(name), "name", name, fault);
       return name;
     }

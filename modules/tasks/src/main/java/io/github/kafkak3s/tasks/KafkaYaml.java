@@ -39,7 +39,8 @@ public final class KafkaYaml {
           InputRules.UNREADABLE_INPUT,
           location,
           "there is no such file, but " + outputName + " has manifests generated from it",
-          "restore it, set kafka-k3s.file to its new path, or delete " + outputName);
+          "restore the file, or set kafka-k3s.file to its new path. If no cluster is"
+              + " deployed from the manifests any more, delete " + outputName);
     } else if (module.isFirstOfBuildWithoutKafkaYaml()) {
       findings.add(
           InputRules.UNREADABLE_INPUT,

@@ -42,7 +42,8 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
       LintStep.writeTextFile(
           options.reports().resolve(formats.get(i).fileName()),
           written.get(i),
-          "; set another kafka-k3s.reportDirectory, or kafka-k3s.formats=none for no reports");
+          ". Set kafka-k3s.reportDirectory to another directory, or turn reports off with"
+              + " kafka-k3s.formats=none");
     }
   }
 
@@ -82,12 +83,12 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
       printProofs(report.proofs(), paths.modulePrefix(), log);
     } else if (options.formats().contains(ReportFormat.JSON)) {
       Path json = options.reports().resolve(ReportFormat.JSON.fileName());
-      log.info("What each cluster survives is in " + paths.displayPath(json));
+      log.info("The failures that each cluster tolerates are listed in " + paths.displayPath(json));
     }
     String summary = subject + ": " + report.summary()
         + (options.formats().isEmpty()
             ? ""
-            : "; reports in " + paths.displayPath(options.reports()));
+            : ". The reports are in " + paths.displayPath(options.reports()));
     if (!report.isFailure()) {
       log.info(summary);
       return;

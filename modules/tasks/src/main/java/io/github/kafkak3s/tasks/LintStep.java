@@ -54,7 +54,7 @@ final class LintStep {
     Path file = options.baseline().get();
     if (!Files.exists(file)) {
       throw new TaskFailureException("kafka-k3s.baseline: " + paths.displayPath(file)
-          + " does not exist; create it with -Dkafka-k3s.updateBaseline");
+          + " does not exist. Create it with -Dkafka-k3s.updateBaseline");
     }
     return Baseline.parse(paths.relativeToProject(file), readBaselineFile(file), baselineKey(file));
   }
@@ -139,7 +139,8 @@ final class LintStep {
               step.relativeOutputPath() + " is out of date with " + step.fileName() + ": "
                   + files.size() + (files.size() == 1 ? " file differs" : " files differ"),
               "run " + step.generateCommandLine())
-          .withConsequence("Argo CD and Flux apply what is committed")
+          .withConsequence(
+              "Argo CD and Flux deploy the committed manifests, so the cluster does not match kafka.yaml")
           .withLocations(file, files);
       lint.addNonBundleFindings(List.of(stale), settings);
     }

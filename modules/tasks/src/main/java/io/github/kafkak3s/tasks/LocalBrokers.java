@@ -90,7 +90,7 @@ public final class LocalBrokers implements AutoCloseable {
         throw new LocalException(
             waiting.stream().map(LocalPod::name).collect(Collectors.joining(", "))
                 + (waiting.size() == 1 ? " is" : " are") + " not ready after "
-                + timeout.toSeconds() + " s; allow more time with kafka-k3s.local.timeout"
+                + timeout.toSeconds() + " s. To allow more time, raise kafka-k3s.local.timeout"
                 + describePodLog(waiting.get(0)));
       }
       Thread.sleep(START_POLL_MILLIS);
@@ -154,7 +154,7 @@ public final class LocalBrokers implements AutoCloseable {
       List<PodHandle> failed = restarts ? supervisor.restartAndPoll() : supervisor.poll();
       if (!cluster.isClosed()) {
         failed.forEach(
-            pod -> log.warn(describePodFailure(pod) + (restarts ? "; restarting it" : "")));
+            pod -> log.warn(describePodFailure(pod) + (restarts ? "\nRestarting the pod" : "")));
       }
     } catch (LocalException e) {
       if (!cluster.isClosed()) {

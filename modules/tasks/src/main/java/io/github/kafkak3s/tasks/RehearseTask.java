@@ -14,32 +14,31 @@ import java.util.stream.Collectors;
 /**
  * Lints the manifests, and then rehearses each cluster on local brokers.
  *
- * @param rehearseDrill the comma-separated steps, or null for the default steps
- * @param rehearseHeap the heap size of each Kafka process, or null for the default
- * @param rehearseDirectory the directory for reports and logs, or null for the default
+ * @param steps the comma-separated steps, or null for the default steps
+ * @param heapSize the heap size of each Kafka process, or null for the default
+ * @param reportDirectory the directory for reports and logs, or null for the default
  */
 public record RehearseTask(
     LintInput input,
     KafkaJarsProvider jars,
-    String rehearseDrill,
-    String rehearseHeap,
-    String rehearseTimeout,
-    File rehearseDirectory) {
+    String steps,
+    String heapSize,
+    String timeoutSeconds,
+    File reportDirectory) {
   private interface LintAction {
     void runOn(LintStep lint) throws TaskExecutionException, TaskFailureException;
   }
 
   public void run(BuildModule module) throws TaskExecutionException, TaskFailureException {
     RehearsalSettings settings = new RehearsalSettings(
-        parseSteps(), GoalParameters.parseSeconds("rehearse.timeout", rehearseTimeout));
-    Optional<String> heap = GoalParameters.parseHeapSize("rehearse.heap", rehearseHeap);
+        parseSteps(), GoalParameters.parseSeconds("rehearse.timeout", timeoutSeconds));
+    Optional<String> heap = GoalParameters.parseHeapSize("rehearse.heap", heapSize);
     List<RunnableCluster> clusters = input.manifests() == null
         ? clustersFromKafkaYaml(module, buildLintOptions(module))
         : clustersFromManifests(module, buildLintOptions(module));
-    Path directory = rehearseDirectory == null
+    Path directory = reportDirectory == null
         ? module.executionDirectory().resolve("rehearsal")
-        : module.reportDirectory(
-            rehearseDirectory, "rehearse.directory", input.manifests() != null);
+        : module.reportDirectory(reportDirectory, "rehearse.directory", input.manifests() != null);
     new RehearsalSequence(module, jars, heap, settings).rehearseAll(clusters, directory);
   }
 
@@ -85,15 +84,14 @@ public record RehearseTask(
   }
 
   private Set<Step> parseSteps() throws TaskFailureException {
-    if (rehearseDrill == null) {
+    if (steps == null) {
       return RehearsalSettings.DEFAULT_STEPS;
     }
     List<String> known = Arrays.stream(Step.values()).map(Step::label).toList();
-    List<String> wanted =
-        Arrays.stream(rehearseDrill.split(",")).map(String::strip).toList();
+    List<String> wanted = Arrays.stream(steps.split(",")).map(String::strip).toList();
     // A value of only commas splits into an empty list, so validate the raw value in that case.
     GoalParameters.checkAllowedValues(
-        "rehearse.drill", wanted.isEmpty() ? List.of(rehearseDrill) : wanted, known);
+        "rehearse.drill", wanted.isEmpty() ? List.of(steps) : wanted, known);
     return Arrays.stream(Step.values())
         .filter(step -> wanted.contains(step.label()))
         .collect(Collectors.toSet());

@@ -33,7 +33,9 @@ public record RunTask(StartTask starter) {
       throws TaskExecutionException, TaskFailureException, InterruptedException {
     try (LocalBrokers brokers = starter.start(step, compilation, "run")) {
       Path client = step.module().executionDirectory().resolve("run/client.properties");
-      step.log().info("For clients: " + step.paths().displayPath(client));
+      step.log()
+          .info(
+              "Clients can connect with the configuration in " + step.paths().displayPath(client));
       Optional<String> users =
           brokers.cluster().userConfigDirectory().map(step.paths()::displayPath);
       users.ifPresent(each -> step.log()

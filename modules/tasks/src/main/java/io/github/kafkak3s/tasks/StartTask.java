@@ -19,18 +19,18 @@ import java.util.regex.Pattern;
 /**
  * Starts the cluster of a kafka.yaml on the local machine.
  *
- * @param localHeap the heap size of each Kafka process, or null for the default
- * @param localNodes {@code 1} for a single broker, or null for all Kafka nodes
- * @param localPort the first port, optionally after a host, or null for free ports
+ * @param heapSize the heap size of each Kafka process, or null for the default
+ * @param nodeCount {@code 1} for a single broker, or null for all Kafka nodes
+ * @param firstPort the first port, optionally after a host, or null for free ports
  */
 public record StartTask(
     TaskLog log,
     KafkaJarsProvider jars,
-    String localHeap,
-    String localNodes,
-    String localPort,
-    boolean localRestart,
-    String localTimeout) {
+    String heapSize,
+    String nodeCount,
+    String firstPort,
+    boolean restartsExitedBrokers,
+    String timeoutSeconds) {
   private static final Pattern HOST_AND_PORT =
       Pattern.compile("(?:([A-Za-z0-9][A-Za-z0-9.-]{0,252}):)?(.*)");
 
@@ -41,31 +41,35 @@ public record StartTask(
    */
   public LocalBrokers start(CompileStep step, Compilation compilation, String directory)
       throws TaskExecutionException, TaskFailureException {
-    if (localNodes != null && !localNodes.equals("1")) {
-      throw new TaskFailureException("kafka-k3s.local.nodes: \"" + localNodes
-          + "\" is not supported; use 1 for a single broker, or leave it out for all nodes");
+    if (nodeCount != null && !nodeCount.equals("1")) {
+      throw new TaskFailureException("kafka-k3s.local.nodes: \"" + nodeCount
+          + "\" is not supported. Use 1 to start a single broker, or omit the parameter to"
+          + " start all Kafka nodes");
     }
     RunnableCluster cluster = requireSingleCluster(step, compilation);
     Findings changes = new Findings();
     step.reportBreakingChanges(step.committed(), compilation, Set.of(), changes);
     changes.sorted().stream()
         .filter(finding -> finding.rule() == TransitionRules.STALE_IMAGE_DIGEST)
-        .forEach(finding -> log.warn(finding.message() + "; " + finding.help()));
+        .forEach(finding -> log.warn(finding.message() + "\n  help: " + finding.help()));
     LocalSettings settings = new LocalSettings(
         step.module().executionDirectory().resolve(directory),
         LocalSettings.Addressing.OWN_PORTS,
-        GoalParameters.parseHeapSize("local.heap", localHeap),
-        localNodes != null,
-        parseFixedPorts(localPort));
-    Duration limit = GoalParameters.parseSeconds("local.timeout", localTimeout);
+        GoalParameters.parseHeapSize("local.heap", heapSize),
+        nodeCount != null,
+        parseFixedPorts(firstPort));
+    Duration limit = GoalParameters.parseSeconds("local.timeout", timeoutSeconds);
     KafkaJars kafka = jars.resolve(cluster.release(log), log);
     try {
       LocalCluster local =
           LocalCluster.prepare(cluster.bundle(), cluster.cluster(), kafka, settings);
       logClusterSummary(cluster, local, kafka.release().version());
       LocalBrokers brokers = LocalBrokers.start(
-          cluster.bundle(), local, settings.directory(), limit, localRestart, log);
-      local.bootstrapServers().forEach((listener, all) -> log.info(listener + ": " + all));
+          cluster.bundle(), local, settings.directory(), limit, restartsExitedBrokers, log);
+      local
+          .bootstrapServers()
+          .forEach((listener, all) ->
+              log.info("Bootstrap servers of listener " + listener + ": " + all));
       return brokers;
     } catch (LocalException e) {
       TaskFailureException failure = new TaskFailureException(
@@ -84,11 +88,11 @@ public record StartTask(
   private void logClusterSummary(RunnableCluster cluster, LocalCluster local, String version) {
     int size = local.pods().size();
     int all = cluster.cluster().nodes().size();
-    boolean isOneForAll = localNodes != null && all > 1;
+    boolean isOneForAll = nodeCount != null && all > 1;
     log.info("Starting " + cluster.name() + " on Kafka " + version + ": " + size
         + (size == 1 ? " pod" : " pods")
         + (isOneForAll ? " instead of " + all + ", with replication factors limited to 1" : ""));
-    local.untestedParts().forEach(each -> log.info("Different from production: " + each));
+    local.untestedParts().forEach(each -> log.info("Not reproduced locally: " + each));
     for (LocalChange each : local.localChanges()) {
       log.debug("%s = %s in place of %s (%s)"
           .formatted(each.subject(), each.to(), each.from(), each.reason()));

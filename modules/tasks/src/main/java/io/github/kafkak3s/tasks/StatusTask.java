@@ -45,7 +45,8 @@ public record StatusTask(
     if (status != null && !status.isDirectory()) {
       throw new TaskFailureException(
           "kafka-k3s.status: " + module.paths().displayPath(status.toPath())
-              + " is not a directory of saved kubectl output");
+              + " is not a directory. Set the parameter to a directory with saved kubectl"
+              + " output (docs/status.md)");
     }
     for (CommittedManifests committed : findCommittedManifests(lowest)) {
       reportClusterStatus(committed, timeout, lowest);
@@ -78,11 +79,11 @@ public record StatusTask(
     for (Problem problem : found.problems()) {
       List<String> lines = new ArrayList<>(problem.formatLines());
       if (!problem.rule().isEmpty()) {
-        lines.add("  explained by: " + module.explainRuleCommand(problem.rule()));
+        lines.add("  for details, run: " + module.explainRuleCommand(problem.rule()));
       }
       for (String command :
           module.explainPageCommands(problem.help(), explainOptions(problem, committed))) {
-        lines.add("  explained by: " + command);
+        lines.add("  for details, run: " + command);
       }
       lines.forEach(line -> Console.logAtSeverity(module.log(), problem.severity(), line));
     }

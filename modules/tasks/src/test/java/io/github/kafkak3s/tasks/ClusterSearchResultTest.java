@@ -18,8 +18,9 @@ class ClusterSearchResultTest {
   private static final String NO_CLUSTER_MESSAGE_SUFFIX =
       "\nNothing was started. A pod counts as Kafka if its image is apache/kafka,"
           + " confluentinc/cp-kafka or bitnami/kafka, or if a command or script in the manifests"
-          + " calls kafka-server-start.sh. Render charts first (helm template); pods that an"
-          + " operator creates are not in the manifests.";
+          + " calls kafka-server-start.sh. Render Helm charts first with helm template."
+          + " Pods that an operator creates cannot be rehearsed, because they are not in"
+          + " the manifests.";
 
   @TempDir
   Path root;
@@ -103,7 +104,7 @@ class ClusterSearchResultTest {
         "metadata: {name: orders}");
     String said = findClusters().noClusterMessage();
     assertTrue(
-        said.contains("k8s/kafka.yaml:1:1: this is a kafka.yaml, not a manifest; rehearse it"
+        said.contains("k8s/kafka.yaml:1:1: this is a kafka.yaml, not a manifest. Rehearse it"
             + " with -Dkafka-k3s.file instead of -Dkafka-k3s.manifests"),
         said);
   }
@@ -112,7 +113,7 @@ class ClusterSearchResultTest {
   void reportsDirectoryWithoutFilesOrWorkloads() throws Exception {
     Files.createDirectories(root.resolve("k8s"));
     assertEquals(
-        "k8s has no manifests: no file in it is named *.yaml, *.yml or *.json",
+        "k8s has no manifests, because no file in it is named *.yaml, *.yml or *.json",
         findClusters().noClusterMessage());
     writeManifest(
         "k8s/service.yaml",

@@ -80,7 +80,7 @@ class ImportOmissionsTest {
                 "spec: {containers: [{name: clerk, image: clerk, " + envFrom + "}]}"));
     assertImportContains(
         "num.partitions: 5",
-        "Variables that are not carried over: REGION.",
+        "Environment variables that were not imported: REGION.",
         "Not in here: ConfigMap common, Pod clerk.");
   }
 
@@ -204,7 +204,7 @@ class ImportOmissionsTest {
   void listsOmittedVariableForEveryValueFromSource(String source) throws Exception {
     String variable = "\n        - {name: DD_AGENT_HOST, valueFrom: {%s}}".formatted(source);
     writeManifest("kafka.yaml", oneNodeManifests().replace(VOTERS, VOTERS + variable));
-    assertImportContains("Variables that are not carried over: DD_AGENT_HOST.");
+    assertImportContains("Environment variables that were not imported: DD_AGENT_HOST.");
   }
 
   @Test

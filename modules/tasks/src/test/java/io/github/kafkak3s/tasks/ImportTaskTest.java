@@ -227,7 +227,8 @@ class ImportTaskTest {
         String suffix = several == files ? ".yaml" : "";
         String path = several.getFileName() + "/of-";
         assertEquals(
-            "one kafka.yaml is one cluster; choose one of these with -Dkafka-k3s.manifests:\n  "
+            "The manifests have several clusters, but a kafka.yaml describes only one."
+                + " Choose one of these with -Dkafka-k3s.manifests:\n  "
                 + path + "1" + suffix + "  bus/bus\n  " + path + "3" + suffix + "  bus/bus",
             fault);
         String chosen = task.generateKafkaYaml(directory.resolve(path + "1" + suffix), null);
@@ -241,7 +242,8 @@ class ImportTaskTest {
     TaskFailureException fault =
         assertThrows(TaskFailureException.class, () -> importStyle("list", "kafka2"));
     assertEquals(
-        "kafka-k3s.name: \"kafka2\" is not the name of one of these:\n  iot/kafka  export.json:16:5",
+        "kafka-k3s.name: \"kafka2\" is not the name of a cluster in the manifests."
+            + " Choose one of these:\n  iot/kafka  export.json:16:5",
         fault.getMessage());
   }
 

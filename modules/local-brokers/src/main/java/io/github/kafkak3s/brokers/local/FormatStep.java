@@ -77,8 +77,9 @@ record FormatStep(
       Process process = children.launch(command, directory, environment, log);
       try {
         if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-          throw new LocalException("The format step did not finish within " + TIMEOUT_SECONDS
-              + " s. Its output is in " + log + ".");
+          throw new LocalException(
+              "Formatting the disk (kafka-storage format) did not finish within " + TIMEOUT_SECONDS
+                  + " s. Its output is in " + log + ".");
         }
       } finally {
         process.destroyForcibly();

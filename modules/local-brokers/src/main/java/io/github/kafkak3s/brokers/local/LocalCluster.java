@@ -209,7 +209,7 @@ public final class LocalCluster implements AutoCloseable {
             + Stream.concat(
                     network.unreachableListeners().stream(),
                     credentials.describeUnsupportedMechanisms().stream())
-                .map(each -> "; " + each)
+                .map(each -> " (" + each + ")")
                 .collect(Collectors.joining())
             + ". Add a listener that advertises the host name of the pod or its Service."));
   }

@@ -62,7 +62,8 @@ public final class Provisioner {
     try {
       Files.writeString(file, adaptStateToLocalCluster(state, brokers));
     } catch (IOException e) {
-      throw new LocalException("The declared state cannot be written to " + file + ": " + e, e);
+      throw new LocalException(
+          "The topics and users of kafka.yaml cannot be written to " + file + ": " + e, e);
     }
     Path client = cluster.writeClientProperties(cluster.preferredClientListener());
     List<String> arguments = new ArrayList<>(List.of(file.toString(), client.toString()));
@@ -117,7 +118,7 @@ public final class Provisioner {
     process.destroyForcibly();
     List<String> said = lines.join();
     if (!isDone || process.exitValue() != 0) {
-      throw new LocalException("The state declared in kafka.yaml was not applied"
+      throw new LocalException("The topics and users of kafka.yaml were not applied"
           + (isDone ? "" : " in time") + (said.isEmpty() ? "" : ": " + String.join(" ", said)));
     }
     return said.subList(0, said.size() - 1);

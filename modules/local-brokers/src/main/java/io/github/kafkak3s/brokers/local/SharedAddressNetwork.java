@@ -149,7 +149,7 @@ final class SharedAddressNetwork implements Network {
     if (port > LAST_PORT) {
       throw new LocalException("No port is left for " + listenerDescription
           + ", because brokers use consecutive ports and " + LAST_PORT
-          + " is the highest port. Start with a lower port.");
+          + " is the highest port. Set kafka-k3s.local.port to a lower port.");
     }
     Optional<DatagramSocket> own = tryReserveUdpPort(port);
     own.ifPresent(fixedClaims::add);

@@ -44,8 +44,8 @@ record ClientRejectionCheck(RehearsalContext context) {
     int count = context.refusedClients().size();
     return switch (count) {
       case 0 -> "";
-      case 1 -> "; Kafka rejected one unauthorized client";
-      default -> "; Kafka rejected " + count + " unauthorized clients";
+      case 1 -> ". Kafka rejected one unauthorized client";
+      default -> ". Kafka rejected " + count + " unauthorized clients";
     };
   }
 }

@@ -116,7 +116,7 @@ final class DiskLossSimulator {
     if (!lost.isEmpty()) {
       String howBack =
           "; " + RehearsalContext.joinNames(refused, " formatted its", " formatted their")
-              + " disk after being listed under reformat";
+              + " disk after being listed in the reformat field of kafka.yaml";
       losses.add(new SimulatedDiskLoss(lost, refused.isEmpty() ? "" : howBack));
     }
     return formatRefusalMessages(context, lost);
@@ -230,7 +230,7 @@ final class DiskLossSimulator {
               each.pods(),
               Optional.of(false),
               Optional.empty(),
-              "not tested, because only the disks step loses records on purpose")));
+              "not tested, because only the optional step \"disks\" destroys records on purpose")));
     }
     return claims;
   }
@@ -260,7 +260,7 @@ final class DiskLossSimulator {
         .filter(each -> each.capability() == Capability.DURABILITY)
         .filter(each -> losses.stream().noneMatch(loss -> coversGuarantee(each, loss.pods())))
         .map(each ->
-            "the guarantee %s: %s".formatted(Guarantees.describe(each), reasonNotTested(each)))
+            "the guarantee \"%s\", because %s".formatted(Guarantees.describe(each), reasonNotTested(each)))
         .toList();
   }
 
@@ -274,7 +274,7 @@ final class DiskLossSimulator {
   private String reasonNotTested(AvailabilityGuarantee guarantee) {
     Optional<MinimalFailure> smallest = model.smallestFailure(guarantee);
     if (smallest.isPresent() && smallest.get().size() <= guarantee.toleratedFailures()) {
-      return "lint predicts that it does not hold, so only the disks step tests it";
+      return "lint predicts that records would be lost. Only the optional step \"disks\" tests that case";
     }
     if (smallest.isPresent() && affectedPods(guarantee).isEmpty()) {
       return "the controllers could not form a quorum again after losing that many disks";

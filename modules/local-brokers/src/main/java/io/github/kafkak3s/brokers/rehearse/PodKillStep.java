@@ -93,7 +93,7 @@ final class PodKillStep implements StepRunner {
       restartStoppedPods();
     }
     RecordLedger.AcknowledgementGap gap = context.ledger().takeLongestGap(context.now());
-    String figure = "killed %s of %s %s; the longest write pause was %s"
+    String figure = "killed %s of %s %s, and the longest write pause was %s"
         .formatted(
             done,
             sets.size(),

@@ -181,10 +181,10 @@ public final class RehearsalRun {
     }
     boolean needsTraffic = step != Step.FORM && step != Step.TOPICS;
     if (needsTraffic && context.ledger().partitionCount() == 0) {
-      return Optional.of("not tried, because nothing could be written");
+      return Optional.of("not tried, because no records could be written");
     }
     if (step == Step.DISKS && model.majorityOfVoters().isEmpty()) {
-      return Optional.of("not tried, because the voters are not known");
+      return Optional.of("not tried, because the voters of the controller quorum are not known");
     }
     // Not every pod has to be ready, because pods that were killed on purpose may stay down for the
     // next failure scenario.

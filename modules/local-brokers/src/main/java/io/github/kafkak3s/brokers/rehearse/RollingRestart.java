@@ -122,7 +122,7 @@ final class RollingRestart implements StepRunner {
     }
     RecordLedger.AcknowledgementGap gap = context.ledger().takeLongestGap(context.now());
     recordPredictions(gap);
-    String figure = "replaced %s of %s pods in %s; the longest write pause was %s"
+    String figure = "replaced %s of %s pods in %s, and the longest write pause was %s"
         .formatted(
             turns.stream().filter(turn -> turn.phase == Phase.DONE).count(),
             context.pods().size(),

@@ -88,7 +88,7 @@ final class TopicSetup implements StepRunner {
         details.isEmpty(),
         what
             + (details.isEmpty()
-                ? "; writes, reads, a consumer group and a transaction worked" + refusals.summary()
+                ? ". Writes, reads, a consumer group and a transaction worked" + refusals.summary()
                 : ", but some checks failed"),
         details);
   }

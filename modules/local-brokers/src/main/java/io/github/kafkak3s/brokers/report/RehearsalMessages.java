@@ -8,6 +8,7 @@ import io.github.kafkak3s.brokers.rehearse.Rehearsal.Verdict;
 import io.github.kafkak3s.brokers.rehearse.StepResult;
 import io.github.kafkak3s.brokers.rehearse.StepResult.Outcome;
 import io.github.kafkak3s.core.diagnostics.SecretMask;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.report.NumberFormat;
 import io.github.kafkak3s.lint.report.ReportContext;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
@@ -27,9 +28,10 @@ public final class RehearsalMessages {
   static String verdictReason(Rehearsal rehearsal) {
     return switch (rehearsal.verdict()) {
       case HOLDS -> successSummary(rehearsal);
-      case BROKEN -> String.join("; ", failureMessages(rehearsal));
+      case BROKEN -> String.join(", and ", failureMessages(rehearsal));
       case DISAGREES -> "nothing failed, but the brokers did not behave as lint predicted";
-      case UNFINISHED -> "nothing has failed, but " + String.join("; ", failureMessages(rehearsal));
+      case UNFINISHED ->
+        "nothing has failed, but " + String.join(", and ", failureMessages(rehearsal));
     };
   }
 
@@ -72,7 +74,7 @@ public final class RehearsalMessages {
                   + NumberFormat.countWithNoun(rehearsal.predictions().size(), "prediction")
                   + " could not be checked");
     }
-    return String.join("; ", parts);
+    return Texts.joinWithAnd(parts);
   }
 
   /**
@@ -98,7 +100,7 @@ public final class RehearsalMessages {
     if (reasons.size() > MAX_FAILURE_MESSAGES) {
       int more = reasons.size() - MAX_FAILURE_MESSAGES;
       reasons.subList(MAX_FAILURE_MESSAGES, reasons.size()).clear();
-      reasons.add("and " + more + " more");
+      reasons.add("there " + (more == 1 ? "is 1 more problem" : "are " + more + " more problems"));
     }
     return reasons;
   }

@@ -44,7 +44,7 @@ class ClientRejectionCheckTest {
         List.of(),
         findUnexpectedResults("SaslAuthenticationException", "TopicAuthorizationException"));
     assertEquals(
-        "; Kafka rejected 2 unauthorized clients",
+        ". Kafka rejected 2 unauthorized clients",
         new ClientRejectionCheck(fake.context).summary());
   }
 

@@ -64,7 +64,8 @@ class DiskLossSimulatorTest {
     fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
     assertEquals(List.of(List.of("kafka-2")), disks.plannedPodSets());
     assertEquals(
-        List.of("the guarantee durability: 1 node failure: no disk was lost in the steps that ran"),
+        List.of("the guarantee \"durability: 1 node failure\", because no disk was lost in the"
+ + " steps that ran"),
         disks.untestedGuarantees());
     killAndRestart(disks, "kafka-1");
     killAndRestart(disks, "kafka-2");
@@ -126,7 +127,7 @@ class DiskLossSimulatorTest {
     assertTrue(fake.context.supervisor().areReady(fake.context.pods()));
     assertEquals("reformat", fake.context.localChanges().get(0).subject());
     assertEquals(
-        "9 of 9; kafka-2 formatted its disk after being listed under reformat",
+        "9 of 9; kafka-2 formatted its disk after being listed in the reformat field of kafka.yaml",
         disks.predictions(true, "9 of 9", true).get(0).measurement());
   }
 
@@ -149,7 +150,8 @@ class DiskLossSimulatorTest {
     killAndRestart(disks, "kafka-2");
     assertEquals(
         List.of(
-            "the guarantee durability: 2 node failures: the controllers could not form a quorum again after losing that many disks"),
+            "the guarantee \"durability: 2 node failures\", because the controllers could"
+ + " not form a quorum again after losing that many disks"),
         disks.untestedGuarantees());
   }
 }

@@ -65,7 +65,8 @@ class TopicSetupTest {
     assertEquals(new RehearsalContext.Topic(3, 3, 2), fake.context.topics().get("drill"));
     assertEquals(List.of(true), observedOutcomes(fake));
     assertEquals(
-        "created 1 test topic with 3 partitions; writes, reads, a consumer group and a transaction worked",
+        "created 1 test topic with 3 partitions. Writes, reads, a consumer group and a"
+            + " transaction worked",
         result.summary());
   }
 

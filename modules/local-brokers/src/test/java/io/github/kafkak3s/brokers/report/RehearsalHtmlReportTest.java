@@ -56,7 +56,7 @@ class RehearsalHtmlReportTest {
     for (String said : List.of(
         "Rehearsal of kafka/kafka on Kafka 4.3.1",
         "deploy/production/kafka.yaml · 3 pods · 94.9 s",
-        "BROKEN step kill failed: kafka-1 did not come back within 30.0 s; step verify failed",
+        "BROKEN step kill failed: kafka-1 did not come back within 30.0 s, and step verify failed",
         "A bug in this plugin: writes, kafka-0 is killed",
         "17,284 acknowledged",
         "21.2 s, starting at 69.1 s",

@@ -41,9 +41,9 @@ public record BaseCommit(Map<String, String> environment) {
    * variables that identify a CI system.
    */
   private static final Map<String, String> HISTORY_ADVICE = Map.of(
-      "GITHUB_(ACTIONS|BASE_REF)", "Set fetch-depth: 0 in the step of actions/checkout",
+      "GITHUB_(ACTIONS|BASE_REF)", "Set fetch-depth: 0 in the actions/checkout step",
       "GITLAB_CI|CI_MERGE_REQUEST_.*", "Set the variable GIT_DEPTH: 0 in .gitlab-ci.yml",
-      "TF_BUILD", "Set fetchDepth: 0 in the step checkout");
+      "TF_BUILD", "Set fetchDepth: 0 in the checkout step");
 
   private static final String HEAD = "HEAD";
   private static final String BRANCH_REF_PREFIX = "refs/heads/";

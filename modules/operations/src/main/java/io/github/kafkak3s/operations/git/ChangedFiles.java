@@ -72,7 +72,8 @@ public record ChangedFiles(Map<String, Optional<String>> oldContents, Optional<S
           .orElseGet(() -> failedComparison(firstLine(difference.errors())));
     } catch (IOException e) {
       return failedComparison(
-          "Git is not installed here. Install it in the image, before the clone is made");
+          "Git is not installed. Install Git in the CI image, so that it is available"
+              + " when the repository is cloned");
     }
   }
 
@@ -83,17 +84,20 @@ public record ChangedFiles(Map<String, Optional<String>> oldContents, Optional<S
   private static String describeGitError(String errors) {
     Matcher owner = SAFE_DIRECTORY_HINT.matcher(errors);
     if (owner.find()) {
-      return "the files belong to another user, so Git refuses them. Run in this job, before Maven: "
+      return "the files belong to another user, so Git refuses to read them. Run this"
+          + " command in the CI job before Maven: "
           + owner.group();
     }
     return errors.contains("not a git repository")
-        ? "there is no Git repository here. Install Git in the image before the clone is made, and keep its directory .git"
+        ? "this directory is not in a Git repository. Install Git in the CI image before"
+            + " the repository is cloned, and keep the .git directory"
         : firstLine(errors);
   }
 
   private static String fetchAdvice(String revision, boolean isShallow) {
     String remote = "origin/";
-    return "Run before Maven: git fetch " + (isShallow ? "--unshallow " : "") + "origin"
+    return "Run this command before Maven: git fetch " + (isShallow ? "--unshallow " : "")
+        + "origin"
         + (revision.startsWith(remote)
             ? " +refs/heads/%1$s:refs/remotes/origin/%1$s"
                 .formatted(revision.substring(remote.length()))

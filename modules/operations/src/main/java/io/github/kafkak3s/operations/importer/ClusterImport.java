@@ -95,7 +95,8 @@ public final class ClusterImport {
     removeRejectedValues(draft, replacedOptions);
     if (!replacedOptions.isEmpty()) {
       draft.addComment(
-          "Settings replaced with generated values: " + String.join(", ", replacedOptions) + ".",
+          "These settings were not imported, because the plugin generates their values: "
+              + String.join(", ", replacedOptions) + ".",
           SourceInventory.END_OF_FILE_PATH);
     }
     Optional<ManifestModel> compiled = compiler.apply(draft.toYaml());

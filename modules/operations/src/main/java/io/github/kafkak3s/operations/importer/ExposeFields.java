@@ -90,7 +90,8 @@ final class ExposeFields {
   static String unexposedListenerComment(String access, boolean isEncrypted) {
     return "Only pods can connect to the external listener " + access + ". Add "
         + (isEncrypted ? "" : "tls, authentication and ")
-        + "expose, with the host that its clients connect to.";
+        + "expose to make it reachable from outside Kubernetes. Under expose, set the"
+        + " host that its clients connect to.";
   }
 
   /** Returns whether a host can be resolved outside of Kubernetes. */

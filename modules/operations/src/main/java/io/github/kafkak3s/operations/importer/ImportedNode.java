@@ -83,7 +83,7 @@ record ImportedNode(
           : " The volumes had different " + fieldName + ": " + String.join(", ", different)
               + (lostDir.isEmpty()
                   ? "."
-                  : ". kafka.yaml has one for all, so " + COPY_TOPICS_ADVICE);
+                  : ". kafka.yaml allows only one value for all volumes, so " + COPY_TOPICS_ADVICE);
     }
 
     /** Returns a disk of unknown size. */

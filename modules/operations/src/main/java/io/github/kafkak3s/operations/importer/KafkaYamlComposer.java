@@ -59,7 +59,9 @@ final class KafkaYamlComposer {
     draft.put(cluster.name(), "metadata", "name");
     draft.put(cluster.namespace(), "metadata", "namespace");
     if (cluster.namespace().isEmpty()) {
-      draft.addComment("The manifests name no namespace; it is named like the cluster.", METADATA);
+      draft.addComment(
+          "The manifests have no namespace, so the cluster's name is used as the namespace.",
+          METADATA);
     }
     putMatchingFields(name -> !SECURITY_FIELDS.contains(name));
     if (cluster.canReuseDisks()) {
@@ -67,9 +69,8 @@ final class KafkaYamlComposer {
     } else if (cluster.hasKnownLogDirectories()) {
       Disk disk = cluster.nodes().get(0).poolProperties().disk();
       draft.addComment(
-          "To reuse the old disks instead (docs/taking-over-disks.md), write clusterId and"
-              + " bootstrap: false, and here runAsUser: %s and storage.logDir: %s."
-                  .formatted(disk.user() > 0 ? disk.user() : "1000", disk.logDir()),
+          "To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false. In the node pool, also set runAsUser: %s and storage.logDir: %s."
+              .formatted(disk.user() > 0 ? disk.user() : "1000", disk.logDir()),
           List.of(SPEC, POOLS));
     }
     Map<String, List<ImportedNode>> pools = groupIntoPools();
@@ -193,12 +194,13 @@ final class KafkaYamlComposer {
     if (!values.containsKey(AUTO_CREATE)) {
       draft.put(true, SPEC, CONFIG, AUTO_CREATE);
       draft.addComment(
-          "Kafka's default, on which clients may rely.", List.of(SPEC, CONFIG, AUTO_CREATE));
+          "This is Kafka's default. It is kept because clients may rely on it.",
+          List.of(SPEC, CONFIG, AUTO_CREATE));
     }
     values.forEach((name, all) -> {
       if (all.stream().anyMatch(value -> !SecretMask.mask(value, "", false).equals(value))) {
         draft.addComment(
-            "Left out: " + name + " (KK0008: there is a secret in its value)",
+            "Left out: " + name + " (KK0008: its value contains a secret)",
             List.of(SPEC, CONFIG, name));
         return;
       }
@@ -207,7 +209,8 @@ final class KafkaYamlComposer {
           && all.stream().anyMatch(PluggableClasses::hasThirdPartyClass)) {
         draft.addComment(
             "Left out: " + name + ": " + String.join(", ", all)
-                + " (Kafka has no such class, and would not start; an image of your own can have it)",
+                + " (Kafka does not include this class and would not start. To use the class,"
+                + " build your own image)",
             List.of(SPEC, CONFIG, name));
         return;
       }

@@ -137,9 +137,10 @@ final class MissingConfig {
       List<String> all = new ArrayList<>();
       uses.forEach((name, used) -> all.add(name + " (" + String.join(", ", used) + ")"));
       String it = all.size() == 1 ? "it" : "them";
-      remarks.add("The options are incomplete: the manifests do not contain "
-          + String.join(", ", all) + ". Add " + it + " (kubectl get -o yaml; with Kustomize kubectl"
-          + " kustomize) and run init again, or write the options here.");
+      remarks.add("The Kafka settings are incomplete, because the manifests do not contain "
+          + String.join(", ", all) + ". Add " + it
+          + " to the manifests and run init again, or write the settings here. To export"
+          + " objects, use kubectl get -o yaml or kubectl kustomize.");
     }
     if (!onDisks.isEmpty()) {
       remarks.add("The manifests do not contain the files in " + String.join(", ", onDisks)

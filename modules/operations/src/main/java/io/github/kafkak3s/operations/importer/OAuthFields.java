@@ -25,11 +25,11 @@ final class OAuthFields {
     String known = issuer.isEmpty() ? OAuth.issuerOf(jwksUrl).orElse("") : issuer;
     if (known.isEmpty() || audience.isEmpty() || jwksUrl.isEmpty()) {
       remarks.accept(
-          "Tokens are not carried over: the manifests do not say %s. To accept them, write oauth: {issuer: %s, audience: %s}."
+          "OAuth was not imported, because the manifests do not specify %s. To accept OAuth tokens, set oauth: {issuer: %s, audience: %s}."
               .formatted(
                   jwksUrl.isEmpty()
                       ? "where the provider publishes its keys"
-                      : known.isEmpty() ? "who issues them" : "which audience they are for",
+                      : known.isEmpty() ? "the issuer of the tokens" : "the audience of the tokens",
                   known.isEmpty() ? "<iss claim>" : known,
                   audience.isEmpty() ? "<aud claim>" : audience),
           List.of("spec", "authentication"));

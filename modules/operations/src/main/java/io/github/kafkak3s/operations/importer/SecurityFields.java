@@ -35,7 +35,8 @@ final class SecurityFields {
     if (listeners.stream().anyMatch(ImportedListener::isEncrypted)) {
       fields.put("tls", Map.of("secret", cluster + "-tls"));
       remarks.accept(
-          "Keys are not copied: mvn kafka-k3s:secrets makes this Secret.", List.of("spec", "tls"));
+          "The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.",
+          List.of("spec", "tls"));
     }
     boolean isAuthenticated = listeners.stream().anyMatch(ImportedListener::isAuthenticated);
     if (isAuthenticated) {
@@ -49,19 +50,20 @@ final class SecurityFields {
         fields.put("oauth", oauth);
       }
       remarks.accept(
-          "Passwords are not copied. Clients have the permissions under users.", AUTHENTICATION);
+          "Passwords were not imported. Each client gets the permissions that are listed under users.",
+          AUTHENTICATION);
       listeners.forEach(listener -> addCommentIfClientsMustChange(listener, mechanisms, remarks));
     } else if (hasUsers) {
       fields.put("authentication", "scram-sha-512");
       remarks.accept(
-          "No listener had authentication, so no client could connect as one of the users. Here"
-              + " they connect by SASL_SSL with %s. Passwords are not copied."
-                  .formatted(SCRAM_MECHANISM),
+          "No listener had authentication, so no client could connect as one of the users. In the new cluster, the users connect by SASL_SSL with %s. Passwords were not imported."
+              .formatted(SCRAM_MECHANISM),
           AUTHENTICATION);
     } else if (hasAuthorizer) {
       remarks.accept(
-          "The authorizer is not carried over, since no listener had authentication: every client"
-              + " may do everything. To prevent it, write authentication and users.",
+          "The authorizer was not imported, because no listener had authentication. Every"
+              + " client therefore has full access. To restrict access, add the fields"
+              + " authentication and users.",
           AUTHENTICATION);
     }
     return listeners.stream()
@@ -70,8 +72,8 @@ final class SecurityFields {
           if ((isAuthenticated || hasUsers) && hasAuthorizer && !listener.isAuthenticated()) {
             remarks.accept(
                 "Left out: " + listener.name() + ", port " + listener.port()
-                    + ". It had no authentication, so ACLs restricted its clients; with"
-                    + " authentication: none they could do everything.",
+                    + ". This listener had no authentication, and only ACLs restricted its clients."
+                    + " With authentication: none, they would have full access.",
                 LISTENERS);
             return false;
           }
@@ -126,7 +128,7 @@ final class SecurityFields {
         : mechanisms.isEmpty();
     if (listener.isAuthenticated() && !isSame) {
       remarks.accept(
-          "The clients of %s used %s; here they need SASL_SSL with %s."
+          "The clients of %s used %s. In the new cluster, they need SASL_SSL with %s."
               .formatted(
                   listener.name(),
                   listener.describeClientSecurity(),

@@ -79,19 +79,22 @@ final class SourceInventory {
   List<String> buildClosingComments() {
     List<String> remarks = new ArrayList<>();
     addListComment(
-        "Replaced by this file", replaced.stream().map(this::describeObject).toList(), remarks);
+        "This file replaces these objects",
+        replaced.stream().map(this::describeObject).toList(),
+        remarks);
     for (K8sObject object : replaced) {
       List<String> unread = fields.unreadPaths(object.node()).stream()
           .map(path -> path.replaceFirst("^spec\\.(template\\.(spec\\.)?)?", ""))
           .toList();
-      addListComment("Not carried over from " + describeObject(object), unread, remarks);
+      addListComment(
+          "Fields that were not imported from " + describeObject(object), unread, remarks);
     }
-    addListComment("Variables that are not carried over", List.copyOf(variables), remarks);
+    addListComment("Environment variables that were not imported", List.copyOf(variables), remarks);
     List<String> others = set.objects().stream()
         .filter(object -> !replaced.contains(object))
         .map(this::describeObject)
         .toList();
-    addListComment("Not in here", others, remarks);
+    addListComment("Objects that were not imported", others, remarks);
     return remarks;
   }
 

@@ -117,7 +117,7 @@ final class StrimziClusters {
           List.of("spec", "users"));
     }
     if (kafka.node().at("spec", "kafkaExporter") != null) {
-      addComment("For an exporter write metrics: {}.", SPEC);
+      addComment("To run a metrics exporter, add metrics: {}.", SPEC);
     }
     Map<String, Map<String, Object>> topics = readTopics();
     inventory
@@ -159,8 +159,9 @@ final class StrimziClusters {
     if (release.isEmpty()) {
       addComment(
           version.isEmpty()
-              ? "The manifests leave the release to the operator; this is the newest one."
-              : "Kafka " + version + " is not supported; this is the nearest release (KK0005).",
+              ? "The manifests do not set a Kafka version, so this is the newest supported release."
+              : "Kafka " + version
+                  + " is not supported, so this is the nearest supported release (KK0005).",
           List.of("spec", "version"));
     }
     return nearest.version();
@@ -173,9 +174,10 @@ final class StrimziClusters {
     if (pools.isEmpty()) {
       addComment(
           kafka.node().at("spec", "zookeeper") == null
-              ? "The manifests have no KafkaNodePool of this cluster: correct the replicas and the"
-                  + " storage."
-              : "The manifests run Kafka with ZooKeeper; here the nodes are controllers as well"
+              ? "The manifests have no KafkaNodePool for this cluster. Check and correct the"
+                  + " replicas and the storage."
+              : "The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its"
+                  + " brokers are also controllers"
                   + " (KK3019).",
           List.of("spec", "nodePools"));
       addPoolNodes(kafka.name(), spec, index -> index, options, nodes);

@@ -137,7 +137,7 @@ final class StrimziListeners {
         return Map.of();
       }
       remarks.accept(
-          "Brokers have new names below %s: DNS and certificates need them%s."
+          "The brokers get new host names under %s. Add those names to DNS and to the certificates%s."
               .formatted(host, addresses),
           List.of("spec", "listeners"));
       return ExposeFields.of("Traefik", host, HTTPS);

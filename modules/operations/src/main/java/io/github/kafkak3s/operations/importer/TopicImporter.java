@@ -102,7 +102,7 @@ final class TopicImporter {
           // Skip the commands that create SCRAM users, because those users are imported separately.
           .filter(call -> !call.text().contains("SCRAM-SHA-"))
           .forEach(call -> remarks.accept(
-              "Could not be evaluated, please compare: a call of %s, %s."
+              "Could not evaluate a call of %s (%s). Compare it with this file manually."
                   .formatted(words[0], call.location()),
               List.of("spec")));
     }
@@ -159,7 +159,7 @@ final class TopicImporter {
     addTopicIfAbsent(call.topic().get(), topic);
     if (!unknown.isEmpty()) {
       remarks.accept(
-          "Could not be evaluated, please compare: %s of the topic %s, %s."
+          "Could not evaluate %s of the topic %s (%s). Compare the script with this file manually."
               .formatted(String.join(", ", unknown), call.topic().get(), call.location()),
           List.of("spec", "topics", call.topic().get()));
     }

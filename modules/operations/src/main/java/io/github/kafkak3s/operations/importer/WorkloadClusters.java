@@ -75,8 +75,9 @@ final class WorkloadClusters {
             !options.isComplete() && options.findExplicit("listeners").isEmpty());
     if (hasUnknownListeners && !fields.containsKey("authentication")) {
       addComment(
-          "It is unknown how clients authenticated: here every client may do everything. To prevent"
-              + " it, write tls, authentication and users.",
+          "The manifests do not show how clients authenticated, so every client has full"
+              + " access in the new cluster. To restrict access, add the fields tls,"
+              + " authentication and users.",
           List.of("spec", "authentication"));
     }
     Map<String, Map<String, Object>> users =
@@ -110,7 +111,7 @@ final class WorkloadClusters {
         new NamespaceInference(bundle.set().texts().values()).namespaceInHostNames();
     if (written.isPresent()) {
       addComment(
-          "The manifests name no namespace, but their host names contain this one.",
+          "The manifests have no namespace, so this namespace was taken from their host names.",
           List.of("metadata"));
     }
     return written.orElse("");
@@ -167,7 +168,7 @@ final class WorkloadClusters {
           .ifPresentOrElse(
               usable -> fields.put("clusterId", usable),
               () -> addComment(
-                  "The cluster gets a new id: %s %s (KK2111)."
+                  "The cluster gets a new id, because the old id %s %s (KK2111)."
                       .formatted(id.get(), problem.orElse("")),
                   VERSION));
     }
@@ -182,7 +183,8 @@ final class WorkloadClusters {
     Optional<KafkaImage> contract = KafkaImage.findIfSupported(image.repository());
     if (contract.isEmpty() || !node.isReleaseKnown()) {
       addComment(
-          "Instead of the image " + image.text() + ": " + explainImageReplacement(node, contract),
+          "The image " + image.text() + " was replaced, because "
+              + explainImageReplacement(node, contract),
           VERSION);
       return;
     }
@@ -217,8 +219,9 @@ final class WorkloadClusters {
       return "it is not apache/kafka or confluentinc/cp-kafka." + otherRelease;
     }
     return node.container().image().isMutable()
-        ? "it names no release, so here is the newest one (KK9001)."
-        : "its release is not supported, " + release + " is the nearest that is (KK0005).";
+        ? "its tag names no Kafka release. This is the newest supported release (KK9001)."
+        : "its release is not supported. The nearest supported release is " + release
+            + " (KK0005).";
   }
 
   /**
@@ -242,7 +245,8 @@ final class WorkloadClusters {
     superUsers.removeAll(List.of("", "ANONYMOUS"));
     names.addAll(superUsers);
     if (names.removeIf(name -> name.indexOf(DeclaredUsers.UNKNOWN_TEXT_PLACEHOLDER) >= 0)) {
-      addComment("Not all users are here: only the running pod knows their names.", USERS);
+      addComment(
+          "Some users are missing here, because their names are not in the manifests.", USERS);
     }
     Map<String, Map<String, Object>> users = new LinkedHashMap<>();
     for (String name : names) {
@@ -278,7 +282,7 @@ final class WorkloadClusters {
       if (isForSome) {
         addComment(
             policy.object().displayName()
-                + " is not carried over: clients of every namespace can connect. Restrict them"
+                + " was not imported, so clients in every namespace can connect. Restrict them"
                 + " with networkPolicy.clients.",
             List.of("spec", "networkPolicy"));
       }
@@ -306,7 +310,7 @@ final class WorkloadClusters {
 
   /** Returns the comment for a construct that could not be evaluated. */
   static String describeUnresolvedConstruct(UnresolvedConstruct construct) {
-    return "Could not be evaluated, please compare: %s, %s (KK1015)."
+    return "Could not evaluate %s (%s, KK1015). Compare it with this file manually."
         .formatted(construct.description(), construct.location());
   }
 }

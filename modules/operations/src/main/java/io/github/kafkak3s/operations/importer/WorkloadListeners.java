@@ -52,8 +52,8 @@ final class WorkloadListeners {
       inside.stream()
           .filter(NodeListener::isAdvertisedAsLocalhost)
           .forEach(listener -> remarks.accept(
-              "Not carried over: the listener " + listener.name()
-                  + ", whose clients are told to connect to localhost.",
+              "The listener " + listener.name()
+                  + " was not imported, because it advertises localhost.",
               LISTENERS));
       inside = reachable;
     }

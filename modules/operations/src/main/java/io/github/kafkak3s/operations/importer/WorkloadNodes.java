@@ -72,7 +72,8 @@ final class WorkloadNodes {
         !cluster.controllers().isEmpty() && !cluster.brokers().isEmpty();
     if (cluster.nodes().get(0).usesZooKeeper()) {
       remarks.accept(
-          "The manifests run Kafka with ZooKeeper; here the nodes are controllers as well"
+          "The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its"
+              + " brokers are also controllers"
               + " (KK3019).",
           List.of("spec", "nodePools"));
     }
@@ -124,7 +125,8 @@ final class WorkloadNodes {
     }
     if (!ids.isEmpty()) {
       remarks.accept(
-          "Several nodes had the same id; these are the ids of the quorum voters (KK2101).",
+          "Several Kafka nodes had the same id, so the ids were taken from the list of"
+              + " quorum voters (KK2101).",
           List.of("spec", "nodePools"));
     }
     return expected;
@@ -156,9 +158,8 @@ final class WorkloadNodes {
           .formatted(isHidden ? "KK6010" : "KK6008"));
     }
     if (node.isController() && all.size() > ofRecords.size()) {
-      return Disk.notReusable(
-          "The metadata log was in a directory of its own, so that a new cluster"
-              + " cannot reuse the volumes");
+      return Disk.notReusable("The metadata log was in a separate directory, so a new cluster"
+          + " cannot reuse the volumes");
     }
     Map<YamlNode, LogDirectory> volumes = new LinkedHashMap<>();
     ofRecords.forEach(directory ->
@@ -263,7 +264,7 @@ final class WorkloadNodes {
       } else if (!missing.suppliesValueOf(fact)) {
         remarks.accept(
             "Left out: " + fact.name()
-                + (isSecret ? " (from a Secret)" : " (only the running pod knows its value)"),
+                + (isSecret ? " (from a Secret)" : " (its value is computed when the pod starts)"),
             List.of("spec", "config", fact.name()));
       }
     }

@@ -285,7 +285,7 @@ public final class Kubectl implements ClusterQueries {
       process = new ProcessBuilder(command).start();
     } catch (IOException e) {
       return new QueryResult(
-          "", "there is no " + program + " on the PATH", QueryResult.Outcome.NOT_INSTALLED);
+          "", program + " was not found on the PATH", QueryResult.Outcome.NOT_INSTALLED);
     }
     try {
       CompletableFuture<String> text = readInBackground(process.getInputStream());

@@ -40,7 +40,7 @@ public record SavedKubectlOutput(Path directory) implements ClusterQueries {
   public QueryResult namespaceObjects() {
     QueryResult objects = readSavedFile("objects.json");
     return objects.isEmpty() && objects.error().isEmpty()
-        ? QueryResult.failure("the directory of saved answers has no objects.json")
+        ? QueryResult.failure("the directory of saved kubectl output has no file objects.json")
         : objects;
   }
 
@@ -82,7 +82,7 @@ public record SavedKubectlOutput(Path directory) implements ClusterQueries {
   private QueryResult readIfSaved(String name) {
     return Files.exists(directory.resolve(name))
         ? readSavedFile(name)
-        : QueryResult.failure("not saved");
+        : QueryResult.failure("the saved kubectl output does not include it");
   }
 
   @Override

@@ -15,8 +15,9 @@ record BackupAdvice(StatusContext context) {
     String page = "docs/backup.md, \"Restore a lost cluster\"";
     return Optional.of(
         runs("recover")
-            ? condition + "it restores its latest backup by itself once the manifests and the"
-                + " original Secrets are back. See " + page
+            ? condition
+                + "apply the manifests and the original Secrets again. The cluster then restores"
+                + " its latest backup by itself. See " + page
             : condition + "restore it from its backups. Follow " + page);
   }
 
@@ -29,9 +30,10 @@ record BackupAdvice(StatusContext context) {
 
   /** Returns the advice for a missing Secret, if it is the backup password. */
   Optional<String> forSecret(String name) {
-    return Optional.of("create it from your saved copy, because a new password does not open"
-            + " existing backups. Only a cluster without backups gets a new password from"
-            + " mvn kafka-k3s:secrets")
+    return Optional.of(
+            "create the Secret from your saved copy, because a new password cannot decrypt"
+                + " existing backups. Only if the cluster has no backups, create a new password"
+                + " with mvn kafka-k3s:secrets")
         .filter(advice -> name.endsWith("-backup-password") && !workloads().isEmpty());
   }
 

@@ -14,10 +14,12 @@ import java.util.Optional;
 record BackupHistory(StatusContext context, List<BackupJob> jobs) {
   private static final String OWN = "own";
   private static final String PREDECESSOR = "predecessor";
-  private static final String FAILED_CHECK_HELP = "if this cluster has ever made a backup, create"
-      + " the Secret with the backup password from your copy, because a new password does not open"
-      + " the repository\nremove the cause, and the check repeats within five minutes. See "
-      + BackupStatus.EXPLAIN_COMMAND;
+  private static final String FAILED_CHECK_HELP =
+      "if this cluster has ever made a backup, create the Secret with the backup"
+          + " password from your saved copy, because a new password does not open the"
+          + " repository\nfix the error shown above. The check then repeats within five"
+          + " minutes. For details, run "
+          + BackupStatus.EXPLAIN_COMMAND;
 
   /** Returns the report that found a predecessor's backups, unless a later report overrules it. */
   Optional<BackupReport> findPredecessor() {
@@ -28,15 +30,17 @@ record BackupHistory(StatusContext context, List<BackupJob> jobs) {
   Optional<Problem> diagnosePredecessor() {
     return findPredecessor().map(report -> {
       String point = report.field("lastRestorePoint");
-      Problem problem = Problem.error("This cluster is empty, and the repository has the backups of"
-              + " a lost cluster. No topics, users or backups are created until it is restored")
+      Problem problem = Problem.error(
+              "This cluster is empty, but its backup repository has the backups of a lost"
+                  + " cluster. No topics, users or backups are created until you restore those"
+                  + " backups or abandon them")
           .withEvidence("the last good restore point is %s, with %s topics"
               .formatted(point, report.field("topics")));
       return findJob("recover")
           .map(job -> withAutomaticRestoreAdvice(problem, job))
           .orElseGet(() -> problem.withHelp(
-              ("to get the records back, set restore: {before: %1$s}%2$s\nto abandon them and"
-                      + " start empty, set backup.startOver: %1$s instead")
+              ("to get the records back, set restore: {before: %1$s}%2$s\nto abandon the"
+                      + " records and start with an empty cluster, set backup.startOver: %1$s instead")
                   .formatted(point, CommittedManifests.APPLY_EDIT_ADVICE)));
     });
   }
@@ -46,7 +50,10 @@ record BackupHistory(StatusContext context, List<BackupJob> jobs) {
     return problem
         .withSeverity(startErrors.isEmpty() ? Severity.WARNING : Severity.ERROR)
         .withEvidence(startErrors.stream())
-        .withHelp((startErrors.isEmpty() ? "wait. " : "remove the cause. ") + recover.name()
+        .withHelp((startErrors.isEmpty()
+                ? "wait for the automatic restore. "
+                : "fix the error shown above. ")
+            + "CronJob " + recover.name()
             + " runs every five minutes, and restores the latest backup by itself");
   }
 
@@ -80,10 +87,10 @@ record BackupHistory(StatusContext context, List<BackupJob> jobs) {
   }
 
   private Problem diagnoseCheck(BackupJob check) {
-    String waiting = "No topics or users are created until the repository has been checked for the"
-        + " backups of a lost cluster";
+    String waiting = "No topics or users are created until the backup repository has been checked"
+        + " for the backups of a lost cluster";
     if (!errorsOf(check).isEmpty()) {
-      return Problem.error(waiting + ", and " + check.name() + " has failed")
+      return Problem.error(waiting + ". That check, " + check.name() + ", has failed")
           .withEvidence(errorsOf(check).stream())
           .withHelp(FAILED_CHECK_HELP);
     }
@@ -93,7 +100,9 @@ record BackupHistory(StatusContext context, List<BackupJob> jobs) {
         .filter(live -> !PodState.isConditionTrue(live, "Complete"))
         .isPresent();
     return isPending
-        ? Problem.warning(waiting).withSeverity(Severity.INFO).withHelp("wait for " + check.name())
+        ? Problem.warning(waiting)
+            .withSeverity(Severity.INFO)
+            .withHelp("wait until " + check.name() + " has finished the check")
         : Problem.warning(waiting).withHelp("run the check: " + check.rerunCommand(context));
   }
 

@@ -95,7 +95,7 @@ record BackupJob(
         "state",
         "failed",
         "message",
-        "%s, exit code %s\n%s".formatted(end.reason(), end.exitCode(), end.message()),
+        "the container exited with code %s%s\n%s".formatted(end.exitCode(), end.reason().isEmpty() ? "" : " (" + end.reason() + ")", end.message()),
         "time",
         end.finishedAt().map(Instant::toString).orElse("")));
   }

@@ -50,12 +50,14 @@ final class BackupStatus {
   /** Returns the remedy for missing topics, if the cluster has backups or is being restored. */
   Optional<String> helpForMissingTopics(List<String> topics) {
     if (holdsProvisioner()) {
-      return Optional.of("restore them, as the message about the backups describes");
+      return Optional.of(
+          "restore the records as described in the separate message about the backups of"
+              + " a lost cluster");
     }
     return schedules.restorePoints().stream()
         .findFirst()
         .map(newest -> ("to restore the records, set restore: {before: <time before the deletion>,"
-                + " topics: [%s]}%s. The newest restore point is %s; see %s")
+                + " topics: [%s]}%s. The newest restore point is %s. For details, run %s")
             .formatted(
                 String.join(", ", topics),
                 CommittedManifests.APPLY_EDIT_ADVICE,
@@ -83,7 +85,7 @@ final class BackupStatus {
         .flatMap(job -> job.pods().stream()
             .filter(context::isTerminationOverdue)
             .map(pod -> Problem.warning(
-                    ("%s does not terminate, and keeps the volume of %s" + " attached to %s")
+                    ("Pod %s is stuck in Terminating, and keeps the volume of %s attached to node %s")
                         .formatted(pod.name(), job.broker(), pod.nodeName()))
                 .withHelp(new PodDeletion(context).jobPodReleaseAdvice(pod))))
         .toList();

@@ -54,7 +54,7 @@ record ClientProblems(StatusContext context) {
         .map(problemFactory)
         .map(each -> isApplying
             ? each.withSeverity(Severity.INFO)
-                .withHelp("wait until the provisioner has applied the users and ACLs")
+                .withHelp("wait until the provisioner has applied the users and ACLs of kafka.yaml")
             : each);
   }
 
@@ -79,10 +79,11 @@ record ClientProblems(StatusContext context) {
             .filter(each -> each.hasKind("Deployment"))
             .findFirst()
             .map(each -> Help.steps(List.of(
-                "if you changed the password in the Secret, run the provisioner to set it in Kafka: "
+                "if you changed the password in the Secret, rerun the provisioner, which sets"
+                    + " the new password in Kafka: "
                     + new PodDeletion(context).restartCommand(each),
                 "restart the client")))
-            .orElse("set the same password for the client and in Kafka"));
+            .orElse("configure the client with the password that Kafka has for its user"));
     return findClientPod(last)
         .flatMap(pod -> helpAfterPasswordChange(pod, last.time()))
         .map(problem::withHelp)
@@ -104,10 +105,11 @@ record ClientProblems(StatusContext context) {
             + Timestamps.format(set.get());
         return Optional.of(
             client.runningSince().filter(set.get()::isAfter).isPresent()
-                ? known + ", but the client started before that. Restart the client"
-                : known
-                    + ", so the client uses another password. The Secret's client.properties may still have the old password."
-                    + " Create the whole Secret again with mvn kafka-k3s:secrets (docs/security.md, \"Change a password\")");
+                ? "restart the client, because it started before " + known
+                : "check which password the client uses, because " + known
+                    + "\nthe Secret's client.properties may still have the old password. Create the"
+                    + " whole Secret again with mvn kafka-k3s:secrets (docs/security.md, \"Change a"
+                    + " password\")");
       }
     }
     return Optional.empty();

@@ -214,7 +214,8 @@ public record CommittedManifests(ManifestModel bundle) {
    * goal. Each option must start with a space.
    */
   static String applyEditAdvice(String options) {
-    return " in kafka.yaml. Then run mvn kafka-k3s:generate" + options + ", commit and deploy";
+    return " in kafka.yaml. Then run mvn kafka-k3s:generate" + options
+        + ", commit the result and deploy it";
   }
 
   /**

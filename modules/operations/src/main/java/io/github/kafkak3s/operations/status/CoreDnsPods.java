@@ -44,8 +44,8 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
   /** Returns a notice if CoreDNS has only one replica, which is a single point of failure. */
   Optional<String> singleReplicaNotice() {
     return pods.size() == 1
-        ? Optional.of("1 replica on " + pods.get(0).node()
-            + "; while that node is down, clients cannot connect (docs/running.md)")
+        ? Optional.of("its only replica runs on " + pods.get(0).node()
+            + ". If that node fails, clients cannot connect to Kafka (docs/running.md)")
         : Optional.empty();
   }
 

@@ -54,11 +54,14 @@ record CpuStats(int processors, double load, double waitPercent, double throttle
 
   @Override
   public String toString() {
-    return "load " + Math.round(load) + " on " + processors
-        + (processors == 1 ? " processor" : " processors")
-        + (waitPercent == 0 ? "" : ", waited " + Math.round(waitPercent) + " % of the last minute")
+    return "load average " + Math.round(load) + " on " + processors
+        + (processors == 1 ? " CPU" : " CPUs")
+        + (waitPercent == 0
+            ? ""
+            : ", waited for a CPU during " + Math.round(waitPercent) + " % of the last minute")
         + (throttledPercent == 0
             ? ""
-            : ", throttled in " + Math.round(throttledPercent) + " % of the periods");
+            : ", throttled in " + Math.round(throttledPercent)
+                + " % of the CPU scheduling periods");
   }
 }

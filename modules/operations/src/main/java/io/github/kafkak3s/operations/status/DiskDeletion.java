@@ -108,9 +108,10 @@ record DiskDeletion(StatusContext context) {
     }
     return Optional.of(dataLossWarning(List.of(pod.name())))
         .filter(warning -> !warning.isEmpty())
-        .map(warning -> Help.lines(
-            warning,
-            "when the data is safe elsewhere, or known to be lost, follow docs/replace-a-disk.md"));
+        .map(
+            warning -> Help.lines(
+                warning,
+                "once you have a copy of the data, or know that it is lost, follow docs/replace-a-disk.md"));
   }
 
   private String replicaMoveAdvice(PodState pod) {
@@ -120,7 +121,7 @@ record DiskDeletion(StatusContext context) {
     }
     return committed.brokers().size() == 1
         ? "add another broker, and move the replicas there (docs/scaling.md)"
-        : "to move its replicas, add " + pod.name() + " to drain"
+        : "to move its replicas to other brokers, add " + pod.name() + " to the \"drain\" list"
             + CommittedManifests.APPLY_EDIT_ADVICE;
   }
 

@@ -82,8 +82,10 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
   private String adviceForRejectedManifests() {
     if (context.committed().hasKind("ValidatingAdmissionPolicy")) {
       return Help.lines(
-          "if the commit removes brokers, revert it. Deploy them under drain, and remove them once they are empty",
-          "accept the change (docs/protection.md) only if the removed pods have no records or votes that you need");
+          "if the commit removes brokers, revert it. List those brokers under \"drain\""
+              + " in kafka.yaml and deploy that first. Remove them once they are empty",
+          "accept the change (docs/protection.md) only if you need neither the records of"
+              + " the removed pods nor their votes in the controller quorum");
     }
     // Include the sync command, because Argo CD stops retrying a commit after a few attempts.
     return "if the cluster should run without the admission policy, delete the policy (docs/protection.md). Then run "

@@ -79,7 +79,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
     return context.committed().isGenerated() && first < 0
         ? "bind its volume to the pod that has the node id " + storedId
             + " (docs/taking-over-disks.md)"
-        : context.placeholderValue("accept KK9503 set firstNodeId of the node pool to " + first
+        : context.placeholderValue("accept KK9503 set the node pool's firstNodeId to " + first
             + " | set node.id of " + pod.name() + " to " + storedId);
   }
 
@@ -95,7 +95,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       case "delete" -> new PodDeletion(context).safeDeletionAdvice(List.of(pod));
       case "remount" ->
         Help.sentences(
-            "only a new pod mounts the volume again",
+            "the pod must be recreated so that its volume is mounted again",
             new PodDeletion(context).safeDeletionAdvice(List.of(pod)));
       case "path" -> dataPaths(message).findPathOnRootFileSystem().orElseThrow();
       case "nodeId" -> nodeIdAdvice(argument);

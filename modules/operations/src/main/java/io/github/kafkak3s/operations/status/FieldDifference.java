@@ -32,7 +32,7 @@ record FieldDifference(String kind, String name, String field, String live, Stri
     }
     return "In " + kindAndName() + ", " + field
         + (live.isEmpty() && committed.isEmpty()
-            ? " differs"
+            ? " differs from the manifests"
             : " is " + orNotSet(live) + " in the cluster, but " + orNotSet(committed)
                 + " in the manifests");
   }

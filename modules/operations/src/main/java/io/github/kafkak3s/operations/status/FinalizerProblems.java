@@ -48,7 +48,8 @@ record FinalizerProblems(StatusContext context) {
   private Optional<Problem> diagnoseStuckObject(K8sObject object) {
     String kind = object.kind().toLowerCase(Locale.ROOT);
     String loss = object.hasKind("PersistentVolumeClaim")
-        ? "removing the finalizer deletes the records on the disk. To keep them, first set the volume to Retain (docs/taking-over-disks.md, step 2)"
+        ? "removing the finalizer deletes the records on the disk. To keep them, first"
+            + " set the volume's reclaim policy to Retain (docs/taking-over-disks.md, step 2)"
         : "";
     return object.node().textsAt("metadata", "finalizers").stream()
         .filter(each -> !BUILT_IN_FINALIZERS.contains(each))

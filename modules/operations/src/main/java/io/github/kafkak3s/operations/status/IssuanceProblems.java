@@ -101,7 +101,7 @@ record IssuanceProblems(StatusContext context) {
 
   private static List<K8sObject> parseObjects(QueryResult answer) {
     try {
-      return LiveObjects.read("the answer for the issuers", answer.text()).all();
+      return LiveObjects.read("the list of issuers", answer.text()).all();
     } catch (ClusterUnreachableException e) {
       return List.of();
     }

@@ -24,7 +24,7 @@ record KafkaProblems(
   /** Returns the reason why clients cannot connect, such as an expired certificate. */
   Optional<Problem> diagnoseClientConnection() {
     String effect = kafka.hasUnusableCertificateFiles()
-        ? "New pods and Kafka's command-line tools cannot use the Secret: "
+        ? "New pods and Kafka's command-line tools cannot use the TLS Secret. The error is: "
         : "New clients cannot connect: ";
     return kafka.clientError().isEmpty() || context.isTlsErrorLimitedToCliTools()
         ? Optional.empty()
@@ -132,9 +132,9 @@ record KafkaProblems(
         .withRule(isSingle ? "KK3503" : isTight ? "KK3501" : "");
     return Optional.of(
         starting.containsAll(names)
-            ? problem.withHelp(
-                "wait for " + NameLists.joinNames(names)
-                    + " to start. To survive a restart, a topic needs one more replica than min.insync.replicas")
+            ? problem.withHelp("wait for " + NameLists.joinNames(names)
+                + " to start. To stay writable during a restart, a topic needs at least one"
+                + " replica more than min.insync.replicas")
             : problem);
   }
 

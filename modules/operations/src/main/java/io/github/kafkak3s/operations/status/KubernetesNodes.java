@@ -42,7 +42,7 @@ record KubernetesNodes(LiveObjects objects) {
   /** Returns the transition time and message of a Kubernetes node's {@code Ready} condition. */
   String readyMessage(String name) {
     return readyCondition(name)
-        .map(each -> name + " since "
+        .map(each -> name + " has been in this state since "
             + Timestamps.format(Timestamps.parse(each.textAt("lastTransitionTime"))) + ": "
             + each.textAt("message"))
         .orElse("");

@@ -167,7 +167,8 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
     return Optional.of(
         kafka.brokers().isEmpty()
             ? problem.withEvidence(
-                "The broker is still an observer of the quorum. To confirm its registration, save brokers.txt too.")
+                "The broker is still an observer of the controller quorum. To confirm that it"
+                    + " is registered, add brokers.txt to the saved kubectl output (docs/status.md).")
             : problem);
   }
 }

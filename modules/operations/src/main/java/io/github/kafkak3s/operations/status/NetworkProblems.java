@@ -211,7 +211,7 @@ record NetworkProblems(StatusContext context) {
       return isOurs && block.direction().equals("ingress")
           ? problem.withHelp(Help.lines(
               "if networkPolicy.clients lists namespace " + namespace
-                  + " with podLabels, give the pod those labels",
+                  + " with podLabels, give the client pod those labels",
               "otherwise, " + add + CommittedManifests.APPLY_EDIT_ADVICE))
           : problem;
     });

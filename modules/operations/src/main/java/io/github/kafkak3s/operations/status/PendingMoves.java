@@ -211,7 +211,7 @@ final class PendingMoves {
     long throttle = throttleBytesPerSecond();
     return throttle == 0 || bytes == 0
         ? text
-        : text + ", "
+        : text + ", which takes "
             + Timestamps.format(Duration.ofSeconds(bytes / throttle / receivers.size() + 1))
             + " or more at " + Sizes.format(throttle) + "/s per broker";
   }

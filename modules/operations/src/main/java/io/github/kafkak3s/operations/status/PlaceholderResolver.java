@@ -13,7 +13,7 @@ record PlaceholderResolver(StatusContext context) {
     CommittedManifests committed = context.committed();
     return switch (parts[0]) {
       case "correct" -> correctionAdvice(argument);
-      case "setting" -> correctionAdvice("the setting under config | the Kafka setting");
+      case "setting" -> correctionAdvice("the Kafka setting under config | the Kafka setting");
       case "accept" -> acceptedEditAdvice(argument);
       case "edit" ->
         chooseAlternative(argument)
@@ -48,8 +48,8 @@ record PlaceholderResolver(StatusContext context) {
 
   private String deploymentAdvice() {
     return context.gitOpsOwner().isPresent()
-        ? "to deploy it here, run " + context.applyCommand()
-        : "to deploy it here, start a sync if you use Argo CD or Flux. Otherwise, run "
+        ? "to deploy Kafka to this cluster, run " + context.applyCommand()
+        : "to deploy Kafka to this cluster, start a sync if you use Argo CD or Flux. Otherwise, run "
             + context.applyCommand();
   }
 

@@ -26,7 +26,7 @@ record PodDeletion(StatusContext context) {
   String safeDeletionAdvice(List<PodState> pods) {
     List<PodState> left = pods.stream().filter(pod -> !pod.isTerminating()).toList();
     if (left.isEmpty()) {
-      return "wait until the pod has been replaced, and run this goal again";
+      return "wait until the pod has been replaced, and run the status goal again";
     }
     return left.stream()
         .filter(pod -> deletionImpact(pod).isEmpty())
@@ -54,7 +54,7 @@ record PodDeletion(StatusContext context) {
     String first = claims.isEmpty() ? "" : deletePvcsCommand(claims) + " --wait=false; ";
     return deletionImpact(pod)
         .map(loss -> waitAdvice(pod, loss))
-        .orElse("other Kafka nodes have all its data, so you can run " + first
+        .orElse("other Kafka nodes have a copy of all its data, so it is safe to run " + first
             + deletePodsCommand(List.of(pod)));
   }
 
@@ -77,7 +77,8 @@ record PodDeletion(StatusContext context) {
 
   /** Returns the command that removes a Job's pod from a Kubernetes node that does not respond. */
   String jobPodReleaseAdvice(PodState pod) {
-    return "only if " + pod.nodeName() + " is powered off, release the volume: "
+    return "only if " + pod.nodeName()
+        + " is powered off, force-delete the pod to release the volume: "
         + context.kubectlCommand("delete pod " + pod.name() + " --force");
   }
 
@@ -85,7 +86,7 @@ record PodDeletion(StatusContext context) {
   String rollingRestartAdvice() {
     String restart = "to restart the pods one at a time, "
         + (context.committed().isGenerated()
-            ? "set restart to a new value" + CommittedManifests.APPLY_EDIT_ADVICE
+            ? "set the field \"restart\" to any new value" + CommittedManifests.APPLY_EDIT_ADVICE
             : "run "
                 + context.committed().kafkaWorkloads().stream()
                     .map(each -> restartCommand(each.object()))
@@ -155,7 +156,8 @@ record PodDeletion(StatusContext context) {
    */
   String simultaneousRestartAdvice(List<PodState> pods) {
     if (pods.isEmpty()) {
-      return "wait for the pods that are not ready, which read the Secret at their next start";
+      return "wait for the unready pods to restart by themselves. They read the Secret at"
+          + " their next start";
     }
     // A single pod's disk may have replicas elsewhere, but not if all pods lose their disks
     // together.
@@ -164,7 +166,7 @@ record PodDeletion(StatusContext context) {
     }
     return Help.lines(
         "new pods reject the expired certificate, so the pods that use it must restart together. Clients cannot connect until they are ready again",
-        "run " + deletePodsCommand(pods));
+        "restart them by running " + deletePodsCommand(pods));
   }
 
   /**
@@ -180,7 +182,8 @@ record PodDeletion(StatusContext context) {
         .filter(each -> !pod.hasOldRevision(each) && !outdatedPods(each).isEmpty())
         .isPresent()) {
       return problem.withMoreHelp(
-          "if the last commit caused this, revert it. Until then, do not delete any other pod, because it would get the same revision");
+          "if the last commit caused this, revert it. Until then, do not delete any other"
+              + " pod, because its replacement would get the same faulty revision");
     }
     // Warn about the impact of restarting the pod with the highest ordinal, because Kubernetes
     // updates that pod first, even if other pods are not ready.
@@ -220,7 +223,7 @@ record PodDeletion(StatusContext context) {
     boolean isWell = context.relevantWarnings(context.log(pod)).stream()
         .allMatch(each -> KnownError.mayBeTransient("kafka", each));
     if (!pod.isServing() && isStarting && isWell) {
-      return Optional.of("its startup would begin again");
+      return Optional.of("it is still starting and would have to start over");
     }
     if (!pod.isServing()) {
       // The pod serves no clients, but its vote may be needed to keep the leader.
@@ -276,8 +279,8 @@ record PodDeletion(StatusContext context) {
             context.live().podsOf(each).stream().filter(other -> !other.hasOldRevision(each)))
         .filter(other -> !other.isReady())
         .findFirst()
-        .map(other ->
-            "its replacement would get the revision on which " + other.name() + " is not ready");
+        .map(other -> "its replacement would get the same revision as " + other.name()
+            + ", which is not ready");
   }
 
   /**
@@ -309,7 +312,8 @@ record PodDeletion(StatusContext context) {
   }
 
   private static String waitAdvice(PodState pod, String loss) {
-    return "do not stop " + pod.name() + " yet, because " + loss + ". Run this goal again later";
+    return "do not stop " + pod.name() + " yet, because " + loss
+        + ". Run the status goal again later";
   }
 
   private String deletePodsCommand(List<PodState> pods) {

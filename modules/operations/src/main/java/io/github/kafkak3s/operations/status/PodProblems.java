@@ -53,7 +53,7 @@ record PodProblems(StatusContext context) {
             .map(each -> withAffectedPod(
                 pod,
                 each.withSeverity(Severity.WARNING),
-                "restarted for this reason, and may restart again"));
+                "restarted because of this problem, and may restart again"));
       }
     }
     return diagnoseVolumesInUse(pod);

@@ -60,8 +60,9 @@ record ProcessProblems(StatusContext context) {
     if (termination.exitCode() == 137) {
       return Causes.of(context, "killed", container.name(), pod.nodeName());
     }
-    String last =
-        log.lastLine().map(line -> ": " + Problem.escapeAndTruncate(line)).orElse("");
+    String last = log.lastLine()
+        .map(line -> ". Its last log line is: " + Problem.escapeAndTruncate(line))
+        .orElse("");
     return Causes.of(context, "exit", pod.name(), container.name(), termination.exitCode(), last);
   }
 

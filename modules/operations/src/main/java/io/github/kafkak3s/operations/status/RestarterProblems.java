@@ -73,8 +73,9 @@ record RestarterProblems(StatusContext context) {
   /** Advice on the fields of a node pool does not apply to the restarter, so it is replaced. */
   private String helpForFailure(Problem cause, K8sObject restarter) {
     return cause.hasTrait(Trait.EDITS_MANIFESTS)
-        ? "read its events and its log: " + context.kubectlCommand("describe pod -l " + LABEL)
-            + "; " + context.kubectlCommand("logs --previous deployment/" + restarter.name())
+        ? "read the restarter's events and log: "
+            + context.kubectlCommand("describe pod -l " + LABEL) + "; "
+            + context.kubectlCommand("logs --previous deployment/" + restarter.name())
         : cause.help();
   }
 

@@ -88,7 +88,8 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
             .filter(live -> !PodState.isConditionTrue(live, "Failed"))
             .isPresent();
     if (!isAlive) {
-      return Optional.of(failure("its Job was killed or deleted after: " + report.message()));
+      return Optional.of(failure(
+          "the restore Job was killed or deleted. Its last report was: " + report.message()));
     }
     return Optional.of(Problem.warning("The restore is " + report.state())
         .withSeverity(report.state().equals("running") ? Severity.INFO : Severity.WARNING)
@@ -99,7 +100,7 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
   private Optional<Problem> diagnoseResult() {
     List<TopicResult> incomplete =
         report.table().stream().filter(TopicResult::lacksRecords).toList();
-    String removal = "remove restore" + CommittedManifests.APPLY_EDIT_ADVICE;
+    String removal = "remove the field \"restore\"" + CommittedManifests.APPLY_EDIT_ADVICE;
     if (!incomplete.isEmpty()) {
       long missing = incomplete.stream()
           .mapToLong(row -> row.backupRecords() - row.servedRecords())
@@ -110,12 +111,15 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
               "The restore has ended, but %s records of the backup are missing from %s"
                   .formatted(missing, topics))
           .withEvidence(report.warnings())
-          .withHelp("to get them back, restore a copy of the topic with restore.topics.<name>.as."
-              + (isAutomatic() ? "" : " To accept the result, " + removal + ".") + " See "
-              + BackupStatus.EXPLAIN_COMMAND));
+          .withHelp("to get the records back, restore a copy of the topic under another name, which"
+              + " you set in restore.topics.<name>.as."
+              + (isAutomatic() ? "" : " To accept the result, " + removal + ".")
+              + " For details, run " + BackupStatus.EXPLAIN_COMMAND));
     }
     if (isAutomatic()) {
-      return Optional.of(Problem.warning("The cluster has restored itself, with warnings")
+      return Optional.of(Problem.warning(
+                  "The cluster was restored automatically from its latest backup, but the restore"
+                      + " reported warnings")
               .withEvidence(report.warnings()))
           .filter(problem -> !problem.evidence().isEmpty());
     }
@@ -123,15 +127,17 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
     String result = report.table().isEmpty() || !report.warnings().isBlank()
         ? "The restore has ended"
         : "The restore is complete";
-    return Optional.of(
-        Problem.warning(result + ", but is still declared, so old backups are not pruned")
-            .withEvidence(report.warnings())
-            .withHelp(removal));
+    return Optional.of(Problem.warning(
+            result + ", but kafka.yaml still has the field \"restore\". Old backups are not pruned"
+                + " until you remove it")
+        .withEvidence(report.warnings())
+        .withHelp(removal));
   }
 
   private Problem failure(String message) {
     return Problem.error(
-            "The restore has failed. Topics and users are not applied until it is complete")
+            "The restore has failed. The topics and users of kafka.yaml are not applied"
+                + " until the restore is complete")
         .withEvidence(message)
         .withEvidence(report.warnings())
         .withHelp(helpForFailure());
@@ -143,12 +149,13 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
       String time =
           report.instant("lastRestorePoint").map(Object::toString).orElse("<time of the loss>");
       return (isAutomatic() ? "add restore: {before: " + time + "}. Then " : "")
-          + "accept the loss with restore.allowPartial, or set an earlier restore.before"
+          + "either accept the missing data with restore.allowPartial, or set"
+          + " restore.before to an earlier time"
           + CommittedManifests.APPLY_EDIT_ADVICE;
     }
     return isAutomatic()
-        ? "remove the cause. The restore resumes within five minutes"
-        : "remove the cause, and run it again: " + job.rerunCommand(context);
+        ? "fix the error shown above. The restore then resumes within five minutes"
+        : "fix the error shown above. Then run the restore again: " + job.rerunCommand(context);
   }
 
   private Problem diagnoseMissingReport() {
@@ -160,9 +167,10 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
     }
     return Problem.warning("The restore has not started")
         .withEvidence(job.podStartErrors(context.live()).stream())
-        .withHelp("run "
-            + (context.live().find(job.object()).isPresent()
-                ? context.kubectlCommand("describe pod -l job-name=" + job.name())
-                : context.applyCommand()));
+        .withHelp(
+            context.live().find(job.object()).isPresent()
+                ? "look for the reason in the events of its pod: "
+                    + context.kubectlCommand("describe pod -l job-name=" + job.name())
+                : "apply the manifests to create the restore Job: " + context.applyCommand());
   }
 }

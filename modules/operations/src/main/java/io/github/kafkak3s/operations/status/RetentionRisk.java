@@ -21,6 +21,7 @@ final class RetentionRisk {
     return names.isEmpty()
         ? ""
         : "changing " + NameLists.joinNames(names)
-            + " can make Kafka delete records at once, so first check that the committed value keeps all that you need";
+            + " can make Kafka delete records at once. First check that the committed value"
+            + " keeps all the records that you need";
   }
 }

@@ -91,7 +91,7 @@ public final class RolloutWatcher {
         missing = describePendingMoves().stream().toList();
       }
       String now = missing.isEmpty()
-          ? committed.name() + ": rolled out"
+          ? "The rollout of " + committed.name() + " is complete"
           : "Waiting for " + NameLists.joinNames(missing);
       if (!now.equals(before)) {
         progress.accept(now);
@@ -168,7 +168,7 @@ public final class RolloutWatcher {
       return isNeeded ? Optional.of("Kafka to list its partitions") : Optional.empty();
     }
     if (moves.isPending()) {
-      return Optional.of("partitions to move: " + moves.describeProgress());
+      return Optional.of("partitions to move (" + moves.describeProgress() + ")");
     }
     return state.brokers().stream()
         .map(BrokerRegistration::id)

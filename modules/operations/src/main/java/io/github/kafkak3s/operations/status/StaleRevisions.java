@@ -55,7 +55,8 @@ record StaleRevisions(StatusContext context) {
             .withPods(problem.pods())
             .withEvidence(problem.cause())
         : problem.withMoreHelp(Help.sentences(
-            "the pod still has the old revision, and the new revision may remove the cause",
+            "the pod still runs the old revision of its StatefulSet, and the new revision"
+                + " may fix the problem",
             delete));
   }
 

@@ -42,8 +42,8 @@ public record Status(List<Problem> problems, String summary) {
     Instant firstLine = Instant.now().plus(FIRST_LINE_DELAY);
     StatusContext context = StatusContext.queryCluster(committed, queries, answers -> {
       if (!Background.completesWithin(FIRST_LINE_DELAY, answers)) {
-        lines.accept(committed.name() + ": waiting for the API server, at most "
-            + Kubectl.TIMEOUT.toSeconds() + " s");
+        lines.accept("Waiting up to " + Kubectl.TIMEOUT.toSeconds()
+            + " s for the API server to report on " + committed.name());
       }
     });
     // Compute the drift while the Kafka query is still running.
@@ -54,9 +54,10 @@ public record Status(List<Problem> problems, String summary) {
     long ready = context.kafkaPods(PodState::isReady).size();
     // Use the larger count as the total, because more pods can be ready than the committed
     // manifests declare if the API server rejected a scale-down.
-    String replicas = ready + " of " + Math.max(ready, expectedPodCount(context)) + " pods ready";
-    lines.accept(committed.name() + (source.isEmpty() ? "" : " in " + source) + ": "
-        + (isEarly ? WriteAvailability.of(context).text() + "; " : "") + replicas);
+    String replicas =
+        ready + " of " + Math.max(ready, expectedPodCount(context)) + " pods are ready";
+    lines.accept("Cluster " + committed.name() + (source.isEmpty() ? "" : " in " + source) + ": "
+        + (isEarly ? WriteAvailability.of(context).text() + ". " : "") + replicas);
     formatPodTable(context).forEach(lines);
     KafkaState kafka = context.kafka();
     if (!isEarly) {
@@ -68,18 +69,18 @@ public record Status(List<Problem> problems, String summary) {
     backups.summaryLines().forEach(lines);
     List<Problem> problems = new Diagnosis(context, differences, moves, backups).findProblems();
     if (!context.logs().timedOutPods().isEmpty()) {
-      lines.accept("  not queried in time: the logs of "
+      lines.accept("  the diagnosis may be incomplete, because reading the logs timed out for "
           + NameLists.joinNames(context.logs().timedOutPods()));
     }
     return new Status(
         problems,
         context.isStopped()
-            ? committed.name() + " is stopped, as committed"
+            ? committed.name() + " is stopped on purpose, as the committed manifests specify"
             : kafka.leader().isEmpty()
-                ? "No problem found: all pods are ready, and the manifests are as committed"
-                : committed.name() + " is healthy: all pods are ready, "
+                ? "No problem was found. All pods are ready, and the cluster matches the committed manifests"
+                : committed.name() + " is healthy. All pods are ready, "
                     + (kafka.partitions().isEmpty() ? "" : "all partitions are in sync, ")
-                    + "and the manifests are as committed");
+                    + "and the cluster matches the committed manifests");
   }
 
   private static List<String> formatPodTable(StatusContext context) {
@@ -106,7 +107,7 @@ public record Status(List<Problem> problems, String summary) {
               + kafka.voters() + (kafka.voters() == 1 ? " voter" : " voters"));
     }
     if (!kafka.notQueried().isEmpty()) {
-      lines.add("  quorum: unknown: " + kafka.notQueried());
+      lines.add("  quorum: unknown, because the query failed: " + kafka.notQueried());
     }
     int all = kafka.partitions().size();
     int outOfSync = kafka.underReplicatedPartitions().size();
@@ -126,13 +127,17 @@ public record Status(List<Problem> problems, String summary) {
     int changes = differences.all().size();
     lines.add("  manifests: "
         + (changes == 0
-            ? "as committed in "
-            : changes + (changes == 1 ? " difference from " : " differences from "))
+            ? "the cluster matches "
+            : changes
+                + (changes == 1
+                    ? " difference between the cluster and "
+                    : " differences between the cluster and "))
         + context.committed().directory()
         + (differences.unknownKinds().isEmpty()
             ? ""
-            : "; not compared: " + NameLists.joinNames(List.copyOf(differences.unknownKinds()))));
-    context.errors().forEach(words -> lines.add("  not queried: " + words));
+            : ". These kinds could not be compared: "
+                + NameLists.joinNames(List.copyOf(differences.unknownKinds()))));
+    context.errors().forEach(words -> lines.add("  a kubectl query failed: " + words));
     return lines;
   }
 

@@ -76,11 +76,10 @@ record StatusContext(
     live.pods().stream()
         .filter(pod -> committed.owner(pod).isPresent())
         .forEach(pod -> logs.prefetch(pod, committed.isKafkaPod(pod.name())));
-    LiveObjects others =
-        LiveObjects.read("the answer for the nodes", cluster.join().text());
+    LiveObjects others = LiveObjects.read("the list of nodes", cluster.join().text());
     return new StatusContext(
         live,
-        LiveObjects.read("the answer for the certificates", certificates.join().text())
+        LiveObjects.read("the list of certificates", certificates.join().text())
             .ofKind("Certificate"),
         new KubernetesNodes(others),
         CoreDnsPods.of(dns.join()),
@@ -113,7 +112,7 @@ record StatusContext(
 
   /** Parses the objects of the namespace, and throws if the query failed. */
   static LiveObjects parseNamespaceObjects(QueryResult objects) throws ClusterUnreachableException {
-    LiveObjects live = LiveObjects.read("the answer for the namespace", objects.text());
+    LiveObjects live = LiveObjects.read("the list of objects in the namespace", objects.text());
     if (objects.isEmpty() || live.all().isEmpty() && !objects.error().isEmpty()) {
       throw ClusterUnreachableException.of(objects);
     }
@@ -169,7 +168,8 @@ record StatusContext(
    */
   List<K8sObject> allNamespaceObjects() {
     try {
-      return LiveObjects.read("the answer for all namespaces", queries.allPods().text())
+      return LiveObjects.read(
+              "the list of pods in all namespaces", queries.allPods().text())
           .all();
     } catch (ClusterUnreachableException e) {
       return List.of();

@@ -70,7 +70,8 @@ record VolumeProblems(StatusContext context) {
     if (claims.isEmpty()) {
       return "";
     }
-    return "delete the objects that still have the old class. These PVCs were never bound, so they hold no records: "
+    return "delete the objects that still have the old class. This is safe, because these"
+        + " PVCs were never bound and hold no records\nrun "
         + (workloads.isEmpty()
             ? ""
             : context.kubectlCommand("delete statefulset " + workloads + " --cascade=orphan")

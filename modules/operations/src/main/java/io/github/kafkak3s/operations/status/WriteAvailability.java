@@ -14,7 +14,7 @@ record WriteAvailability(boolean isOutage, String text) {
   private static final String CAN_WRITE = "clients can write";
   private static final String CANNOT_WRITE = "clients cannot write";
   private static final String ONLY_CONNECTED_CLIENTS_PREFIX =
-      "only connected clients can write, because ";
+      "only clients that are already connected can write, because ";
 
   static WriteAvailability of(StatusContext context) {
     KafkaState kafka = context.kafka();
@@ -26,7 +26,7 @@ record WriteAvailability(boolean isOutage, String text) {
       return new WriteAvailability(
           false,
           CANNOT_WRITE + ", because the cluster "
-              + (context.kafkaPods().isEmpty() ? "is stopped" : "is stopping") + ", as committed");
+              + (context.kafkaPods().isEmpty() ? "is stopped" : "is stopping") + " on purpose");
     }
     if (down == brokers.size()) {
       return outage(CANNOT_WRITE + ", because no broker is running");
@@ -78,14 +78,17 @@ record WriteAvailability(boolean isOutage, String text) {
     // Do not trust the pod states if a Kubernetes node may be down, because its pods stay ready for
     // up to a minute after it fails.
     boolean arePodsConclusive = down <= spare && kafka.unreachable().isEmpty() && !kafka.isSlow();
-    String answer =
-        kafka.clientError().isEmpty() ? "has not answered" : "rejected a new connection";
+    String answer = kafka.clientError().isEmpty()
+        ? "did not answer the status query"
+        : "rejected a new connection";
     return new WriteAvailability(
         false,
         (arePodsConclusive
-                ? CAN_WRITE + ", judging by the pods"
+                ? CAN_WRITE + ", judging by the pod states alone"
                 : "it is unknown whether " + CAN_WRITE)
-            + (isOfTools ? " (Kafka's tools cannot use the Secret)" : " (Kafka " + answer + ")"));
+            + (isOfTools
+                ? " (Kafka's command-line tools cannot use the TLS Secret)"
+                : " (Kafka " + answer + ")"));
   }
 
   private static WriteAvailability outage(String text) {

@@ -11,77 +11,81 @@
 
 # KafkaProblems
 missing voters:
-  error: The quorum has $1 voters, but $2 missing from the manifests
+  error: The controller quorum has $1 voters, but $2 missing from the manifests
   happens: cannot elect a leader without a majority
   help: keep the PVCs of the removed controllers. Revert the commit that removed them, and deploy the revert
   rule: KK9504
 lost disks:
-  error: The quorum cannot elect a leader, because $1 of $2 controllers have lost their disks
+  error: The controller quorum cannot elect a leader, because $1 of $2 controllers have lost their disks
   happens: cannot start until you allow one of the empty disks to be formatted
   help:
   - keep the disk of $3, because it has the only copy of the metadata
   - follow docs/replace-a-disk.md, "If two of three controllers have lost their disks"
 offline:
   error: 'These partitions are offline, because they have no leader: $1'
-  help: bring back $2, where the last in-sync replicas are stored
+  help: get $2 running again, because the last in-sync replicas of these partitions are stored there
 read-only:
   error: 'These partitions reject writes with acks=all, because they have fewer in-sync replicas than min.insync.replicas: $1'
-  help: bring back $2, where the missing replicas are stored
+  help: get $2 running and in sync again, because the missing replicas are stored there
 growing:
   info: The cluster is scaling up. So far, $1 of $2 controllers are voters, and $3 of $4 partitions still have a single replica
-  happens: will be ready after joining the quorum
-  help: 'wait until the scale-up is complete: {kubectl} rollout status deployment/$5'
+  happens: will be ready after joining the controller quorum
+  help: wait until the scale-up is complete. To follow it, run {kubectl} rollout status deployment/$5
 replica on a removed node:
   warning: Broker $2 was removed, but it is still assigned replicas of $1
   help: move these replicas to another broker with kafka-reassign-partitions
   rule: KK9505
 out of sync:
-  info: $1 is catching up on $2
-  help: 'wait for it. If the number does not fall, read its log: {kubectl} logs $1'
+  info: Broker $1 is still catching up with the leaders of $2
+  help: 'wait until the broker is in sync. If the number of partitions does not fall, read the broker''s log: {kubectl} logs $1'
 no majority:
   error: The controller quorum has no majority, because only $1 of $2 controllers can vote
   help:
-  - bring back the stopped controllers with their disks. The quorum forms by itself once a majority is running
+  - start the stopped controllers again with their existing disks. The quorum forms by itself once a majority is running
   - if the disks of most controllers are lost, follow docs/replace-a-disk.md
   traits: [REPLACES_DISK]
 no leader:
-  error: The controller quorum has no leader
-  help: 'read the logs of the controllers: {kubectl} logs $1'
+  error: The controller quorum has no leader, so Kafka cannot elect partition leaders or create topics
+  help: 'look for the reason in the logs of the controllers: {kubectl} logs $1'
 slow:
-  warning: Kafka does not respond in time
-  help: 'read the log of a Kafka pod: {kubectl} logs $1'
+  warning: Kafka did not answer the status queries in time, so the state of its quorum and partitions is unknown
+  help: 'look for the reason in the log of a Kafka pod: {kubectl} logs $1'
 overridden setting:
-  warning: A dynamic broker setting changes $1 to $2, which overrides the committed value $3
+  warning: A dynamic broker setting sets $1 to $2, which overrides the value $3 in the committed manifests
   help:
   - $4
-  - to use the committed value, run $5
+  - to go back to the value in the manifests, run $5
 
 # TopicProblems
 missing topic:
-  error: The declared $1 not exist, so clients can neither write nor read there
-  help: 'the records of a deleted topic are gone. To create an empty topic, run the provisioner again: $2'
+  error: The $1 not exist in Kafka, although declared in kafka.yaml. Clients can neither produce nor consume there
+  help: create the topic again by rerunning the provisioner. This does not bring back the records of a deleted topic. Run $2
 topic not deleted:
-  warning: Topic $1 is declared as absent, but it exists
+  warning: 'Topic $1 still exists, although kafka.yaml declares it with state: absent'
   help:
   - to keep the topic, remove the declaration from kafka.yaml
-  - 'to delete the topic and all its records, stop the clients that recreate it, and run the provisioner again: $2'
+  - 'to delete the topic and all its records, first stop any client that recreates it. Then rerun the provisioner: $2'
 more partitions:
-  warning: Topic $1 has $2 partitions, but kafka.yaml declares $3. The next run of the provisioner will fail
-  help: 'Kafka cannot remove partitions, so {edit set topics.$1.partitions to $2}'
+  warning: Topic $1 has $2 partitions, but kafka.yaml declares $3. The provisioner, which applies the topics of kafka.yaml,
+    will fail at its next run
+  help:
+  - keep the extra partitions, because Kafka cannot remove them
+  - '{edit set topics.$1.partitions to $2}'
 fewer partitions:
-  warning: Topic $1 has only $2 of the $3 declared partitions. It was probably deleted and then recreated by a client
-  help: 'to add the partitions, run the provisioner again: $4'
+  warning: Topic $1 has only $2 of the $3 partitions that kafka.yaml declares. It was probably deleted and then recreated by a client
+  help: 'add the partitions by rerunning the provisioner, which applies the topics of kafka.yaml: $4'
 more replicas:
-  warning: Topic $1 has $2 replicas, but kafka.yaml declares $3. The next run of the provisioner will fail
+  warning: Topic $1 has $2 replicas, but kafka.yaml declares $3. The provisioner, which applies the topics of kafka.yaml,
+    will fail at its next run
   help:
   - '{edit set topics.$1.replicationFactor to $2}'
-  - to remove replicas, lower the value again in a later commit
+  - to remove replicas, lower replicationFactor again in a later commit
 topic config:
   warning: The setting $2 of topic $1 was changed by hand. Its value is "$3", but kafka.yaml declares "$4"
   help:
   - $5
   - to keep the current value, write it into kafka.yaml
-  - 'to restore the declared value, run the provisioner again: $6'
+  - 'to go back to the value in kafka.yaml, rerun the provisioner: $6'
 lost records:
   warning: '$1 started with an empty disk. The records of these partitions are lost, because no other broker had a replica: $2'
   help:
@@ -92,37 +96,43 @@ lost records:
 
 # MoveProblems
 moving:
-  info: Partitions are moving, with $1
-  help: no action is needed. To wait for the moves, run this goal with -Dkafka-k3s.wait=3600
+  info: Partitions are being reassigned between brokers, with $1
+  help: no action is needed. To wait until the reassignment is done, run the status goal with -Dkafka-k3s.wait=3600
 stalled move:
-  warning: Replicas still have to move, but no move is running ($1)
-  help: 'read the log of the provisioner and correct the cause. Then run the provisioner again: $2'
+  warning: Replicas still have to move to other brokers, but no reassignment is running ($1)
+  help:
+  - read the log of the provisioner, which starts the reassignments, and fix the error that it reports
+  - 'then rerun the provisioner: $2'
 slow move:
-  info: Partitions are moving, with $1. The current batch has been running for several minutes
+  info: Partitions are being reassigned between brokers, with $1. The current batch has been running for several minutes
   help:
-  - large partitions can take hours. Run this goal again to see whether the remaining size falls
-  - if it does not, raise rebalance.throttle above the write rate, and check that $2 can reach the other brokers
+  - wait, because large partitions can take hours. Run the status goal again to see whether the remaining size falls
+  - if the size does not fall, raise rebalance.throttle in kafka.yaml above the rate at which clients write
+  - also check that $2 can reach the other brokers
 move waits for a broker:
-  warning: Replicas of $1 cannot move while $2 out of sync
-  help: bring $3 back in sync. The moves then continue by themselves
+  warning: Replicas of $1 cannot move to other brokers while $2 out of sync
+  help: bring $3 back in sync. The reassignment then continues by itself
 failing mover:
-  warning: The provisioner cannot move some replicas ($1)
+  warning: The provisioner cannot reassign some replicas to other brokers ($1)
   help:
-  - correct the cause that the provisioner reports. It then tries again by itself
+  - fix the error that the provisioner reports above. The provisioner then tries again by itself
   - if a broker is cordoned, remove its setting cordoned.log.dirs, or add another broker
 no room:
   error: Replicas cannot move, because no broker has enough disk space for $1
   help:
   - add a broker or free disk space. A lower retention also frees space, but deletes the oldest records
-  - the smallest of these replicas needs $2. A move may use half of the free space, and must leave 10% of the disk free
+  - the smallest of these replicas needs $2. A reassignment may use only half of a broker's free space, and must leave 10% of
+    its disk free
 cannot drain:
-  warning: $1 cannot be emptied, because every other broker already has a replica of $2
+  warning: $1 cannot be drained, because every other broker already has a replica of $2
   help:
-  - before you remove the broker, add another broker or lower replicationFactor
+  - before you remove the broker, add another broker or lower the replicationFactor of the topic
   - if you only want to replace its Kubernetes node or disk, wait until no partition is moving or under-replicated
 too few brokers:
   warning: Too few brokers are left to hold all replicas of $1
-  help: add a broker, lower replicationFactor, or revert the commit that removed or drained a broker
+  help:
+  - add a broker, or lower the replicationFactor of the topic
+  - if a commit removed or drained a broker by mistake, revert that commit
   rule: KK9505
 removed too early:
   error: 'These partitions are offline, because only a removed broker has their records: $1'
@@ -130,33 +140,33 @@ removed too early:
   steps:
   - revert the commit that removed the broker, and deploy the revert
   - drain the broker (docs/scaling.md, "Remove brokers")
-  - remove the broker when this goal shows it as empty
+  - remove the broker when the status goal shows it as empty
   rule: KK9505
 still registered:
   warning: Kafka still has a registration for the removed $1, which blocks the next upgrade of the metadata version
-  help: 'remove the registration: $2'
+  help: 'unregister the broker: $2'
 
 # ProcessProblems
 cannot join:
   error: Kafka exits, because it cannot join the controller quorum
-  help: read the logs of the controllers
+  help: look for the reason in the logs of the controller pods
 corrected Secret:
   info: The Secret has been fixed, and its files already work in a running pod
   help:
-  - the pod tries again within five minutes. A new pod would start sooner
+  - wait up to five minutes until the failed pod tries again. A new pod would start sooner
   - $1
 killed:
   error: Container $1 was killed (exit code 137), but not by Kubernetes
   help: 'on node $2, check whether Linux ran out of memory: dmesg | grep -i oom'
   rule: KK7016
 exit:
-  error: Container $2 exits with code $3$4
-  help: 'read its log: {kubectl} logs --previous $1 -c $2'
+  error: Container $2 exited with code $3$4
+  help: 'look for the reason in the container''s log: {kubectl} logs --previous $1 -c $2'
 OOMKilled:
   error: Container $1 was OOMKilled, because it used more memory than $2
   help:
-  - the heap should be at most about half of the memory limit
-  - '{correct the fields heap and resources of the node pool | the heap size and the memory limit}'
+  - keep the heap at no more than about half of the memory limit
+  - '{correct the node pool''s heap and resources fields | the heap size and the memory limit}'
   rule: KK7010
 killed by a probe:
   error: The kubelet kills container $1, because its $2 probe fails
@@ -165,35 +175,35 @@ killed by a probe:
   rule: KK7001
 Kafka starts:
   info: Kafka is starting
-  help: 'wait, or follow its log: {kubectl} logs -f $1'
+  help: wait until Kafka has started. To watch its progress, run {kubectl} logs -f $1
 Kafka recovers:
   info: Kafka is starting after an unclean shutdown
-  help: 'wait until the broker has recovered its partitions, or follow its log: {kubectl} logs -f $1'
+  help: wait until the broker has recovered its partitions. To watch its progress, run {kubectl} logs -f $1
 probe timeout:
-  warning: Kafka is running, but it responds too late to its probe
-  help: 'check whether its Kubernetes node is overloaded: kubectl top nodes'
+  warning: Kafka is running, but its readiness probe times out
+  help: 'check whether the pod''s Kubernetes node is overloaded: kubectl top nodes'
   traits: [PROBE_TIMEOUT]
 wrong setting:
   error: $1
   help: '{setting}'
 unknown error:
   error: $1
-  help: 'read the whole log: {kubectl} $2'
+  help: 'look for the cause in the full log: {kubectl} $2'
 not probed:
   info: Kafka has started, but the kubelet has not probed it yet
-  help: 'wait a few seconds, or read the events: {kubectl} describe pod $1'
+  help: 'wait a few seconds. If the pod stays unready, read its events: {kubectl} describe pod $1'
 no longer ready:
   warning: Kafka is running, but its pod is no longer ready
-  help: 'read the log for the reason: {kubectl} logs $1'
+  help: 'look for the reason in the pod''s log: {kubectl} logs $1'
 failing probe:
   error: Kafka is running, but the readiness probe of its pod fails
-  help: '{correct the patch that changes the probe | the port and command of the probe}'
+  help: '{correct the entry in spec.patches that changes the probe | the port and command of the probe}'
   rule: KK7020
 
 # PodProblems
 stuck in Terminating:
   error: The pod is stuck in Terminating, because its Kubernetes node has not reported that it stopped
-  help: check K3s on $1. Do not delete the pod with --force while Kafka may still be running there
+  help: check that K3s is running on node $1. Do not delete the pod with --force while Kafka may still be running there
 terminating:
   info: Pods are terminating
   help: wait while Kafka hands over the leadership of its partitions
@@ -202,28 +212,28 @@ stopped:
   help: 'check the pods and the reserved resources of the node: kubectl describe node $2'
 init container:
   info: $1
-  help: 'wait, or read the log: {kubectl} logs $2 -c $3'
+  help: wait for the init container to finish. To see what it is doing, run {kubectl} logs $2 -c $3
 
 # VolumeProblems
 lost claim:
   error: The PVC is in the phase Lost, because its PersistentVolume no longer exists
   help:
-  - the files may still be on the disk. If they are, recreate the PersistentVolume under its old name
+  - check whether the files are still on the disk. If they are, recreate the PersistentVolume under its old name
   - if the files are gone, follow docs/replace-a-disk.md
   rule: KK9011
   traits: [REPLACES_DISK]
 deleted claim:
   error: The PVC was deleted while the pod is using it
   help:
-  - if the volume still exists, set it to Retain now (docs/taking-over-disks.md, step 2). Otherwise its records are
-    deleted when the pod stops
+  - if the volume still exists, set its reclaim policy to Retain now (docs/taking-over-disks.md, step 2). Otherwise its
+    records are deleted when the pod stops
   - the pod has to be recreated with a new, empty disk
   - $1
 unknown class:
   error: Storage class $1 does not exist$2
   help: 'install the storage class. To use another class instead, follow these steps:'
   steps: &change-class
-  - '{accept KK9506 correct storage.class of the node pool | correct storageClassName}'
+  - '{accept KK9506 correct the node pool''s storage.class | correct storageClassName}'
   - $3
   - 'apply the manifests again: {apply}'
   rule: KK1002
@@ -237,19 +247,19 @@ class of a reserved volume:
   - keep the PVC, because the volume may hold records
   - 'compare the storage class and the claimRef of the volume with the PVC: kubectl describe pv $2'
 failing provisioner:
-  error: The provisioner of storage class $1 fails
-  help: read the log of the provisioner$2
+  error: The provisioner of storage class $1 cannot create the volume
+  help: read the log of the storage provisioner$2
 provisioning:
   info: The provisioner of storage class $1 is creating the volume
-  help: if this takes longer than two minutes, read the log of the provisioner$2
+  help: if this takes longer than two minutes, read the log of the storage provisioner$2
 hanging provisioner:
   error: No PersistentVolume was created, because the provisioner $1 does not respond
-  help: read the log of the provisioner$2
+  help: read the log of the storage provisioner$2
 no local-path provisioner:
   error: No PersistentVolume was created, because the provisioner $1 does not respond
   help:
   - 'check that the provisioner is running: kubectl -n kube-system get deployment local-path-provisioner'
-  - K3s does not install it if the server was started with --disable=local-storage
+  - K3s does not install this provisioner if the server was started with --disable=local-storage
 no provisioner:
   error: No PersistentVolume was created, because the provisioner $1 does not respond
   help: 'check that the storage driver is installed and running: kubectl get csidrivers; kubectl get pods -A'
@@ -257,22 +267,22 @@ no provisioner:
 # StaleRevisions
 OnDelete:
   warning: $1 does not update its pods, because its updateStrategy is OnDelete
-  happens: must be deleted one by one to be updated
+  happens: will be updated only when deleted, one pod at a time
   help: $2
   rule: KK7008
 partition:
-  warning: $1 does not update all its pods, because its updateStrategy has a partition
+  warning: $1 does not update all its pods, because updateStrategy.rollingUpdate.partition is set
   happens: will keep the old revision, even if deleted
   help: when all pods are ready, set updateStrategy.rollingUpdate.partition to 0
   rule: KK7017
 old revision:
-  error: A pod fails with the old revision, and the rolling update has not replaced it
-  happens: did not get the new revision
+  error: A pod is failing on the old revision of its StatefulSet, and the rolling update has not replaced it
+  happens: did not get the updated pod template
   help: $1
 rolling update:
   info: A rolling update is in progress
   happens: will be replaced
-  help: &wait-for-rollout no action is needed. To wait until it is done, run this goal with -Dkafka-k3s.wait=600
+  help: &wait-for-rollout no action is needed. To wait until the rollout is done, run the status goal with -Dkafka-k3s.wait=600
 
 # RestarterProblems
 update waits:
@@ -286,24 +296,26 @@ update in progress:
   happens: will be restarted when all other pods are ready
   help: *wait-for-rollout
 no restarter:
-  warning: The restarter does not exist, so changes to the manifests do not reach the Kafka pods
+  warning: The restarter Deployment, which performs rolling updates, does not exist. Changes to the manifests therefore do
+    not reach the Kafka pods
   happens: will keep the old revision
   help: 'apply the manifests again to create Deployment $1: {apply}'
 failing restarter:
-  warning: The restarter is not running, so changes to the manifests do not reach the Kafka pods
+  warning: The restarter pod, which performs rolling updates, is not running. Changes to the manifests therefore do not reach
+    the Kafka pods
   happens: will keep the old revision
   help: $1
 stuck restarter:
-  warning: All Kafka pods are ready, but the restarter $1
+  warning: All Kafka pods are ready, but the restarter, which performs rolling updates, $1
   happens: will keep the old revision
   help:
-  - 'read its log: {kubectl} logs deployment/$2'
-  - check that NetworkPolicies let it reach the Kubernetes API server, and that its Role and RoleBinding exist
+  - 'read the restarter''s log: {kubectl} logs deployment/$2'
+  - check that NetworkPolicies let the restarter reach the Kubernetes API server, and that its Role and RoleBinding exist
   - check that no other PodDisruptionBudget selects the Kafka pods
 
 # SchedulingProblems
 no scheduler:
-  error: No scheduler has handled the pods
+  error: No Kubernetes scheduler has tried to schedule the pods
   help: check that K3s is running on the servers, and that spec.schedulerName of the pod is correct
 scheduling gate:
   error: A scheduling gate blocks the pods
@@ -317,17 +329,17 @@ waits for a volume:
   error: The pod is waiting for a volume, probably because a Secret is missing. It needs $1
   help:
   - '{backups}'
-  - 'find the missing Secrets, and create them: {kubectl} get secret $2'
+  - create the Secrets that are missing. To see which ones exist, run {kubectl} get secret $2
   rule: KK1002
 pod starts:
   info: The pod is starting. Kubernetes is preparing its volumes, network and images
-  help: 'wait, or read the events: {kubectl} describe pod $1'
+  help: wait until the pod has started. To see its progress, run {kubectl} describe pod $1
 
 # NodeProblems
 silent K3s:
   warning: K3s on node $1 does not respond, but Kafka is still running there
   happens: cannot be stopped or replaced
-  help: restart K3s on that node with systemctl restart k3s-agent, or with systemctl restart k3s on a server
+  help: restart K3s on that node. Run systemctl restart k3s-agent on an agent node, or systemctl restart k3s on a server node
 removed node:
   error: Node $1 was removed from the Kubernetes cluster, so the volumes on it are unavailable
   happens: cannot run on another node
@@ -353,30 +365,32 @@ node down:
   error: $1 down
   happens: cannot run until $4 back
   help:
-  - bring $2 back. The pods then start by themselves$3
+  - bring $2 back online. The pods then start by themselves$3
   - if a node is gone for good, follow docs/replace-a-disk.md
   traits: [REPLACES_DISK]
 node not ready:
   error: $1 not ready
   happens: cannot run until $4 ready again
-  help: read the log of K3s on $2 with journalctl -u k3s -u k3s-agent. Then restart K3s or reboot$3
+  help: look for the cause on $2 with journalctl -u k3s -u k3s-agent. Then restart K3s, or reboot the node$3
 
 # BusyNodeProblems
 CPU limit:
   warning: The CPU limit of the pods is too low for Kafka
   happens: cannot respond in time
-  help: 'Kafka needs no CPU limit, so {edit remove or raise resources.limits.cpu of the node pool | remove or raise limits.cpu}'
+  help:
+  - '{edit remove or raise the node pool''s resources.limits.cpu | remove or raise limits.cpu}'
+  - Kafka does not need a CPU limit
 busy nodes:
   warning: Kafka gets too little CPU time on $1
   happens: cannot respond in time
-  help: 'stop or move other workloads. To find them, run top on the node, or run kubectl top pods -A --sort-by=cpu'
+  help: stop or move other workloads that use much CPU. To find them, run top on the node, or run kubectl top pods -A --sort-by=cpu
 
 # NetworkProblems
 no endpoints:
   error: Service $1 has no endpoints, because its selector matches no Kafka pod
   help:
   - 'apply the manifests again: {apply}'
-  - 'if the selector has a label that is not committed, remove that label: {kubectl} edit service $1'
+  - 'if the selector has a label that is not in the manifests, remove that label: {kubectl} edit service $1'
 no external IP:
   error: LoadBalancer Service $1 has no external IP
   help:
@@ -404,11 +418,11 @@ unreachable:
 
 # FinalizerProblems
 finalizer:
-  error: $1 $2 is stuck in Terminating, because the finalizer $3 holds it
+  error: $1 $2 is stuck in Terminating, because the finalizer $3 has not been removed
   happens: cannot restart until the finalizer is removed
   help:
   - $4
-  - repair the program that should remove the finalizer
+  - repair the controller that is responsible for removing the finalizer
   - 'if that is not possible, remove the finalizer yourself: {kubectl} patch $5 $2 -p
     ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["$3"]}}'''
 
@@ -418,7 +432,7 @@ scaled to 0:
   help: 'apply the manifests again: {apply}'
 too few pods:
   warning: $1 $2 is missing pods ($3 of $4 exist)
-  help: 'if this persists, read its events: {kubectl} describe $1 $2'
+  help: 'if the pods stay missing, look for the reason in the events: {kubectl} describe $1 $2'
 
 # MissingObjectProblems
 exists by now:
@@ -430,11 +444,11 @@ not base64:
   rule: KK1001
 not applied:
   error: $1 $2 does not exist
-  help: 'it is declared in $3, so apply the manifests again: {apply}'
+  help: 'create it from $3 by applying the manifests again: {apply}'
   rule: KK1002
 not created:
   error: $1 $2 does not exist
-  help: 'check why $3 $4 does not create it: {kubectl} describe $3 $4'
+  help: 'find out why $3 $4 has not created $1 $2: {kubectl} describe $3 $4'
   rule: KK1002
 missing certificate:
   error: $1 $2 does not exist
@@ -447,37 +461,37 @@ missing Secret:
   help:
   - '{backups}'
   - if the Secret existed before, recreate it from your saved copy
-  - for a new cluster or user, mvn kafka-k3s:secrets writes the Secret and shows how to create it
+  - for a new cluster or user, run mvn kafka-k3s:secrets. It writes the Secret to a file and prints the command that creates it
   - the pods start by themselves within two minutes after the Secret is created
   rule: KK1002
 missing object:
   error: $1 $2 does not exist
-  help: create it, or remove the reference to it
+  help: create $1 $2, or remove the reference to it from the pod template
   rule: KK1002
 missing PVC:
   error: $1 $2 does not exist
   help:
-  - a new PVC gets an empty disk. If the old volume still exists, bind the PVC to it (docs/taking-over-disks.md)
+  - if the old volume still exists, bind the PVC to it (docs/taking-over-disks.md). A new PVC would otherwise get an empty disk
   - if there is no old volume, create the PVC
   rule: KK1002
 missing key:
   error: $2 $3 has no key $1
-  help: add the key, or correct the reference to it
+  help: add the key $1, or correct the key name that the pod refers to
   rule: KK8018
 
 # ProvisionProblems
 provisioning fails:
-  error: The provisioner cannot apply the committed topics and users$1
+  error: The provisioner cannot apply the topics and users of kafka.yaml$1
   happens: will keep retrying
-  help: correct the cause. To read the whole log, run {kubectl} logs deployment/$2 -c $3
+  help: fix the error shown above. To read the provisioner's full log, run {kubectl} logs deployment/$2 -c $3
 failed Job:
   error: Job $1 failed$2
-  help: 'correct the cause. Then run the Job again: $3'
+  help: 'fix the error that made the Job fail. Then run the Job again: $3'
 retrying Job:
   warning: 'Job $1 is retrying after this error: $2'
-  help: 'read the log: {kubectl} logs job/$1'
+  help: 'look for details in the Job''s log: {kubectl} logs job/$1'
 reverted Job:
-  error: Job $1 did not run again after the revert, so topics and users still match Job $2
+  error: Job $1 did not run again after a commit was reverted. Topics and users are still as the later Job $2 left them
   help: 'run the Job again: $3'
 
 # CoreDnsPods
@@ -488,11 +502,11 @@ no CoreDNS:
   - if that Deployment does not exist, restart K3s on a server, which recreates it
 CoreDNS not ready:
   error: CoreDNS is not ready. Host names do not resolve, so clients cannot connect to Kafka
-  help: 'check its pods: kubectl -n kube-system get pods -l k8s-app=kube-dns'
+  help: 'check the CoreDNS pods: kubectl -n kube-system get pods -l k8s-app=kube-dns'
 CoreDNS down:
-  error: CoreDNS ran only on $1. Host names do not resolve, so clients cannot connect to Kafka
+  error: CoreDNS is down, because it ran only on $1. Host names do not resolve, so clients cannot connect to Kafka
   help:
-  - wait until Kubernetes replaces the CoreDNS pod, five minutes after its node failed
+  - wait until Kubernetes replaces the CoreDNS pod. That happens five minutes after the node failed
   - 'to survive the next failure, run two replicas: kubectl -n kube-system scale deployment coredns --replicas=2'
 
 # DriftProblems
@@ -500,13 +514,14 @@ rejected manifests:
   warning: The API server rejects the committed manifests, because they $1
   help:
   - check that this checkout is up to date (git pull)
-  - if the rejected commit is a revert, undo that revert
+  - if the rejected manifests come from a git revert, undo that revert
   - $2
   rule: KK9505
 immutable field:
   warning: The committed manifests change an immutable field. $1
   help:
-  - revert the change in Git, or recreate the StatefulSet. Its pods keep running, and existing PVCs keep their size and class
+  - revert the change in Git, or recreate the StatefulSet
+  - if you recreate the StatefulSet, its pods keep running, and existing PVCs keep their size and class
   - 'to recreate it, run {kubectl} delete statefulset $2 --cascade=orphan; {apply}'
   rule: KK9501
 other volumes:
@@ -517,7 +532,8 @@ other volumes:
 more Kafka nodes:
   warning: The cluster has more Kafka nodes than the committed manifests. $1
   help:
-  - do not apply these manifests yet, because that stops $2, which may hold the only copy of some records or a needed vote
+  - do not apply these manifests yet, because that would stop $2. You could lose the only copy of some records, or a voter
+    that the controller quorum needs
   - check that this checkout is up to date (git pull)
   - to remove a broker, drain it first (docs/scaling.md, "Remove brokers")
   rule: KK9505
@@ -526,7 +542,7 @@ changed by hand:
   help:
   - $2
   - to keep the change, {edit make the same change | make the same change in the manifests}
-  - to undo it, run {apply}
+  - to undo the change, run {apply}
 drift:
   warning: The cluster differs from the committed manifests. $1
   help:
@@ -549,8 +565,8 @@ other ConfigMap:
 # CaProblems
 changed CA:
   warning: The CA of Kafka changed on $1. Clients that trust only the previous CA cannot open connections
-  help: give the new CA to each client and restart the client, even if it is still connected (docs/cert-manager.md,
-    "Recover from a changed CA"). This warning ends on $2
+  help: give the new CA to each client and restart the client, even if it is still connected (docs/cert-manager.md, "Recover
+    from a changed CA"). This warning is shown until $2
   rule: KK5020
 short-lived CA:
   warning: The CA $1 expires on $2. Clients cannot connect once it has expired, or once cert-manager has renewed it with a new key
@@ -577,7 +593,9 @@ missing issuer:
   rule: KK1002
 issuer not ready:
   error: $1 $2 is not ready, so Certificate $3 is not issued
-  help: correct the issuer, and cert-manager continues by itself. To see its error, run {kubectl} describe $1 $2
+  help:
+  - 'look up the issuer''s error: {kubectl} describe $1 $2'
+  - fix that error. Then cert-manager issues the certificate by itself
   rule: KK1002
 request not approved:
   error: CertificateRequest $1 is not approved, so Certificate $2 is not issued
@@ -588,7 +606,7 @@ request not approved:
 request failed:
   error: The issuer rejects CertificateRequest $1, so Certificate $2 is not issued
   help:
-  - correct the issuer (docs/cert-manager.md, "Other issuers")
+  - change the issuer so that it accepts the request (docs/cert-manager.md, "Other issuers")
   - it can take cert-manager an hour or more to retry. To retry now, run cmctl renew -n {namespace} $2
   rule: KK1002
 request pending:
@@ -599,7 +617,7 @@ request pending:
 # CertificateProblems
 refused certificate:
   error: 'Kafka refuses the certificate in Secret $1: $2'
-  happens: must keep the previous certificate, which $3
+  happens: will keep using the previous certificate, which $3
   help:
   - do not delete any pod yet, because a new pod cannot fall back to the previous certificate
   - correct the Secret (docs/security.md, "Renewal")
@@ -609,7 +627,7 @@ older certificate:
   warning: Kafka uses an older certificate than the certificate in its Secret
   happens: started before the certificate was renewed
   help:
-  - the pods must restart before the older certificate expires
+  - restart the pods before the older certificate expires
   - '{restart}'
   rule: KK5020
 expiring certificate:
@@ -636,22 +654,23 @@ expired in pods:
 # ClusterUnreachableException
 API server timeout:
   error: '{message}'
-  help: check that K3s is running on the server (systemctl status k3s) and that you can reach it from here. Also check
-    the context (kubectl config current-context). Running pods do not need the API server
+  help: check that K3s is running on the server (systemctl status k3s) and that you can reach it from here. Also check the
+    context (kubectl config current-context). Running pods keep working while the API server is unavailable
 no kubectl:
   error: '{message}'
-  help: install kubectl. Without it, this goal can only read saved kubectl output (-Dkafka-k3s.status)
+  help: install kubectl. Without kubectl, the status goal can only read saved kubectl output from the directory that
+    -Dkafka-k3s.status names
 
 # Diagnosis
 not yet provisioned:
-  info: The provisioner has not yet applied the committed topics
+  info: The provisioner has not yet applied the topics of kafka.yaml to the cluster
   help: *wait-for-rollout
 outage:
   error: 'Outage: $1'
-  help: resolve the first problem above. To wait until the pods are ready, run this goal with -Dkafka-k3s.wait=600
+  help: fix the first problem that is listed above. To wait until the pods are ready, run the status goal with -Dkafka-k3s.wait=600
 not deployed:
   error: $1 is not deployed in $2
   help:
   - '{backups}'
-  - if it is deployed in another Kubernetes cluster, select that cluster with -Dkafka-k3s.context
+  - if Kafka runs in another Kubernetes cluster, select its kubectl context with -Dkafka-k3s.context=<name>
   - '{deploy}'

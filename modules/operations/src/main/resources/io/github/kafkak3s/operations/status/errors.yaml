@@ -36,22 +36,24 @@
 api server:  # reasons for rejecting pods
 - sign: (?s)violates PodSecurity "([^":]+)[^"]*":\ (.*?\)(?=, )|.*)
   what: 'The Pod Security level "$1" of the namespace rejects the pods: $2'
-  help: 'set another level for the namespace, or {correct the patch that causes this | the securityContext}'
+  help:
+  - set a less strict Pod Security level for the namespace
+  - to keep the level instead, {correct the entry in spec.patches that violates it | the securityContext}
   rule: KK8009
 - sign: 'exceeded quota: ([^,]+)'
   what: The pods exceed the ResourceQuota $1 of the namespace
   help: raise the quota, or stop other pods in the namespace. To see the usage, run {kubectl} describe resourcequota $1
 - sign: 'failed quota: ([^:]+):'
   what: The ResourceQuota $1 of the namespace requires every container to set requests and limits
-  help: '{correct the field resources of the node pool | the requests and limits}'
+  help: '{correct the node pool''s resources field | the requests and limits}'
   rule: KK7009
 - sign: being terminated
   what: Namespace {namespace} is being deleted, so the API server rejects new objects in it
   help:
-  - to keep the records, set the volumes to Retain now (docs/taking-over-disks.md, step 2)
+  - to keep the records, set the reclaim policy of the PersistentVolumes to Retain now (docs/taking-over-disks.md, step 2)
   - '{backups}'
   - to see what blocks the deletion, run kubectl get namespace {namespace} -o yaml
-  - when the namespace is gone, run this goal again
+  - when the namespace is gone, run the status goal again
 - sign: pvc (\S+) is being deleted
   what: The pod cannot be created until its old PVC $1 is gone
   help: 'if the PVC stays, check its finalizers and whether a pod still uses it: {kubectl} describe pvc $1'
@@ -69,7 +71,7 @@ api server:  # reasons for rejecting pods
   what: The LimitRange of the namespace rejects the pods
   steps:
   - 'look up the allowed values: {kubectl} describe limitrange'
-  - '{correct the field resources of the node pool | the requests and limits}'
+  - '{correct the node pool''s resources field | the requests and limits}'
 - sign: ''
   what: The API server rejects the pods
 
@@ -78,8 +80,8 @@ node:  # node conditions and taints, and eviction messages
   what: '{nodes DiskPressure} too little free disk space or too few free inodes (DiskPressure)'
   help: &disk-pressure
   - never delete Kafka's files by hand. If they fill the disk, follow docs/replace-a-disk.md, "If a disk is full"
-  - free 15% of the node's disk. Evicted pods then start again within a few minutes
-  - to see what fills the disk, run df -h; df -i; du -xh -d 3 / | sort -h | tail
+  - free up space until at least 15% of the node's disk is free. Evicted pods then start again within a few minutes
+  - 'to see what fills the disk, run this on the node: df -h; df -i; du -xh -d 3 / | sort -h | tail'
   rule: KK6002
 - sign: MemoryPressure|memory-pressure
   what: '{nodes MemoryPressure} too little free memory (MemoryPressure)'
@@ -92,7 +94,7 @@ node:  # node conditions and taints, and eviction messages
   rule: KK7016
 - sign: EmptyDir|ephemeral local storage usage
   what: The pod was evicted, because it exceeded its limit of ephemeral storage
-  help: '{edit add a patch that raises the limit | raise the sizeLimit of the emptyDir, or the ephemeral-storage limit}'
+  help: '{edit raise the limit with an entry in spec.patches | raise the sizeLimit of the emptyDir, or the ephemeral-storage limit}'
   rule: KK6017
 - sign: 'low on resource: (memory)'
   what: The Kubernetes node evicted the pod, because the node was low on $1
@@ -114,7 +116,7 @@ scheduler:
   what: The Kubernetes nodes still have the taint node.cloudprovider.kubernetes.io/uninitialized
   help: check that K3s is running on the servers, because its cloud controller removes this taint
 - sign: volume node affinity conflict|PersistentVolume's node affinity
-  what: '{Node} has the volume of the pod, but cannot run the pod{other reason}'
+  what: '{Node} holds the pod''s volume, but the pod cannot be scheduled there{other reason}'
   help:
   - 'check the resources, taints and pods of the node: kubectl describe node {node}'
   - if the node is gone for good, follow docs/replace-a-disk.md
@@ -122,7 +124,9 @@ scheduler:
   traits: [REPLACES_DISK]
 - sign: Insufficient ([a-z0-9./-]+)
   what: No Kubernetes node has enough free $1{sizes $1}
-  help: stop other pods, add a larger node, or {edit lower the fields resources and heap of the node pool | lower the requests}
+  help:
+  - stop other pods, or add a larger Kubernetes node
+  - to make Kafka request less instead, {edit lower the fields resources and heap of the node pool | lower the requests}
   rule: KK7016
 - sign: Too many pods
   what: The Kubernetes nodes already run their maximum number of pods
@@ -141,11 +145,13 @@ scheduler:
   rule: KK6014
 - sign: untolerated taint(?:\(s\))? ?\{?([^}]*)
   what: The pods do not tolerate a taint of the Kubernetes nodes ($1)
-  help: 'remove the taint, or {edit add it to the tolerations of the node pool | add it to the tolerations of the pods}'
+  help:
+  - remove the taint from the Kubernetes nodes
+  - to keep the taint instead, {edit add it to the node pool's tolerations | add it to the tolerations of the pods}
   rule: KK7015
 - sign: node affinity/selector
   what: No Kubernetes node matches the nodeSelector or node affinity of the pods
-  help: label the nodes, or {correct nodeSelector of the node pool | the nodeSelector}
+  help: add the required labels to the Kubernetes nodes, or {correct the node pool's nodeSelector | the nodeSelector}
   rule: KK7015
 - sign: 0/([0-9]+) nodes.*(?:anti-affinity|topology spread)
   what: Each of the {replicas} pods needs its own Kubernetes node (anti-affinity), but the cluster has only $1
@@ -163,7 +169,7 @@ scheduler:
 kubelet:  # pod events, prefixed with their reason, and container creation errors
 - sign: ^(FailedCreatePodSandBox|NetworkNotReady)
   what: '{Node} cannot set up the pod network'
-  help: read the log of K3s on the node with journalctl -u k3s -u k3s-agent. Then restart K3s there
+  help: look for the cause on the node with journalctl -u k3s -u k3s-agent. Then restart K3s there
 - sign: Multi-Attach|already used by
   what: The volume is still attached to another Kubernetes node
   help:
@@ -195,7 +201,7 @@ kubelet:  # pod events, prefixed with their reason, and container creation error
   traits: [OF_POD_TEMPLATE]
 - sign: no such file|not found|not a directory|permission denied
   what: Container {container} cannot start, because its command or a mounted file does not exist
-  help: &command '{correct the image or the patch that changes the container | the command and the volume mounts}'
+  help: &command '{correct the image, or the entry in spec.patches that changes the container, | the command and the volume mounts}'
   rule: KK1014
 - sign: ''
   what: Container {container} cannot start
@@ -204,7 +210,7 @@ kubelet:  # pod events, prefixed with their reason, and container creation error
 registry:  # order matters: the message for an unreachable registry may contain "not found"
 - sign: ^FailedToRetrieveImagePullSecret.*\(([^,)]+)
   what: The imagePullSecret for image {image} does not exist
-  help: 'create it: {kubectl} create secret docker-registry $1 --docker-server=… --docker-username=… --docker-password=…'
+  help: 'create the Secret: {kubectl} create secret docker-registry $1 --docker-server=… --docker-username=… --docker-password=…'
   rule: KK1002
 - sign: ^InvalidImageName
   what: '"{image}" is not a valid image name'
@@ -218,8 +224,9 @@ registry:  # order matters: the message for an unreachable registry may contain 
   help: free disk space on the node, but never delete Kafka's files. To remove unused images, run k3s crictl rmi --prune
 - sign: (?i)toomanyrequests|429 Too Many|rate limit
   what: Image {image} cannot be pulled, because the registry's rate limit is reached
-  help: wait, authenticate to the registry, or configure a mirror in /etc/rancher/k3s/registries.yaml. The images to
-    mirror are listed in deploy/images.txt
+  help:
+  - wait until the rate limit resets, or authenticate to the registry
+  - to avoid the limit, configure a mirror in /etc/rancher/k3s/registries.yaml. The images to mirror are listed in deploy/images.txt
 - sign: server gave HTTP response
   what: The registry of image {image} uses plain HTTP, but the Kubernetes node expects HTTPS
   help: in /etc/rancher/k3s/registries.yaml, add a mirror whose endpoint is the registry's http:// address. Then restart K3s
@@ -276,7 +283,7 @@ kafka:  # Kafka, its JVM and start scripts
 - sign: *read-only
   when: DIRECTORY_HOLDS_NO_DATA
   what: The container cannot write {path}, because its root file system is read-only
-  help: '{edit mount an emptyDir at that directory with an entry under patches | mount an emptyDir at that directory}'
+  help: '{edit mount an emptyDir at that directory by adding an entry in spec.patches | mount an emptyDir at that directory}'
   rule: KK4012
 - sign: *read-only
   what: The container cannot write a file, because a file system is read-only
@@ -297,7 +304,7 @@ kafka:  # Kafka, its JVM and start scripts
   what: Kafka has no permission to read or write a file
   help:
   - set an fsGroup that matches the user of the pod
-  - if the disk was written by another user id, {accept KK9506 set runAsUser of the node pool to that id | set runAsUser to that id}
+  - if the disk was written by another user id, {accept KK9506 set the node pool's runAsUser to that id | set runAsUser to that id}
   rule: KK6004
 - sign: Too many open files
   what: Kafka has reached its limit of open files
@@ -306,7 +313,7 @@ kafka:  # Kafka, its JVM and start scripts
   when: PEERS_USE_COMMITTED_CLUSTER_ID
   what: The disk belongs to another Kafka cluster. It has the cluster id $2, but the other pods run with $1
   help:
-  - keep the cluster id in the manifests, and check whether the PVC is bound to the wrong volume
+  - do not change the cluster id in the manifests. Check whether the PVC is bound to the wrong volume
   - the records on this disk may be the only copy of the other cluster's data. Copy them if they are still needed
   - to give the pod an empty disk, follow docs/replace-a-disk.md
   rule: KK9502
@@ -337,7 +344,8 @@ kafka:  # Kafka, its JVM and start scripts
 - sign: '[Ss]tored node id \d+ doesn''t match previous node id|Invalid node.id in|Configured node.id .* doesn''t match stored node.id'
   when: POOL_USES_COMMITTED_NODE_IDS
   what: The disk belongs to another Kafka node, although the node ids of the other pods match their disks
-  help: keep the disk and the node ids. Bind the PVC to the volume that has this pod's node id (docs/taking-over-disks.md)
+  help: keep the disk, and do not change the node ids. Bind the PVC to the volume that has this pod's node id
+    (docs/taking-over-disks.md)
   rule: KK9503
 - sign: '[Ss]tored node id (\d+) doesn''t match previous node id (\d+)'
   what: The disk has the node id $1, but the manifests give the pod the id $2
@@ -353,23 +361,24 @@ kafka:  # Kafka, its JVM and start scripts
 - sign: '(\S+ (?:has an empty disk|may format its disk|cannot form a new cluster).*)'
   what: '$1'
   help:
-  - check that the PVCs are bound to the right volumes, and bring back any stopped controller with its disk
+  - check that the PVCs are bound to the right volumes, and start any stopped controller again with its existing disk
   - '{backups}'
   - if the disks of the controllers are lost, follow docs/replace-a-disk.md
 # Occurs with Kafka 3.9 and 4.0, and with manifests from older plugin versions.
 - sign: has an empty metadata disk
-  what: 'The controller''s disk is empty, and bootstrap: false forbids formatting it'
+  what: 'The controller''s disk is empty, and the setting "bootstrap: false" in kafka.yaml forbids formatting it'
   help:
-  - continue only if all other controllers are healthy, because two empty controllers can erase the metadata
+  - continue only if all other controllers are healthy, because two controllers with empty disks can erase the cluster metadata
   - '{backups}'
-  - 'with Kafka 3.9 or 4.0, add reformat: [{pod}] to kafka.yaml (docs/replace-a-disk.md). Later releases need no edit'
-  - run mvn kafka-k3s:generate, commit and deploy
+  - 'with Kafka 3.9 or 4.0, add reformat: [{pod}] to kafka.yaml (docs/replace-a-disk.md). Later Kafka releases do not need
+    this setting'
+  - run mvn kafka-k3s:generate, commit the result and deploy it
 - sign: 'has a disk with records of another installation: (\S+)\. '
-  what: The disk holds records of another installation ($1)
+  what: The disk holds records of another Kafka installation ($1)
   help:
-  - to keep these records, follow docs/taking-over-disks.md. If generate refuses the new logDir, clusterId or firstNodeId,
-    add -Dkafka-k3s.accept=KK9502,KK9503,KK9506
-  - to discard them and start with an empty disk instead, follow docs/replace-a-disk.md
+  - to keep these records, follow docs/taking-over-disks.md. If mvn kafka-k3s:generate refuses to change logDir, clusterId or
+    firstNodeId, run it with -Dkafka-k3s.accept=KK9502,KK9503,KK9506
+  - to discard the records and start with an empty disk instead, follow docs/replace-a-disk.md
   rule: KK0016
 - sign: No readable meta.properties|No `?meta.properties`? found|is not formatted
   what: Kafka finds no meta.properties in its log directory
@@ -389,18 +398,18 @@ kafka:  # Kafka, its JVM and start scripts
   help:
   - do not remove or empty the file, because Kafka would then discard the records of the partition
   - overwrite {file $1} with the partition.metadata of another partition or replica of the same topic
-  - 'if there is none, write the two lines "version: 0" and "topic_id: <id>". The id is in the TOPIC_RECORD that
-    kafka-dump-log.sh --cluster-metadata-decoder prints'
+  - 'if no such file exists, write the two lines "version: 0" and "topic_id: <id>" into the damaged file. The id is in the
+    TOPIC_RECORD that kafka-dump-log.sh --cluster-metadata-decoder prints'
 - sign: File ended prematurely|checkpoint file.*__cluster_metadata|node ID not found in
   what: A file on the disk is damaged
-  help: do not delete single files. To replace the disk, follow docs/replace-a-disk.md
+  help: do not delete individual files. Replace the whole disk by following docs/replace-a-disk.md
   traits: [REPLACES_DISK]
 - sign: 'OutOfMemoryError: Map failed'
   what: Kafka maps more files into memory than its Kubernetes node allows (vm.max_map_count)
   help: on the node, run sysctl -w vm.max_map_count=262144. To keep the value after a reboot, add it to /etc/sysctl.d
 - sign: 'OutOfMemoryError: (Java heap space|GC overhead)|OutOfMemoryError$'
   what: Kafka ran out of heap memory
-  help: &heap '{correct the fields heap and resources of the node pool | the heap size and the memory limit}'
+  help: &heap '{correct the node pool''s heap and resources fields | the heap size and the memory limit}'
   rule: KK7010
 - sign: insufficient memory for the Java|Could not reserve enough space|Cannot allocate memory
   what: The JVM cannot allocate its heap, because the memory limit is too low
@@ -417,10 +426,10 @@ kafka:  # Kafka, its JVM and start scripts
   rule: KK4002
   traits: [EDITS_MANIFESTS, OF_POD_TEMPLATE, WRONG_SETTING]
 - sign: '(?:^|: )Path (\S+) does not exist'
-  what: The configuration refers to $1, but the pod was created before that path was added as a mount
+  what: Kafka's configuration refers to $1, but the pod has no volume there. The pod was created before that mount was added
   help: '{delete}'
 - sign: 'JwtValidator .* on configure\(\): (java|org\.jose4j)|initializing the VerificationKeyResolver'
-  what: The OAuth provider does not respond, and Kafka fetches its keys at startup
+  what: Kafka cannot start, because it needs the signing keys of the OAuth provider, which does not respond
   help: start the provider whose URL is in sasl.oauthbearer.jwks.endpoint.url. The pods then start by themselves
 - sign: Failed to acquire lock
   what: Another Kafka process uses the same log directory
@@ -436,7 +445,7 @@ kafka:  # Kafka, its JVM and start scripts
   rule: KK5012
 - sign: Can't read version \d+ of|MetadataParseException|metadata.version.*(not supported|[Uu]nsupported|[Uu]nknown)|No MetadataVersion|does not support.*metadata.version|[Ff]eature level.*not.*support
   what: This Kafka release is older than the metadata version of the cluster
-  help: return to the newer Kafka release, because the metadata version cannot be lowered
+  help: deploy the newer Kafka release again, because the metadata version cannot be lowered
   rule: KK9511
 - sign: lost\+found
   what: log.dirs is the root of a volume, and Kafka mistakes the directory lost+found for a partition
@@ -450,7 +459,7 @@ kafka:  # Kafka, its JVM and start scripts
   rule: KK5020
 - sign: 'NotBefore: (.*?)(?: for configuration.*)?$'
   what: The certificate of Kafka is not valid before $1, so the clock of a Kubernetes node is probably wrong
-  help: compare the clocks of the nodes
+  help: check the clocks of the Kubernetes nodes, and correct any that is wrong
   rule: KK5020
 - sign: PKIX path building failed|does not chain with any of the trust anchors
   what: The certificate of Kafka is not signed by the CA in ca.crt
@@ -462,13 +471,13 @@ kafka:  # Kafka, its JVM and start scripts
   help: issue a new certificate with the host names of all pods (docs/security.md, "Renewal")
 - sign: validity check failed|CertificateExpired|CertificateNotYetValid
   what: A certificate has expired, or the clock of a Kubernetes node is wrong
-  help: compare the clocks of the nodes. If they are right, renew the certificate (docs/security.md, "Renewal")
+  help: check the clocks of the Kubernetes nodes. If they are right, renew the certificate (docs/security.md, "Renewal")
   rule: KK5020
 # A client only receives the TLS alert. Here the client is the status goal, using the broker's files and settings.
 - sign: 'CertificateVerify|alert: (decrypt_error|handshake_failure)'
   what: The private key in the Secret does not belong to its certificate
   help:
-  - do not restart any pod yet, because Kafka cannot start with this pair
+  - do not restart any pod yet, because Kafka cannot start with a key that does not match its certificate
   - replace the certificate and the key together (docs/security.md, "Renewal")
   - '{refresh}'
   rule: KK5019
@@ -489,7 +498,7 @@ kafka:  # Kafka, its JVM and start scripts
   - '{restart}'
   rule: KK8012
 - sign: UnknownHostException|No resolvable bootstrap|DNS resolution failed|Temporary failure in name resolution|Couldn't resolve
-  what: DNS resolution failed
+  what: Kafka cannot resolve a host name
   help:
   - 'check that CoreDNS is running: kubectl -n kube-system get pods -l k8s-app=kube-dns'
   - 'check that the NetworkPolicies of the namespace allow port 53: {kubectl} describe networkpolicies'
@@ -498,8 +507,9 @@ kafka:  # Kafka, its JVM and start scripts
   passes: true
 - sign: could not be established|disconnected
   what: Kafka cannot connect to the other Kafka nodes
-  help: check that they are running, and that NetworkPolicies allow traffic between the pods. Firewalls must allow UDP
-    port 8472 between the K3s nodes
+  help:
+  - check that the other Kafka pods are running, and that NetworkPolicies allow traffic between the pods
+  - check that firewalls allow UDP port 8472 between the K3s nodes
   rule: KK5014
   passes: true
 - sign: timed out before sending the request
@@ -512,9 +522,9 @@ kafka:  # Kafka, its JVM and start scripts
   rule: KK3009
 - sign: JAR manifest missing :\ (\S+)|Could not find agent library (\S+)
   what: Kafka does not start, because the Java agent $1 does not exist
-  help: add the agent to the image, or {correct jvmOptions of the node pool | the options of the JVM}
+  help: add the agent to the image, or {correct the node pool's jvmOptions | the options of the JVM}
 - sign: Unrecognized (VM )?option|Conflicting collector|garbage collectors selected|VM option|-Xlog option|unlock option|thread stack size
-  help: '{correct jvmOptions of the node pool | the options of the JVM}'
+  help: '{correct the node pool''s jvmOptions | the options of the JVM}'
 - sign: (Invalid|Too small) (maximum|initial) heap|Initial heap size set
   help: *heap
   rule: KK7010
@@ -527,10 +537,10 @@ probe:  # the output of the generated readiness probe
   what: $1 is running, but has fallen out of sync on $2
   help:
   - do not stop another broker until this broker is in sync again
-  - 'check its disk, its CPU and its connection to the other brokers, and read its log: {kubectl} logs {pod}'
+  - 'check the broker''s disk, its CPU and its connection to the other brokers. Also read its log: {kubectl} logs {pod}'
 - sign: (\S+) is fenced by the controller
   what: $1 is running, but the controller has fenced it, so it leads no partitions
-  help: &controller-connection 'check its CPU and its connection to the controllers, and read its log: {kubectl} logs {pod}'
+  help: &controller-connection 'check the pod''s CPU and its connection to the controllers. Also read its log: {kubectl} logs {pod}'
 - sign: (\S+) has not caught up with the metadata log
   what: $1 is running, but has not caught up with the metadata log
   help:
@@ -543,26 +553,40 @@ probe:  # the output of the generated readiness probe
 authorizer:  # lines from kafka.authorizer.logger; a certificate principal starts with CN=
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = (\S+) .* resource = (\w+):\w+:(.+) for request.*permissionType=DENY
   what: An ACL denies user $1 the operation $2 on $3 $4
-  help: 'correct the client, or {edit remove the entry with type: deny from users.$1.acls | remove the ACL with kafka-acls}'
+  help:
+  - if the client should not send this request, correct the client
+  - 'to allow the request, {edit remove the entry with type: deny from users.$1.acls | remove the ACL with kafka-acls}'
 - sign: Principal = User:(?:CN=)?(.+) is Denied .* resource = Group:\w+:(.+) for request
   what: No ACL allows user $1 to use the group $2
-  help: 'correct the client''s group.id, or {edit add $2 to users.$1.groups | allow the group with kafka-acls}'
+  help:
+  - check that the client's group.id is right
+  - to grant the access, {edit add $2 to users.$1.groups | allow the group with kafka-acls}
 - sign: Principal = User:(?:CN=)?(.+) is Denied .* resource = TransactionalId:\w+:(.+) for request
   what: No ACL allows user $1 to use the transactional id $2
-  help: 'correct the client''s transactional.id, or {edit add $2 to users.$1.transactions | allow the id with kafka-acls}'
+  help:
+  - check that the client's transactional.id is right
+  - to grant the access, {edit add $2 to users.$1.transactions | allow the id with kafka-acls}
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = WRITE .* resource = Topic:\w+:(.+) for request
   what: No ACL allows user $1 to write to the topic $2
-  help: 'correct the topic name in the client, or {edit add $2 to users.$1.writes | allow the topic with kafka-acls}'
+  help:
+  - check that the client uses the right topic name
+  - to grant the access, {edit add $2 to users.$1.writes | allow the topic with kafka-acls}
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = READ .* resource = Topic:\w+:(.+) for request
   what: No ACL allows user $1 to read the topic $2
-  help: 'correct the topic name in the client, or {edit add $2 to users.$1.reads | allow the topic with kafka-acls}'
+  help:
+  - check that the client uses the right topic name
+  - to grant the access, {edit add $2 to users.$1.reads | allow the topic with kafka-acls}
 # Both producers and consumers request topic metadata first.
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = DESCRIBE .* resource = Topic:\w+:(.+) for request
   what: No ACL allows user $1 to access the topic $2
-  help: 'correct the topic name in the client, or {edit add $2 to users.$1.reads or users.$1.writes | allow the topic with kafka-acls}'
+  help:
+  - check that the client uses the right topic name
+  - to grant the access, {edit add $2 to users.$1.reads or users.$1.writes | allow the topic with kafka-acls}
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = (\S+) .* resource = (\w+):\w+:(.+) for request
-  what: No ACL allows user $1 the operation $2 on $3 $4
-  help: 'correct the client, or {edit add the operation to users.$1.acls | allow the operation with kafka-acls}'
+  what: No ACL allows user $1 to perform the operation $2 on $3 $4
+  help:
+  - if the client should not send this request, correct the client
+  - to allow the request, {edit add the operation to users.$1.acls | allow the operation with kafka-acls}
 - sign: ''
   what: A client is not authorized
   help: correct the client, or allow the operation with kafka-acls
@@ -571,31 +595,32 @@ kubectl:  # order matters: errors from a busy server can mention timeouts and ce
 - sign: (?i)context .*does not exist|no context exists
   help: set -Dkafka-k3s.context to one of the names that kubectl config get-contexts lists
 - sign: (?i)config file .*permission denied
-  help: copy the file as root, make the copy readable only for your user, and set KUBECONFIG to the copy
+  help: copy the kubeconfig file as root, and make the copy readable only by your user. Then set KUBECONFIG to the copy
 - sign: (?i)config file
   help: correct or replace the kubeconfig file
 - sign: secrets ".*" not found
-  help: run mvn kafka-k3s:secrets, which writes the Secret and shows how to create it
+  help: run mvn kafka-k3s:secrets. It writes the Secret to a file and prints the command that creates it
 - sign: (?i)secrets .*forbidden
-  help: ask for permission to get this Secret
+  help: ask the cluster administrator for permission to read this Secret
 - sign: (?i)forbidden
-  help: ask for the role view in this namespace. Without it, status can read saved kubectl output (-Dkafka-k3s.status)
+  help: ask the cluster administrator for the role "view" in this namespace. Without that role, the status goal can read
+    saved kubectl output from the directory that -Dkafka-k3s.status names
 - sign: (?i)unauthorized|must be logged in|getting credentials|asked for the client to provide
   help: authenticate again, because the credentials of the context are wrong or have expired. If they came from
     /etc/rancher/k3s/k3s.yaml, copy that file again, since K3s renews it at startup
 - sign: (?i)localhost:8080|current-context is not set|no configuration has been provided
   help: set KUBECONFIG, or select a context with -Dkafka-k3s.context. On a K3s server, the file is /etc/rancher/k3s/k3s.yaml
 - sign: (?i)has expired or is not yet valid
-  help: check the clock of this computer. If it is right, restart K3s on the server (systemctl restart
-    k3s), which renews its certificates. Running pods do not need the API server
+  help: check the clock of this computer. If it is right, restart K3s on the server (systemctl restart k3s), which renews its
+    certificates. Running pods keep working while the API server is unavailable
 - sign: (?i)certificate is (not )?valid for
   help: connect to a name or address that is in the server's certificate, or add this address to tls-san of K3s
 - sign: (?i)x509|certificate
   help: download the kubeconfig of the cluster again, because its CA does not match the server's certificate
 - sign: (?i)^Error from server|doesn't have a resource type
   help: try again in a minute, because K3s is starting or overloaded. If this persists, read its log on the server
-    (journalctl -u k3s). Running pods do not need the API server
+    (journalctl -u k3s). Running pods keep working while the API server is unavailable
 - sign: (?i)refused|timeout|timed out|deadline|no route|no such host|unreachable|unable to connect|EOF|reset
-  help: check that K3s is running on the server (systemctl status k3s) and that you can reach it from here. Also check
-    the context (kubectl config current-context). Running pods do not need the API server
+  help: check that K3s is running on the server (systemctl status k3s) and that you can reach it from here. Also check the
+    context (kubectl config current-context). Running pods keep working while the API server is unavailable
 - sign: ''

@@ -52,18 +52,20 @@ class ChangedFilesTest {
     Path clone = createRepository(directory.resolve("clone"));
     Path missing = directory.resolve("missing");
     Files.createDirectory(missing);
-    String fetch = "Run before Maven: git fetch origin";
+    String fetch = "Run this command before Maven: git fetch origin";
     assertEquals("", comparisonError(List.of("git"), clone, "HEAD"));
     assertEquals(
-        "the files belong to another user, so Git refuses them. Run in this job, before Maven:"
+        "the files belong to another user, so Git refuses to read them. Run this"
+            + " command in the CI job before Maven:"
             + " git config --global --add safe.directory " + clone.toRealPath(),
         comparisonError(List.of("env", "GIT_TEST_ASSUME_DIFFERENT_OWNER=1", "git"), clone, "HEAD"));
     assertEquals(
-        "Git is not installed here. Install it in the image, before the clone is made",
+        "Git is not installed. Install Git in the CI image, so that it is available"
+            + " when the repository is cloned",
         comparisonError(List.of("git-that-is-missing"), clone, "HEAD"));
     assertEquals(
-        "there is no Git repository here. Install Git in the image before the clone is made, and"
-            + " keep its directory .git",
+        "this directory is not in a Git repository. Install Git in the CI image before"
+            + " the repository is cloned, and keep the .git directory",
         comparisonError(List.of("git"), missing, "HEAD"));
     assertEquals(
         "the clone does not have this commit. " + fetch

@@ -109,7 +109,7 @@ class SourceInventoryTest {
 
   private static boolean isReplaced(K8sObject object, ImportedCluster cluster) {
     return K8sObject.mayBeSameNamespace(object.namespace(), cluster.namespace())
-        && parseListedItems(commentsStartingWith(cluster, "Replaced by this file"))
+        && parseListedItems(commentsStartingWith(cluster, "This file replaces these objects"))
             .contains(object.displayName());
   }
 
@@ -121,7 +121,7 @@ class SourceInventoryTest {
         path.replaceFirst("^data\\.(.*)|.*\\.(?:env|listeners)\\[(\\w+)\\]\\.\\w+", "$1$2");
     String comments = commentsStartingWith(cluster, path.contains(".listeners[") ? "Left out" : "");
     return parseListedItems(commentsStartingWith(
-                cluster, "Not carried over from " + object.displayName() + ":"))
+                cluster, "Fields that were not imported from " + object.displayName() + ":"))
             .stream()
             .anyMatch(field -> (relative + ".").matches(Pattern.quote(field) + "[.\\[].*"))
         || !name.equals(path) && (comments.contains(name) || isReportedSetting(name, cluster));

@@ -57,7 +57,7 @@ class BackupsTest {
         reports: {kafka-1.backup.report: "state=failed\\nmessage=The password does not open it"}
         """);
     assertContains(
-        "error: kafka-1-backup is overdue. Its last good backup: 4 h 45 min ago", output);
+        "error: The backup CronJob kafka-1-backup is overdue. Last successful backup: 4 h 45 min ago", output);
     assertContains("seen: The password does not open it", output);
   }
 
@@ -68,7 +68,7 @@ class BackupsTest {
           CronJob/kafka-0-backup: {metadata: {creationTimestamp: "2026-12-19T00:00:00Z"}}
           CronJob/kafka-2-backup: null
         """);
-    assertContains("error: kafka-0-backup is overdue. Its last good backup: none yet", output);
+    assertContains("error: The backup CronJob kafka-0-backup is overdue. Last successful backup: none yet", output);
     assertContains("warning: The CronJob kafka-2-backup is missing", output);
   }
 
@@ -87,7 +87,8 @@ class BackupsTest {
           kafka-0.restore.report: "restoreId=ebb577a9b54c\\nstate=running\\nmessage=Downloading"
         """);
     assertContains("error: The restore has failed", output);
-    assertContains("its Job was killed or deleted after: Downloading", output);
+    assertContains(
+        "the restore Job was killed or deleted. Its last report was: Downloading", output);
   }
 
   @Test
@@ -155,7 +156,7 @@ class BackupsTest {
     CommittedManifests committed = compileWithBackup("");
     String output =
         statusOutput(committed, NO_TOPICS + finishedPod(committed, "check", 0, PREDECESSOR));
-    assertContains("error: This cluster is empty, and the repository has the backups", output);
+    assertContains("error: This cluster is empty, but its backup repository has the backups", output);
     assertContains("set restore: {before: 2026-12-20T17:00:04Z}", output);
     assertContains("set backup.startOver: 2026-12-20T17:00:04Z", output);
     assertFalse(output.contains("creates it empty"), output);
@@ -195,7 +196,7 @@ class BackupsTest {
     CommittedManifests committed = compileWithBackup("");
     String pod = finishedPod(committed, "check", 2, "state=failed\\nmessage=Wrong password");
     String output = statusOutput(committed, NO_TOPICS + pod);
-    assertContains("error: No topics or users are created until the repository", output);
+    assertContains("error: No topics or users are created until the backup repository", output);
     assertContains("seen: Wrong password", output);
     String withData = statusOutput(committed, pod);
     assertContains("has failed to check the backup repository", withData);
@@ -226,9 +227,11 @@ class BackupsTest {
       delimiter = '|',
       value = {
         "verify | state=failed\\nkind=damage\\nmessage=pack 1f2e | error: The backup repository is damaged",
-        "verify | state=failed\\nkind=repository\\nmessage=pack 1f2e | warning: kafka-verify has failed",
-        "prune | state=failed\\nkind=locked\\nmessage=pack 1f2e | warning: kafka-prune has failed",
-        "prune | killed at pack 1f2e | warning: kafka-prune has failed",
+        "verify | state=failed\\nkind=repository\\nmessage=pack 1f2e | warning: CronJob"
+ + " kafka-verify has failed",
+        "prune | state=failed\\nkind=locked\\nmessage=pack 1f2e | warning: CronJob"
+ + " kafka-prune has failed",
+        "prune | killed at pack 1f2e | warning: CronJob kafka-prune has failed",
       })
   void reportsFailedNightlyJobUntilItSucceeds(String command, String report, String expected)
       throws Exception {

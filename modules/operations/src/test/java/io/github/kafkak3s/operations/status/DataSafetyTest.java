@@ -69,7 +69,7 @@ class DataSafetyTest {
       "refused certificate",
       "{nodes DiskPressure} too little free disk space or too few free inodes (DiskPressure)",
       "The Kubernetes node evicted the pod, because the node was low on $1",
-      "{Node} has the volume of the pod, but cannot run the pod{other reason}",
+      "{Node} holds the pod's volume, but the pod cannot be scheduled there{other reason}",
       "The volume is still attached to another Kubernetes node",
       "The directory of the pod's volume is missing or inaccessible on node {node}",
       "The Kubernetes node has no disk space left for the image {image}",
@@ -84,12 +84,13 @@ class DataSafetyTest {
       "The controller has a new disk, but the quorum still expects its old disk",
       "$1",
       "The controller's disk is empty, and bootstrap: false forbids formatting it",
-      "The disk holds records of another installation ($1)",
+      "The disk holds records of another Kafka installation ($1)",
       "Kafka finds no meta.properties in its log directory",
       "The checkpoint file $1 is damaged, which can happen after a power cut",
       "The file $1, which holds the topic id of a partition, is damaged",
       "A file on the disk is damaged",
-      "The configuration refers to $1, but the pod was created before that path was added as a mount",
+      "Kafka's configuration refers to $1, but the pod has no volume there. The pod"
+          + " was created before that mount was added",
       "Another Kafka process uses the same log directory",
       "log.dirs is the root of a volume, and Kafka mistakes the directory lost+found for a partition",
       "The private key in the Secret does not belong to its certificate",
@@ -264,10 +265,10 @@ class DataSafetyTest {
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       Invalid cluster.id in: /d/meta.properties. Expected NEW, but read OLD | set clusterId: OLD in kafka.yaml | KK9502
       Expected the cluster ID to be NEW, but the stored one was OLD         | set clusterId: OLD in kafka.yaml | KK9502
-      Stored node id 7 doesn't match previous node id 0 in /d              | set firstNodeId of the node pool to 7 | KK9503
-      Configured node.id 0 doesn't match stored node.id 7 in meta.properties | set firstNodeId of the node pool to 7 | KK9503
+      Stored node id 7 doesn't match previous node id 0 in /d              | set the node pool's firstNodeId to 7 | KK9503
+      Configured node.id 0 doesn't match stored node.id 7 in meta.properties | set the node pool's firstNodeId to 7 | KK9503
       dev-0 has a disk with records of another installation: /d/meta.properties. To | docs/taking-over-disks.md | KK9506
-      AccessDeniedException: /var/lib/kafka/data/kraft/.lock                | set runAsUser of the node pool | KK9506
+      AccessDeniedException: /var/lib/kafka/data/kraft/.lock                | set the node pool's runAsUser | KK9506
       """)
   void namesFieldAndAcceptOptionForIdentityOnDisk(String message, String edit, String rule)
       throws Exception {

@@ -22,7 +22,8 @@ class KnownErrorTest {
   @Test
   void suggestsSecretsGoalForMissingSecret() {
     assertEquals(
-        "run mvn kafka-k3s:secrets, which writes the Secret and shows how to create it",
+        "run mvn kafka-k3s:secrets. It writes the Secret to a file and prints the"
+            + " command that creates it",
         ClusterUnreachableException.of(QueryResult.failure(
                 "Error from server (NotFound): secrets \"kafka-user-shop\" not found"))
             .help());
@@ -43,7 +44,8 @@ class KnownErrorTest {
       })
   void recognizesUnreachableOauthProvider(String message) {
     assertEquals(
-        "The OAuth provider does not respond, and Kafka fetches its keys at startup",
+        "Kafka cannot start, because it needs the signing keys of the OAuth provider,"
+            + " which does not respond",
         KnownError.match("kafka", message, word -> word).orElseThrow().cause());
   }
 

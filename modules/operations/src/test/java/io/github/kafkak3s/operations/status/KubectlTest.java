@@ -81,7 +81,7 @@ class KubectlTest {
     assertEquals(List.of(), live.problems());
     assertEquals(saved.problems(), live.problems());
     assertEquals(
-        "kafka/kafka in context lab: clients can write; 3 of 3 pods ready", liveLines.get(0));
+        "Cluster kafka/kafka in context lab: clients can write. 3 of 3 pods are ready", liveLines.get(0));
     assertEquals(savedLines.subList(1, savedLines.size()), liveLines.subList(1, liveLines.size()));
   }
 
@@ -173,11 +173,11 @@ class KubectlTest {
           Error from server (ServiceUnavailable): apiserver not ready | try again in a minute
           Error from server: etcdserver: request timed out | try again in a minute
           error: the server doesn't have a resource type "statefulsets" | try again in a minute
-          error: error loading config file "/etc/rancher/k3s/k3s.yaml": open /etc/rancher/k3s/k3s.yaml: permission denied | copy the file as root
+          error: error loading config file "/etc/rancher/k3s/k3s.yaml": open /etc/rancher/k3s/k3s.yaml: permission denied | copy the kubeconfig file as root
           error: You must be logged in to the server (Unauthorized) | authenticate again
           error: current-context is not set | set KUBECONFIG
           error: context "x" does not exist | set -Dkafka-k3s.context to one of
-          Error from server (Forbidden): pods is forbidden: User "dev" cannot list resource "pods" in API group "" in the namespace "kafka" | ask for the role view
+          Error from server (Forbidden): pods is forbidden: User "dev" cannot list resource "pods" in API group "" in the namespace "kafka" | ask the cluster administrator for the role
           """)
   void suggestsFixForKubectlError(String error, String help) throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
@@ -222,7 +222,7 @@ class KubectlTest {
       lines.add(line);
       directory.resolve("go").toFile().mkdir();
     });
-    assertEquals("kafka/kafka: waiting for the API server, at most 45 s", lines.get(0));
+    assertEquals("Waiting up to 45 s for the API server to report on kafka/kafka", lines.get(0));
     assertEquals(List.of(), status.problems());
   }
 

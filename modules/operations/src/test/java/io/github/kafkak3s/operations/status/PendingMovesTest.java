@@ -52,7 +52,7 @@ class PendingMovesTest {
     int start = lines.indexOf("  partitions: 2, all in sync");
     assertEquals(
         List.of(
-            "  move: 2 partitions and 5.0 GiB left, 42 min or more at 1.0 MiB/s per broker",
+            "  move: 2 partitions and 5.0 GiB left, which takes 42 min or more at 1.0 MiB/s per broker",
             "  broker        replicas  size     disk used         state",
             "  kafka-0       1         4.0 GiB  20 % of 20.0 GiB  receiving",
             "  kafka-1       1         2.0 GiB  10 % of 20.0 GiB",

@@ -93,8 +93,8 @@ class StatesTest {
   /** Ensures that {@code failOn=error} catches every outage. */
   @Test
   void reportsEveryOutageAsError() throws Exception {
-    Pattern outage =
-        Pattern.compile("clients cannot write(?!, because the cluster is stop)|only connected");
+    Pattern outage = Pattern.compile(
+        "clients cannot write(?!, because the cluster is stop)|only clients that are already connected");
     for (String state : Files.readString(CaseFiles.groupDirectory("status").resolve("messages.txt"))
         .split("\n\n")) {
       assertTrue(!outage.matcher(state).find() || state.contains("\nerror: "), state);
@@ -113,7 +113,7 @@ class StatesTest {
           // Exclude the problems that persist after recovery: lost records, and a broker that
           // cannot be drained with the committed manifests.
           .filter(
-              each -> !each.rule().equals("KK3503") && !each.cause().contains("cannot be emptied"))
+              each -> !each.rule().equals("KK3503") && !each.cause().contains("cannot be drained"))
           .map(each -> state.textAt("state") + ": " + each.cause())
           .forEach(outlived::add);
     }

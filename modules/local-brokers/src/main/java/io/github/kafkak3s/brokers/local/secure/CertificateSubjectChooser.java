@@ -44,19 +44,22 @@ record CertificateSubjectChooser(ManifestModel bundle) {
         if (subject.isPresent()) {
           return new Subject(
               subject.get(),
-              "assumed: ssl.principal.mapping.rules and super.users make it the super user "
+              "this subject is assumed, because ssl.principal.mapping.rules and super.users"
+                  + " make it the super user "
                   + user);
         }
       }
       Optional<X500Principal> subject =
           rules.findSubjectContaining(Authorization.DEFAULT_BROKER_PRINCIPAL);
       if (subject.isPresent()) {
-        return new Subject(subject.get(), "assumed: ssl.principal.mapping.rules accept it");
+        return new Subject(
+            subject.get(),
+            "this subject is assumed, because ssl.principal.mapping.rules accept it");
       }
     }
     return new Subject(
         new X500Principal("CN=" + Authorization.DEFAULT_BROKER_PRINCIPAL),
-        "assumed: nothing depends on it");
+        "this subject is arbitrary, because no setting depends on it");
   }
 
   private Optional<Subject> subjectFromCertificateResource(KafkaNode node) {

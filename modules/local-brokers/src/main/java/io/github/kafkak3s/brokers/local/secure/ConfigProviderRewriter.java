@@ -88,8 +88,9 @@ record ConfigProviderRewriter(KafkaNode node, SecurityOverrides replaced, Secret
     } else if (missing.isPresent()) {
       throw new LocalException(option.valueLocation() + ": " + option.name() + " of pod "
           + node.podName()
-          + " is " + missing.get().text() + ", which refers to a file that is not in the bundle."
-          + " Write the value itself, or use a bundle that has the file.");
+          + " is " + missing.get().text()
+          + ", which refers to a file that is not in the manifests. Write the value itself,"
+          + " or add the file to the manifests.");
     }
   }
 

@@ -35,7 +35,7 @@ record KeyStoreRewriter(
   private static final String PEM = "PEM";
   private static final String PKCS12 = "PKCS12";
   private static final String OVERRIDE_REASON =
-      "keys and certificates come from Secrets that are not in the bundle";
+      "keys and certificates come from Secrets that are not in the manifests";
 
   /** Returns whether a Kafka node needs a key store or trust store. */
   static boolean areStoresNeeded(KafkaNodeConfig options, List<ListenerSecurity> listeners) {

@@ -45,7 +45,7 @@ public final class TestCredentials implements AutoCloseable {
   public static final String MUTUAL_TLS = "mutual-tls";
 
   private static final String PASSWORDS_NOT_IN_BUNDLE =
-      "passwords come from Secrets that are not in the bundle";
+      "passwords come from Secrets that are not in the manifests";
 
   /** Kafka's development-only validator for unsigned OAuth tokens. */
   private static final String UNSIGNED_TOKEN_VALIDATOR =
@@ -127,7 +127,8 @@ public final class TestCredentials implements AutoCloseable {
       if (!isOfKafka && !name.equals(CertificateReload.ENGINE_FACTORY_CLASS)) {
         throw new LocalException(
             fact.get().valueLocation() + ": " + option + " of pod " + node.podName() + " is " + name
-                + ", which is not part of Kafka, so the pod cannot run locally. Use an environment without it.");
+                + ", which is not part of Kafka, so the pod cannot run locally. Choose an"
+                + " environment of kafka.yaml that does not use this class.");
       }
     }
   }

@@ -526,7 +526,7 @@ class TestCredentialsTest {
               "--add-scram",
               "SCRAM-SHA-512 for admin, orders",
               "SCRAM-SHA-512 for admin, orders, kafka-k3s-client, kafka-k3s-unauthorized",
-              "passwords come from Secrets that are not in the bundle")),
+              "passwords come from Secrets that are not in the manifests")),
           credentials.localChanges());
     }
   }
@@ -688,8 +688,7 @@ class TestCredentialsTest {
     assertEquals(
         "deploy/configmap.yaml:37:5: authorizer.class.name of pod events-0 is"
             + " org.example.Authorizer, which is not part of Kafka, so the pod cannot run locally."
-            + " Use an"
-            + " environment without it.",
+            + " Choose an environment of kafka.yaml that does not use this class.",
         errorMessageFor(
             "org.apache.kafka.metadata.authorizer.StandardAuthorizer", "org.example.Authorizer"));
   }
@@ -728,8 +727,7 @@ class TestCredentialsTest {
       assertEquals(
           "deploy/configmap.yaml:17:5: num.partitions of pod events-0 is"
               + " ${dir:/etc/kafka-tls:partitions}, which refers to a file that is not in the"
-              + " bundle."
-              + " Write the value itself, or use a bundle that has the file.",
+              + " manifests. Write the value itself, or add the file to the manifests.",
           message);
     }
   }

@@ -106,7 +106,7 @@ class SecuredAllReleasesTest {
           (line, isMilestone) -> {});
       assertEquals(Verdict.HOLDS, rehearsal.verdict(), rehearsal::toString);
       String topics = rehearsal.steps().get(Step.TOPICS.ordinal()).summary();
-      assertTrue(topics.endsWith("; Kafka rejected 2 unauthorized clients"), topics);
+      assertTrue(topics.endsWith(". Kafka rejected 2 unauthorized clients"), topics);
       String told = rehearsal.toString();
       List<String> secrets = collectSecrets(directory.resolve("run"));
       assertTrue(secrets.size() >= 8, secrets::toString);
