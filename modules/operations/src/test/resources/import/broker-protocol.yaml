@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of broker-protocol: a new cluster, with empty disks. Beside the old one it needs another name
-# or namespace.
+# Imported from broker-protocol. This file describes a new cluster with empty disks. To run it next
+# to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: broker, namespace: shop}
@@ -10,15 +10,17 @@ spec:
   nodePools:
     broker: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The options are incomplete: the manifests do not contain Secret broker-login (the variable
-  # KAFKA_LISTENER_NAME_SASL__PLAINTEXT_PLAIN_SASL_JAAS_CONFIG). Add it (kubectl get -o yaml; with
-  # Kustomize kubectl kustomize) and run init again, or write the options here.
+  # The Kafka settings are incomplete, because the manifests do not contain Secret broker-login (the
+  # variable KAFKA_LISTENER_NAME_SASL__PLAINTEXT_PLAIN_SASL_JAAS_CONFIG). Add it to the manifests
+  # and run init again, or write the settings here. To export objects, use kubectl get -o yaml or
+  # kubectl kustomize.
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
-# Replaced by this file: StatefulSet broker, Service broker.
-# Not carried over from StatefulSet broker: containers[kafka].command.
-# Settings replaced with generated values: advertised.listeners, controller.listener.names,
-# controller.quorum.voters, listener.name.sasl_plaintext.plain.sasl.jaas.config,
-# listener.security.protocol.map, listeners, log.dirs, node.id, process.roles,
-# sasl.enabled.mechanisms, sasl.mechanism.inter.broker.protocol, security.inter.broker.protocol.
+# This file replaces these objects: StatefulSet broker, Service broker.
+# Fields that were not imported from StatefulSet broker: containers[kafka].command.
+# These settings were not imported, because the plugin generates their values: advertised.listeners,
+# controller.listener.names, controller.quorum.voters,
+# listener.name.sasl_plaintext.plain.sasl.jaas.config, listener.security.protocol.map, listeners,
+# log.dirs, node.id, process.roles, sasl.enabled.mechanisms, sasl.mechanism.inter.broker.protocol,
+# security.inter.broker.protocol.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of chart-above-image-volume: a new cluster, with empty disks. Beside the old one it needs
-# another name or namespace.
+# Imported from chart-above-image-volume. This file describes a new cluster with empty disks. To run
+# it next to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: events, namespace: shop}
@@ -15,11 +15,11 @@ spec:
       storage: {size: 10Gi}
   restarter: true
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
-# Replaced by this file: StatefulSet events, Service events, ConfigMap events-config.
-# Not carried over from StatefulSet events: securityContext, containers[kafka].command,
+# This file replaces these objects: StatefulSet events, Service events, ConfigMap events-config.
+# Fields that were not imported from StatefulSet events: securityContext, containers[kafka].command,
 # containers[kafka].args, volumeClaimTemplates[data].
-# Settings replaced with generated values: advertised.listeners, controller.listener.names,
-# controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
-# log.dirs, node.id, process.roles.
+# These settings were not imported, because the plugin generates their values: advertised.listeners,
+# controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
+# listener.security.protocol.map, listeners, log.dirs, node.id, process.roles.

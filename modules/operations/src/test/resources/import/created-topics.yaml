@@ -1,17 +1,18 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of created-topics: a new cluster, with empty disks. Beside the old one it needs another name
-# or namespace.
+# Imported from created-topics. This file describes a new cluster with empty disks. To run it next
+# to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: broker, namespace: shop}
-# Could not be evaluated, please compare: how the image wurstmeister/kafka starts Kafka,
-# created-topics/deployment.yaml:11:16 (KK1015).
+# Could not evaluate how the image wurstmeister/kafka starts Kafka
+# (created-topics/deployment.yaml:11:16, KK1015). Compare it with this file manually.
 spec:
-  # Instead of the image wurstmeister/kafka:2.13-2.8.1: it is not apache/kafka or
+  # The image wurstmeister/kafka:2.13-2.8.1 was replaced, because it is not apache/kafka or
   # confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old one
   # (KK0005).
   version: 3.9.2
-  # The manifests run Kafka with ZooKeeper; here the nodes are controllers as well (KK3019).
+  # The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its brokers are also
+  # controllers (KK3019).
   nodePools:
     broker:
       replicas: 1
@@ -19,7 +20,7 @@ spec:
       # cluster.
       storage: {size: 10Gi}
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     # Left out: zookeeper.connect: zookeeper:2181 (KK3010: zookeeper.connect is for clusters with
     # ZooKeeper and has no effect in a KRaft cluster)
@@ -31,8 +32,8 @@ spec:
       replicationFactor: 1
       # Left out: partitions: many (KK0003: spec.topics.audit.partitions must be an integer from 1
       # to 10000, but it is "many")
-  # It is unknown how clients authenticated: here every client may do everything. To prevent it,
-  # write tls, authentication and users.
-# Replaced by this file: Deployment broker.
-# Not carried over from Deployment broker: containers[kafka].lifecycle.
-# Settings replaced with generated values: advertised.listeners.
+  # The manifests do not show how clients authenticated, so every client has full access in the new
+  # cluster. To restrict access, add the fields tls, authentication and users.
+# This file replaces these objects: Deployment broker.
+# Fields that were not imported from Deployment broker: containers[kafka].lifecycle.
+# These settings were not imported, because the plugin generates their values: advertised.listeners.

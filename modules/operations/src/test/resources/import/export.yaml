@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of export: a new cluster, with empty disks. Beside the old one it needs another name or
-# namespace.
+# Imported from export. This file describes a new cluster with empty disks. To run it next to the
+# old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: bus, namespace: plant}
@@ -10,11 +10,11 @@ spec:
   nodePools:
     bus: {replicas: 1, storage: {size: 9Gi}}
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     log.retention.hours: 72
-# Replaced by this file: StatefulSet bus.
-# Not carried over from StatefulSet bus: metadata.annotations.sidecar.istio.io/inject,
+# This file replaces these objects: StatefulSet bus.
+# Fields that were not imported from StatefulSet bus: metadata.annotations.sidecar.istio.io/inject,
 # affinity.nodeAffinity, initContainers[owner], initContainers[plugins].
-# Settings replaced with generated values: controller.listener.names, controller.quorum.voters,
-# listeners, log.dirs, node.id, process.roles.
+# These settings were not imported, because the plugin generates their values:
+# controller.listener.names, controller.quorum.voters, listeners, log.dirs, node.id, process.roles.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of incomplete: a new cluster, with empty disks. Beside the old one it needs another name or
-# namespace.
+# Imported from incomplete. This file describes a new cluster with empty disks. To run it next to
+# the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: events, namespace: shop}
@@ -8,27 +8,28 @@ spec:
   version: 4.1.0
   nodePools:
     events: {replicas: 1, storage: {size: 20Gi}}
-  # The options are incomplete: the manifests do not contain ConfigMap broker-properties (the volume
-  # config), ConfigMap events-options (envFrom), ConfigMap retention (the variable
-  # KAFKA_LOG_RETENTION_HOURS), Secret sizes (the variable KAFKA_MESSAGE_MAX_BYTES), Secret users
-  # (the variable KAFKA_LISTENER_NAME_CLIENT_PLAIN_SASL_JAAS_CONFIG). Add them (kubectl get -o yaml;
-  # with Kustomize kubectl kustomize) and run init again, or write the options here.
+  # The Kafka settings are incomplete, because the manifests do not contain ConfigMap
+  # broker-properties (the volume config), ConfigMap events-options (envFrom), ConfigMap retention
+  # (the variable KAFKA_LOG_RETENTION_HOURS), Secret sizes (the variable KAFKA_MESSAGE_MAX_BYTES),
+  # Secret users (the variable KAFKA_LISTENER_NAME_CLIENT_PLAIN_SASL_JAAS_CONFIG). Add them to the
+  # manifests and run init again, or write the settings here. To export objects, use kubectl get -o
+  # yaml or kubectl kustomize.
   # The manifests do not contain the files in /etc/events, which are on a volume. Copy their Kafka
   # settings here.
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     num.partitions: 6
     # Left out: num.io.threads (from a Secret)
-    # Left out: background.threads (only the running pod knows its value)
-    # Left out: ssl.enabled.protocols: TLSv1.3 (KK0007: the Kafka property "ssl.enabled.protocols"
-    # cannot be set under config, because the plugin generates it)
-  # It is unknown how clients authenticated: here every client may do everything. To prevent it,
-  # write tls, authentication and users.
-# Replaced by this file: StatefulSet events.
-# Not carried over from StatefulSet events: containers[exporter], volumes[keys],
+    # Left out: background.threads (its value is computed when the pod starts)
+    # Left out: ssl.enabled.protocols: TLSv1.3 (KK0007: "ssl.enabled.protocols" cannot be set in
+    # config, because the plugin generates it)
+  # The manifests do not show how clients authenticated, so every client has full access in the new
+  # cluster. To restrict access, add the fields tls, authentication and users.
+# This file replaces these objects: StatefulSet events.
+# Fields that were not imported from StatefulSet events: containers[exporter], volumes[keys],
 # volumes[events-claim0].
-# Variables that are not carried over: KAFKA_GC_LOG_OPTS, TZ.
-# Not in here: Secret here.
-# Settings replaced with generated values: listener.name.client.plain.sasl.jaas.config,
-# ssl.keystore.location, ssl.keystore.password.
+# Environment variables that were not imported: KAFKA_GC_LOG_OPTS, TZ.
+# Objects that were not imported: Secret here.
+# These settings were not imported, because the plugin generates their values:
+# listener.name.client.plain.sasl.jaas.config, ssl.keystore.location, ssl.keystore.password.

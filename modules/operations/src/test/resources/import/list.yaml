@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of list: a new cluster, with empty disks. Beside the old one it needs another name or
-# namespace.
+# Imported from list. This file describes a new cluster with empty disks. To run it next to the old
+# cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: iot}
@@ -10,10 +10,10 @@ spec:
   nodePools:
     kafka: {replicas: 1, storage: {size: 4Gi}}
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
   topics: {measurements: {partitions: 6}}
-# Replaced by this file: StatefulSet kafka, Service kafka.
-# Not in here: Job topics.
-# Settings replaced with generated values: advertised.listeners, controller.listener.names,
-# controller.quorum.voters, listeners, log.dirs, node.id, process.roles.
+# This file replaces these objects: StatefulSet kafka, Service kafka.
+# Objects that were not imported: Job topics.
+# These settings were not imported, because the plugin generates their values: advertised.listeners,
+# controller.listener.names, controller.quorum.voters, listeners, log.dirs, node.id, process.roles.

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of overlays: a new cluster, with empty disks. Beside the old one it needs another name or
-# namespace.
+# Imported from overlays. This file describes a new cluster with empty disks. To run it next to the
+# old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: broker, namespace: prod}
 spec:
-  # The cluster gets a new id: 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so
-  # different clusters would share it (KK2111).
+  # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
+  # apache/kafka, so different clusters would share it (KK2111).
   version: 4.1.1
   nodePools:
     broker:
@@ -17,11 +17,12 @@ spec:
       resources: {requests: {memory: 2Gi}, limits: {memory: 2Gi}}
   restarter: true
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
-# Replaced by this file: StatefulSet broker, Service broker, PodDisruptionBudget broker, ConfigMap
-# kafka-env-d4t87425dc.
-# Not carried over from StatefulSet broker: containers[kafka].command, volumeClaimTemplates[data].
-# Not carried over from PodDisruptionBudget broker: maxUnavailable.
-# Settings replaced with generated values: controller.listener.names, listeners, node.id,
-# process.roles.
+# This file replaces these objects: StatefulSet broker, Service broker, PodDisruptionBudget broker,
+# ConfigMap kafka-env-d4t87425dc.
+# Fields that were not imported from StatefulSet broker: containers[kafka].command,
+# volumeClaimTemplates[data].
+# Fields that were not imported from PodDisruptionBudget broker: maxUnavailable.
+# These settings were not imported, because the plugin generates their values:
+# controller.listener.names, listeners, node.id, process.roles.

@@ -1,31 +1,33 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of own-image: a new cluster, with empty disks. Beside the old one it needs another name or
-# namespace.
+# Imported from own-image. This file describes a new cluster with empty disks. To run it next to the
+# old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: data}
-# Could not be evaluated, please compare: the output of seq, own-image/configmap.yaml:16:5 (KK1015).
-# Could not be evaluated, please compare: all of the file /tmp/server.properties, which a script
-# writes, own-image/configmap.yaml:31:5 (KK1015).
+# Could not evaluate the output of seq (own-image/configmap.yaml:16:5, KK1015). Compare it with this
+# file manually.
+# Could not evaluate all of the file /tmp/server.properties, which a script writes
+# (own-image/configmap.yaml:31:5, KK1015). Compare it with this file manually.
 spec:
-  # Instead of the image registry.internal/team/kafka-kraft:1.4.2: it is not apache/kafka or
-  # confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old one
-  # (KK0005).
+  # The image registry.internal/team/kafka-kraft:1.4.2 was replaced, because it is not apache/kafka
+  # or confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old
+  # one (KK0005).
   version: 3.9.2
   clusterId: bXktY2x1c3Rlci0xMjM0NQ
   nodePools:
     kafka: {replicas: 3, storage: {size: 5Gi, class: longhorn}}
   restarter: true
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
-  # It is unknown how clients authenticated: here every client may do everything. To prevent it,
-  # write tls, authentication and users.
+  # The manifests do not show how clients authenticated, so every client has full access in the new
+  # cluster. To restrict access, add the fields tls, authentication and users.
   # The new cluster has no Service for kafka-svc:9092, kafka-svc:9093. Point clients to
   # kafka-bootstrap:9092.
-# Replaced by this file: StatefulSet kafka, Service kafka-svc, ConfigMap kafka-entrypoint.
-# Not carried over from StatefulSet kafka: containers[kafka].command.
-# Not carried over from Service kafka-svc: type, ports[kafka-port].nodePort,
+# This file replaces these objects: StatefulSet kafka, Service kafka-svc, ConfigMap
+# kafka-entrypoint.
+# Fields that were not imported from StatefulSet kafka: containers[kafka].command.
+# Fields that were not imported from Service kafka-svc: type, ports[kafka-port].nodePort,
 # ports[controller-port].nodePort.
-# Not carried over from ConfigMap kafka-entrypoint: data.entrypoint.sh.
-# Variables that are not carried over: REPLICAS, SERVICE, NAMESPACE, SHARE_DIR.
+# Fields that were not imported from ConfigMap kafka-entrypoint: data.entrypoint.sh.
+# Environment variables that were not imported: REPLICAS, SERVICE, NAMESPACE, SHARE_DIR.

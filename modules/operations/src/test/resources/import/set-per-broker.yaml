@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of set-per-broker: a new cluster, with empty disks. Beside the old one it needs another name
-# or namespace.
+# Imported from set-per-broker. This file describes a new cluster with empty disks. To run it next
+# to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
-# The manifests name no namespace; it is named like the cluster.
+# The manifests have no namespace, so the cluster's name is used as the namespace.
 metadata: {name: kafka}
 spec:
   version: 3.9.2
@@ -13,14 +13,15 @@ spec:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 20Gi}}
   restarter: true
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
   # The new cluster has no Service for kafka1:9092, kafka2:9092, kafka3:9092. Point clients to
   # kafka-bootstrap:9092.
-# Replaced by this file: StatefulSet kafka1, StatefulSet kafka2, StatefulSet kafka3, Service kafka1,
-# ConfigMap kafka-env, ConfigMap kafka-common, Service kafka2, Service kafka3.
-# Not carried over from StatefulSet kafka1: metadata.labels.cluster.
-# Not carried over from StatefulSet kafka2: metadata.labels.cluster.
-# Not carried over from StatefulSet kafka3: metadata.labels.cluster.
-# Settings replaced with generated values: advertised.listeners, controller.listener.names,
-# controller.quorum.voters, listener.security.protocol.map, listeners, node.id, process.roles.
+# This file replaces these objects: StatefulSet kafka1, StatefulSet kafka2, StatefulSet kafka3,
+# Service kafka1, ConfigMap kafka-env, ConfigMap kafka-common, Service kafka2, Service kafka3.
+# Fields that were not imported from StatefulSet kafka1: metadata.labels.cluster.
+# Fields that were not imported from StatefulSet kafka2: metadata.labels.cluster.
+# Fields that were not imported from StatefulSet kafka3: metadata.labels.cluster.
+# These settings were not imported, because the plugin generates their values: advertised.listeners,
+# controller.listener.names, controller.quorum.voters, listener.security.protocol.map, listeners,
+# node.id, process.roles.

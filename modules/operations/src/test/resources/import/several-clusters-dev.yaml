@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of several-clusters: a new cluster, with empty disks. Beside the old one it needs another
-# name or namespace.
+# Imported from several-clusters. This file describes a new cluster with empty disks. To run it next
+# to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: dev}
@@ -15,10 +15,11 @@ spec:
       # cluster.
       storage: {size: 10Gi}
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
-# Replaced by this file: StatefulSet kafka, Service kafka.
-# Not in here: StatefulSet kafka in prod, Service brokers in prod, PodDisruptionBudget kafka in
-# prod, StatefulSet kafka in stage, Service brokers in stage, PodDisruptionBudget kafka in stage.
-# Settings replaced with generated values: advertised.listeners, controller.listener.names,
-# controller.quorum.voters, listeners, node.id, process.roles.
+# This file replaces these objects: StatefulSet kafka, Service kafka.
+# Objects that were not imported: StatefulSet kafka in prod, Service brokers in prod,
+# PodDisruptionBudget kafka in prod, StatefulSet kafka in stage, Service brokers in stage,
+# PodDisruptionBudget kafka in stage.
+# These settings were not imported, because the plugin generates their values: advertised.listeners,
+# controller.listener.names, controller.quorum.voters, listeners, node.id, process.roles.

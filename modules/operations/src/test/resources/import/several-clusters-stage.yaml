@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of several-clusters: a new cluster, with empty disks. Beside the old one it needs another
-# name or namespace.
+# Imported from several-clusters. This file describes a new cluster with empty disks. To run it next
+# to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: stage}
@@ -11,13 +11,14 @@ spec:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
   restarter: true
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
   # The new cluster has no Service for brokers:9092. Point clients to kafka-bootstrap:9092.
-# Replaced by this file: StatefulSet kafka, Service brokers, PodDisruptionBudget kafka.
-# Not carried over from StatefulSet kafka: containers[kafka].command, containers[kafka].args.
-# Not carried over from PodDisruptionBudget kafka: maxUnavailable.
-# Not in here: StatefulSet kafka in dev, Service kafka in dev, StatefulSet kafka in prod, Service
-# brokers in prod, PodDisruptionBudget kafka in prod.
-# Settings replaced with generated values: advertised.listeners, controller.listener.names,
-# controller.quorum.voters, listeners, log.dirs, node.id, process.roles.
+# This file replaces these objects: StatefulSet kafka, Service brokers, PodDisruptionBudget kafka.
+# Fields that were not imported from StatefulSet kafka: containers[kafka].command,
+# containers[kafka].args.
+# Fields that were not imported from PodDisruptionBudget kafka: maxUnavailable.
+# Objects that were not imported: StatefulSet kafka in dev, Service kafka in dev, StatefulSet kafka
+# in prod, Service brokers in prod, PodDisruptionBudget kafka in prod.
+# These settings were not imported, because the plugin generates their values: advertised.listeners,
+# controller.listener.names, controller.quorum.voters, listeners, log.dirs, node.id, process.roles.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of strimzi-jbod: it reuses the disks of that cluster; follow docs/taking-over-disks.md. For a
-# new cluster leave out clusterId, bootstrap, runAsUser and logDir.
+# Imported from strimzi-jbod. This file reuses the disks of the old cluster, so follow
+# docs/taking-over-disks.md. For a new cluster, remove clusterId, bootstrap, runAsUser and logDir.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: kafka}
@@ -17,8 +17,8 @@ spec:
       storage: {size: 100Gi, logDir: kafka-log<id>}
   restarter: true
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
   # The new cluster has no Service for kafka-kafka-bootstrap:9092. Point clients to
   # kafka-bootstrap:9092.
-# Replaced by this file: Kafka kafka, KafkaNodePool dual-role.
+# This file replaces these objects: Kafka kafka, KafkaNodePool dual-role.

@@ -1,33 +1,33 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of strimzi-outside: a new cluster, with empty disks. Beside the old one it needs another name
-# or namespace.
+# Imported from strimzi-outside. This file describes a new cluster with empty disks. To run it next
+# to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: shop, namespace: shop}
 spec:
   version: 4.3.1
   oauth: {issuer: https://sso.example.org/realms/shop, audience: kafka, usernameClaim: sub}
-  # To reuse the old disks instead (docs/taking-over-disks.md), write clusterId and bootstrap:
-  # false, and here runAsUser: 1001 and storage.logDir: kafka-log<id>.
+  # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
+  # In the node pool, also set runAsUser: 1001 and storage.logDir: kafka-log<id>.
   nodePools:
     mixed: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The clients of nodes used SSL with a certificate; here they need SASL_SSL with SCRAM-SHA-512 or
-  # OAUTHBEARER.
-  # The clients of cloud used SASL_PLAINTEXT with SCRAM-SHA-512; here they need SASL_SSL with
+  # The clients of nodes used SSL with a certificate. In the new cluster, they need SASL_SSL with
   # SCRAM-SHA-512 or OAUTHBEARER.
-  # Left out: plain, port 9092. It had no authentication, so ACLs restricted its clients; with
-  # authentication: none they could do everything.
-  # Only pods can connect to the external listener nodes, nodeport. Add expose, with the host that
-  # its clients connect to.
-  # Only pods can connect to the external listener cloud, loadbalancer. Add expose, with the host
-  # that its clients connect to.
-  # Only pods can connect to the external listener web, ingress. Add expose, with the host that its
-  # clients connect to.
-  # Only pods can connect to the external listener routes, route. Add expose, with the host that its
-  # clients connect to.
-  # Left out: open, port 9098. It had no authentication, so ACLs restricted its clients; with
-  # authentication: none they could do everything.
+  # The clients of cloud used SASL_PLAINTEXT with SCRAM-SHA-512. In the new cluster, they need
+  # SASL_SSL with SCRAM-SHA-512 or OAUTHBEARER.
+  # Left out: plain, port 9092. This listener had no authentication, and only ACLs restricted its
+  # clients. With authentication: none, they would have full access.
+  # Only pods can connect to the external listener nodes, nodeport. Add expose to make it reachable
+  # from outside Kubernetes. Under expose, set the host that its clients connect to.
+  # Only pods can connect to the external listener cloud, loadbalancer. Add expose to make it
+  # reachable from outside Kubernetes. Under expose, set the host that its clients connect to.
+  # Only pods can connect to the external listener web, ingress. Add expose to make it reachable
+  # from outside Kubernetes. Under expose, set the host that its clients connect to.
+  # Only pods can connect to the external listener routes, route. Add expose to make it reachable
+  # from outside Kubernetes. Under expose, set the host that its clients connect to.
+  # Left out: open, port 9098. This listener had no authentication, and only ACLs restricted its
+  # clients. With authentication: none, they would have full access.
   # The new cluster has no Service for shop-kafka-bootstrap:9092. Point clients to
   # shop-bootstrap:9094 or shop-bootstrap:9095 or shop-bootstrap:9096 or shop-bootstrap:9097.
   listeners:
@@ -37,12 +37,12 @@ spec:
     ROUTES: {port: 9097, for: clients}
     REPLICATION: {port: 9098, for: brokers}
     CONTROLLER: {port: 9099, for: controllers}
-  # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
+  # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: shop-tls}
-  # Passwords are not copied. Clients have the permissions under users.
+  # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: scram-sha-512
   users: {till: {writes: [receipts]}}
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
-# Replaced by this file: Kafka shop, KafkaNodePool mixed, KafkaUser till.
+# This file replaces these objects: Kafka shop, KafkaNodePool mixed, KafkaUser till.

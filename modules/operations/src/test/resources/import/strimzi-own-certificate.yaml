@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of strimzi-own-certificate: a new cluster, with empty disks. Beside the old one it needs
-# another name or namespace.
+# Imported from strimzi-own-certificate. This file describes a new cluster with empty disks. To run
+# it next to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: shop, namespace: shop}
 spec:
   version: 4.3.1
-  # To reuse the old disks instead (docs/taking-over-disks.md), write clusterId and bootstrap:
-  # false, and here runAsUser: 1001 and storage.logDir: kafka-log<id>.
+  # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
+  # In the node pool, also set runAsUser: 1001 and storage.logDir: kafka-log<id>.
   nodePools:
     mixed: {replicas: 1, storage: {size: 20Gi}}
   # The new cluster has no Service for shop-kafka-bootstrap:9093. Point clients to
@@ -23,10 +23,11 @@ spec:
       port: 9095
       for: clients
       expose: {type: NodePort, host: kafka.example.com, port: 31110}
-  # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
+  # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: shop-tls}
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
-# Replaced by this file: Kafka shop, KafkaNodePool mixed.
-# Not carried over from Kafka shop: kafka.listeners[tills].configuration.brokerCertChainAndKey.
+# This file replaces these objects: Kafka shop, KafkaNodePool mixed.
+# Fields that were not imported from Kafka shop:
+# kafka.listeners[tills].configuration.brokerCertChainAndKey.

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of strimzi-pools: it reuses the disks of that cluster; follow docs/taking-over-disks.md. For
-# a new cluster leave out clusterId, bootstrap, runAsUser and logDir.
+# Imported from strimzi-pools. This file reuses the disks of the old cluster, so follow
+# docs/taking-over-disks.md. For a new cluster, remove clusterId, bootstrap, runAsUser and logDir.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: orders, namespace: events}
-# For an exporter write metrics: {}.
+# To run a metrics exporter, add metrics: {}.
 spec:
   version: 4.2.0
   clusterId: 8nTq4mJZQ1yS5G1kxwH0aA
@@ -27,22 +27,22 @@ spec:
       tolerations: [{effect: NoSchedule, key: dedicated, operator: Equal, value: kafka}]
       priorityClassName: data
   restarter: true
-  # Only pods can connect to the external listener external, nodeport. Add expose, with the host
-  # that its clients connect to.
+  # Only pods can connect to the external listener external, nodeport. Add expose to make it
+  # reachable from outside Kubernetes. Under expose, set the host that its clients connect to.
   # The new cluster has no Service for orders-kafka-bootstrap:9093. Point clients to
   # orders-bootstrap:9093 or orders-bootstrap:9094.
   listeners:
     TLS: {port: 9093, for: clients}
     EXTERNAL: {port: 9094, for: clients}
     REPLICATION: {port: 9097, for: brokers}
-  # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
+  # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: orders-tls}
-  # Passwords are not copied. Clients have the permissions under users.
+  # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: scram-sha-512
   users: {shop: {writes: [orders.*]}, admin: {superUser: true}}
   config:
     num.partitions: 6
-    # Left out: audit.target (KK0008: there is a secret in its value)
+    # Left out: audit.target (KK0008: its value contains a secret)
     # Left out: log.retention.hour: 72 (KK3008: Kafka 4.2.0 has no setting log.retention.hour)
     # Left out: message.max.bytes: 10MB (KK3009: Kafka would not start, because the value of
     # message.max.bytes is invalid: "10MB" is not a whole number)
@@ -56,6 +56,6 @@ spec:
         cleanup.policy: compact
         # Left out: min.insync.replicas: 3 (KK3501: topic "orders.placed" has 3 replicas and
         # min.insync.replicas=3, so any restart of a broker blocks writes with acks=all)
-# Replaced by this file: Kafka orders, KafkaNodePool controller, KafkaNodePool broker, KafkaUser
-# shop, KafkaTopic orders-placed.
-# Not carried over from Kafka orders: kafkaExporter.
+# This file replaces these objects: Kafka orders, KafkaNodePool controller, KafkaNodePool broker,
+# KafkaUser shop, KafkaTopic orders-placed.
+# Fields that were not imported from Kafka orders: kafkaExporter.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of strimzi-volumes: it reuses the disks of that cluster; follow docs/taking-over-disks.md.
-# For a new cluster leave out clusterId, bootstrap, runAsUser and logDir.
+# Imported from strimzi-volumes. This file reuses the disks of the old cluster, so follow
+# docs/taking-over-disks.md. For a new cluster, remove clusterId, bootstrap, runAsUser and logDir.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: store, namespace: store}
@@ -16,8 +16,8 @@ spec:
       storage: {size: 500Gi, class: longhorn, volumes: 2, logDir: kafka-log<id>}
   restarter: true
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
   # The new cluster has no Service for store-kafka-bootstrap:9092. Point clients to
   # store-bootstrap:9092.
-# Replaced by this file: Kafka store, KafkaNodePool mixed.
+# This file replaces these objects: Kafka store, KafkaNodePool mixed.

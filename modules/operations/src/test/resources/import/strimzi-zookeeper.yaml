@@ -1,23 +1,24 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of strimzi-zookeeper: a new cluster, with empty disks. Beside the old one it needs another
-# name or namespace.
+# Imported from strimzi-zookeeper. This file describes a new cluster with empty disks. To run it
+# next to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
-# The manifests name no namespace; it is named like the cluster.
+# The manifests have no namespace, so the cluster's name is used as the namespace.
 metadata: {name: my-cluster}
 spec:
-  # Kafka 3.7.0 is not supported; this is the nearest release (KK0005).
+  # Kafka 3.7.0 is not supported, so this is the nearest supported release (KK0005).
   version: 3.9.2
-  # The manifests run Kafka with ZooKeeper; here the nodes are controllers as well (KK3019).
+  # The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its brokers are also
+  # controllers (KK3019).
   nodePools:
     my-cluster: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     # Left out: inter.broker.protocol.version: 3.7 (KK3010: inter.broker.protocol.version is for
     # clusters with ZooKeeper and has no effect in a KRaft cluster)
   # The new cluster has no Service for my-cluster-kafka-bootstrap:9092. Point clients to
   # my-cluster-bootstrap:9092.
-# Replaced by this file: Kafka my-cluster.
-# Not carried over from Kafka my-cluster: zookeeper.
+# This file replaces these objects: Kafka my-cluster.
+# Fields that were not imported from Kafka my-cluster: zookeeper.

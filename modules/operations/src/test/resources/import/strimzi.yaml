@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of strimzi: a new cluster, with empty disks. Beside the old one it needs another name or
-# namespace.
+# Imported from strimzi. This file describes a new cluster with empty disks. To run it next to the
+# old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: my-cluster, namespace: kafka}
 spec:
   version: 4.0.0
   metadataVersion: 4.0-IV3
-  # To reuse the old disks instead (docs/taking-over-disks.md), write clusterId and bootstrap:
-  # false, and here runAsUser: 1001 and storage.logDir: kafka-log<id>.
+  # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
+  # In the node pool, also set runAsUser: 1001 and storage.logDir: kafka-log<id>.
   nodePools:
     dual-role: {replicas: 3, storage: {size: 100Gi}}
   restarter: true
@@ -16,12 +16,12 @@ spec:
   # my-cluster-kafka-bootstrap:9093. Point clients to my-cluster-bootstrap:9093 or
   # my-cluster-bootstrap:9092.
   listeners: {PLAIN: {port: 9092, for: clients, tls: false}, TLS: {port: 9093, for: clients}}
-  # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
+  # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: my-cluster-tls}
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
   topics:
     orders: {partitions: 12, replicationFactor: 3, config: {retention.ms: 7200000}}
-# Replaced by this file: Kafka my-cluster, KafkaNodePool dual-role, KafkaTopic orders.
-# Not in here: NetworkPolicy clients-of-kafka, Service kafka-outside.
+# This file replaces these objects: Kafka my-cluster, KafkaNodePool dual-role, KafkaTopic orders.
+# Objects that were not imported: NetworkPolicy clients-of-kafka, Service kafka-outside.

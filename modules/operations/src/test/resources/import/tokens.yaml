@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of tokens: a new cluster, with empty disks. Beside the old one it needs another name or
-# namespace.
+# Imported from tokens. This file describes a new cluster with empty disks. To run it next to the
+# old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: events}
@@ -12,23 +12,23 @@ spec:
     kafka: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
   listeners: {SSO: {port: 9094, for: clients}, REPLICATION: {port: 9097, for: brokers}}
-  # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
+  # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: kafka-tls}
-  # Passwords are not copied. Clients have the permissions under users.
+  # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: oauth
   # The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them here.
   users: {ops: {superUser: true}}
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     sasl.oauthbearer.clock.skew.seconds: 10
-# Replaced by this file: StatefulSet kafka, ConfigMap kafka-config.
-# Not carried over from StatefulSet kafka: containers[kafka].command, containers[kafka].args,
-# volumes[tls].
-# Variables that are not carried over: KAFKA_OPTS.
-# Settings replaced with generated values: advertised.listeners, authorizer.class.name,
-# controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
-# listener.name.sso.oauthbearer.sasl.jaas.config,
+# This file replaces these objects: StatefulSet kafka, ConfigMap kafka-config.
+# Fields that were not imported from StatefulSet kafka: containers[kafka].command,
+# containers[kafka].args, volumes[tls].
+# Environment variables that were not imported: KAFKA_OPTS.
+# These settings were not imported, because the plugin generates their values: advertised.listeners,
+# authorizer.class.name, controller.listener.names, controller.quorum.voters,
+# inter.broker.listener.name, listener.name.sso.oauthbearer.sasl.jaas.config,
 # listener.name.sso.oauthbearer.sasl.server.callback.handler.class,
 # listener.name.sso.sasl.enabled.mechanisms, listener.name.sso.ssl.keystore.location,
 # listener.name.sso.ssl.keystore.type, listener.security.protocol.map, listeners, log.dirs, node.id,

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of unset-namespace: a new cluster, with empty disks. Beside the old one it needs another name
-# or namespace.
+# Imported from unset-namespace. This file describes a new cluster with empty disks. To run it next
+# to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
-# The manifests name no namespace, but their host names contain this one.
+# The manifests have no namespace, so this namespace was taken from their host names.
 metadata: {name: orders, namespace: shop}
 spec:
   version: 4.1.1
@@ -11,8 +11,8 @@ spec:
   nodePools:
     orders: {replicas: 1, storage: {size: 8Gi}}
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
-# Replaced by this file: StatefulSet orders, Service orders.
-# Settings replaced with generated values: advertised.listeners, controller.listener.names,
-# controller.quorum.voters, listeners, log.dirs, node.id, process.roles.
+# This file replaces these objects: StatefulSet orders, Service orders.
+# These settings were not imported, because the plugin generates their values: advertised.listeners,
+# controller.listener.names, controller.quorum.voters, listeners, log.dirs, node.id, process.roles.

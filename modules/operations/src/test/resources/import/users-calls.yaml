@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of users: a new cluster, with empty disks. Beside the old one it needs another name or
-# namespace.
+# Imported from users. This file describes a new cluster with empty disks. To run it next to the old
+# cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: hub, namespace: calls}
@@ -13,14 +13,14 @@ spec:
       # The records were not on a PersistentVolume (KK6008): copy the topics before you stop the old
       # cluster.
       storage: {size: 10Gi}
-  # The clients of CLIENT used SASL_PLAINTEXT with SCRAM-SHA-512; here they need SASL_SSL with
-  # SCRAM-SHA-512.
+  # The clients of CLIENT used SASL_PLAINTEXT with SCRAM-SHA-512. In the new cluster, they need
+  # SASL_SSL with SCRAM-SHA-512.
   listeners: {CLIENT: {port: 9092, for: clients}}
-  # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
+  # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: hub-tls}
-  # Passwords are not copied. Clients have the permissions under users.
+  # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: scram-sha-512
-  # Not all users are here: only the running pod knows their names.
+  # Some users are missing here, because their names are not in the manifests.
   # The old cluster may have more users. List them with kafka-configs.sh --describe --entity-type
   # users, and write them here.
   # The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them here.
@@ -41,15 +41,15 @@ spec:
       groups: []
     root: {superUser: true}
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
-    # Left out: broker.rack (only the running pod knows its value)
+    # Left out: broker.rack (its value is computed when the pod starts)
   topics: {orders: {partitions: 6}}
-# Replaced by this file: StatefulSet hub.
-# Not in here: ConfigMap setup, Job setup, StatefulSet events in scram, ConfigMap broker in scram,
-# Secret login in file, StatefulSet events in file, Pod kafka in script, StatefulSet events in
-# bitnami.
-# Settings replaced with generated values: advertised.listeners, authorizer.class.name,
-# controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
-# listener.security.protocol.map, listeners, node.id, process.roles, sasl.enabled.mechanisms,
-# super.users.
+# This file replaces these objects: StatefulSet hub.
+# Objects that were not imported: ConfigMap setup, Job setup, StatefulSet events in scram, ConfigMap
+# broker in scram, Secret login in file, StatefulSet events in file, Pod kafka in script,
+# StatefulSet events in bitnami.
+# These settings were not imported, because the plugin generates their values: advertised.listeners,
+# authorizer.class.name, controller.listener.names, controller.quorum.voters,
+# inter.broker.listener.name, listener.security.protocol.map, listeners, node.id, process.roles,
+# sasl.enabled.mechanisms, super.users.

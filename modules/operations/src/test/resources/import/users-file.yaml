@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of users: a new cluster, with empty disks. Beside the old one it needs another name or
-# namespace.
+# Imported from users. This file describes a new cluster with empty disks. To run it next to the old
+# cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: events, namespace: file}
 spec:
-  # The cluster gets a new id: 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so
-  # different clusters would share it (KK2111).
+  # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
+  # apache/kafka, so different clusters would share it (KK2111).
   version: 4.1.0
   nodePools:
     events:
@@ -15,12 +15,12 @@ spec:
       # The records were not on a PersistentVolume (KK6008): copy the topics before you stop the old
       # cluster.
       storage: {size: 10Gi}
-  # The clients of CLIENT used SASL_PLAINTEXT with PLAIN; here they need SASL_SSL with
-  # SCRAM-SHA-512.
+  # The clients of CLIENT used SASL_PLAINTEXT with PLAIN. In the new cluster, they need SASL_SSL
+  # with SCRAM-SHA-512.
   listeners: {CLIENT: {port: 9092, for: clients}}
-  # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
+  # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: events-tls}
-  # Passwords are not copied. Clients have the permissions under users.
+  # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: scram-sha-512
   # The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them here.
   users:
@@ -29,15 +29,15 @@ spec:
     Billing.EU: {}
     # Left out: CN=broker,O=Shop (KK0006: "CN=broker,O=Shop" is not valid as a user name)
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
-# Replaced by this file: StatefulSet events.
-# Not carried over from StatefulSet events: volumes[login].
-# Variables that are not carried over: KAFKA_OPTS.
-# Not in here: StatefulSet hub in calls, ConfigMap setup in calls, Job setup in calls, StatefulSet
-# events in scram, ConfigMap broker in scram, Secret login, Pod kafka in script, StatefulSet events
-# in bitnami.
-# Settings replaced with generated values: advertised.listeners, authorizer.class.name,
-# controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
-# listener.security.protocol.map, listeners, node.id, process.roles, sasl.enabled.mechanisms,
-# super.users.
+# This file replaces these objects: StatefulSet events.
+# Fields that were not imported from StatefulSet events: volumes[login].
+# Environment variables that were not imported: KAFKA_OPTS.
+# Objects that were not imported: StatefulSet hub in calls, ConfigMap setup in calls, Job setup in
+# calls, StatefulSet events in scram, ConfigMap broker in scram, Secret login, Pod kafka in script,
+# StatefulSet events in bitnami.
+# These settings were not imported, because the plugin generates their values: advertised.listeners,
+# authorizer.class.name, controller.listener.names, controller.quorum.voters,
+# inter.broker.listener.name, listener.security.protocol.map, listeners, node.id, process.roles,
+# sasl.enabled.mechanisms, super.users.

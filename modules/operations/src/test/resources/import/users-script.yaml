@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=kafka-k3s.schema.json
-# Made of users: a new cluster, with empty disks. Beside the old one it needs another name or
-# namespace.
+# Imported from users. This file describes a new cluster with empty disks. To run it next to the old
+# cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: script}
 spec:
-  # The cluster gets a new id: 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so
-  # different clusters would share it (KK2111).
+  # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
+  # apache/kafka, so different clusters would share it (KK2111).
   version: 4.1.0
   nodePools:
     kafka:
@@ -15,27 +15,27 @@ spec:
       # The records were not on a PersistentVolume (KK6008): copy the topics before you stop the old
       # cluster.
       storage: {size: 10Gi}
-  # The clients of CLIENT used SASL_PLAINTEXT with PLAIN; here they need SASL_SSL with
-  # SCRAM-SHA-512.
+  # The clients of CLIENT used SASL_PLAINTEXT with PLAIN. In the new cluster, they need SASL_SSL
+  # with SCRAM-SHA-512.
   listeners: {CLIENT: {port: 9092, for: clients}}
-  # Keys are not copied: mvn kafka-k3s:secrets makes this Secret.
+  # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: kafka-tls}
-  # Passwords are not copied. Clients have the permissions under users.
+  # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: scram-sha-512
-  # Not all users are here: only the running pod knows their names.
+  # Some users are missing here, because their names are not in the manifests.
   users: {shop: {superUser: true}}
-  # The options are incomplete: the manifests do not contain Secret admin (the variable ADMIN). Add
-  # it (kubectl get -o yaml; with Kustomize kubectl kustomize) and run init again, or write the
-  # options here.
+  # The Kafka settings are incomplete, because the manifests do not contain Secret admin (the
+  # variable ADMIN). Add it to the manifests and run init again, or write the settings here. To
+  # export objects, use kubectl get -o yaml or kubectl kustomize.
   config:
-    # Kafka's default, on which clients may rely.
+    # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
-# Replaced by this file: Pod kafka.
-# Not carried over from Pod kafka: containers[kafka].command.
-# Variables that are not carried over: ADMIN, PASSWORD, KAFKA_OPTS.
-# Not in here: StatefulSet hub in calls, ConfigMap setup in calls, Job setup in calls, StatefulSet
-# events in scram, ConfigMap broker in scram, Secret login in file, StatefulSet events in file,
-# StatefulSet events in bitnami.
-# Settings replaced with generated values: advertised.listeners, controller.listener.names,
-# controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
-# node.id, process.roles, sasl.enabled.mechanisms.
+# This file replaces these objects: Pod kafka.
+# Fields that were not imported from Pod kafka: containers[kafka].command.
+# Environment variables that were not imported: ADMIN, PASSWORD, KAFKA_OPTS.
+# Objects that were not imported: StatefulSet hub in calls, ConfigMap setup in calls, Job setup in
+# calls, StatefulSet events in scram, ConfigMap broker in scram, Secret login in file, StatefulSet
+# events in file, StatefulSet events in bitnami.
+# These settings were not imported, because the plugin generates their values: advertised.listeners,
+# controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
+# listener.security.protocol.map, listeners, node.id, process.roles, sasl.enabled.mechanisms.

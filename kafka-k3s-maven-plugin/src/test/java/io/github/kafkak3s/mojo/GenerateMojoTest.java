@@ -65,9 +65,11 @@ class GenerateMojoTest {
     String secured =
         "10Gi}}\n  tls: {secret: a-tls}\n  authentication: scram-sha-512\n  users: {shop: {}, more: {}}\n#";
     generate(generate, "a", secured.replace(", more: {}", ""));
-    verify(log, never()).warn(startsWith("- if the cluster runs"));
+    verify(log, never()).warn(startsWith("- if the cluster is already running"));
     generate(generate, "a", secured);
-    verify(log).warn("- if the cluster is already running, first fetch its Secrets");
+    verify(log)
+        .warn("- if the cluster is already running, first fetch its Secrets, because the new"
+            + " Secrets must match them");
     verify(log)
         .warn(
             startsWith("  kubectl -n a get secret --ignore-not-found -o yaml a-ca a-tls a-user-more"
@@ -96,7 +98,8 @@ class GenerateMojoTest {
     generate(generate, "a", "10Gi");
     generate(generate, "a", "10Gi");
     generate(generate, "a", "10Gi}}\n  topics: {orders: {partitions: 3}}\n#");
-    verify(log).info(contains("/a has no admission policy, so kubectl delete -k"));
+    verify(log)
+        .info(contains("/a has no admission policy that protects it. Running kubectl delete -k"));
   }
 
   @Test

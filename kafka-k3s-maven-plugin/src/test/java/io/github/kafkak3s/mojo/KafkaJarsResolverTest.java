@@ -76,7 +76,8 @@ class KafkaJarsResolverTest {
     KafkaJars found = resolver(repository, List.of()).resolve(release("4.4.99"), new MavenLog(log));
     assertEquals("4.4.0", found.release().version());
     assertEquals(
-        List.of("Kafka 4.4.99 is not in the Maven repositories; running 4.4.0 instead"), said);
+        List.of("Kafka 4.4.99 is not in the Maven repositories, so Kafka 4.4.0 runs instead"),
+        said);
   }
 
   @Test
@@ -94,7 +95,8 @@ class KafkaJarsResolverTest {
                 + " Cannot access ours (https://repo.example/maven) in offline mode"),
         said);
     assertTrue(said.contains("ours (https://repo.example/maven)\nMaven is offline"), said);
-    assertTrue(said.endsWith("offline: download it first with mvn kafka-k3s:go-offline"), said);
+    assertTrue(
+        said.endsWith("While you are online, download Kafka with mvn kafka-k3s:go-offline"), said);
     assertFalse(said.contains("hunter2"), said);
   }
 

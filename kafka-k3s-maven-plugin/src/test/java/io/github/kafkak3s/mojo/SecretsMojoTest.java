@@ -68,7 +68,8 @@ class SecretsMojoTest {
     String directory = configureSecretsDirectory(secrets);
     secrets.execute();
     verify(log)
-        .info("Wrote to " + directory + ", readable only by you: orders-tls, orders-user-shop");
+        .info("Wrote these Secrets to " + directory
+            + ", readable only by you: orders-tls, orders-user-shop");
     verify(log)
         .info(
             "To create the Secrets in the cluster, run: kubectl create -f %1$s/orders-ca.yaml && kubectl create -f %1$s/orders-tls.yaml -f %1$s/orders-user-shop.yaml"
@@ -146,7 +147,7 @@ class SecretsMojoTest {
     MojoExtension.setVariableValueToObject(secrets, "newSecrets", true);
     secrets.execute();
     String again = assertThrows(MojoFailureException.class, secrets::execute).getMessage();
-    assertTrue(again.endsWith("it already has Secrets. Move them away to create new ones"), again);
+    assertTrue(again.endsWith("move the existing files elsewhere first"), again);
   }
 
   @Test
@@ -194,7 +195,8 @@ class SecretsMojoTest {
     secrets.execute();
     assertEquals(passwordLine("production"), passwordLine("staging"));
     assertNotEquals(passwordLine("production"), passwordLine("test"));
-    verify(log).warn(startsWith("staging shares its backup repository with production, so they"));
+    verify(log)
+        .warn(startsWith("staging shares its backup repository with production. These clusters"));
   }
 
   @Test

@@ -136,9 +136,10 @@ final class ImportTask {
             + " runAsUser and logDir."
         : ". This file describes a new cluster with empty disks. To run it next to the"
             + " old cluster, give it another name or namespace.";
+    String source = paths.relativeToProject(manifests);
     List<String> head = List.of(
         "yaml-language-server: $schema=" + KafkaYamlSchema.FILE_NAME,
-        "Imported from " + paths.relativeToProject(manifests) + how);
+        "Imported from " + (source.isEmpty() ? "the project directory" : source) + how);
     return new ClusterImport(linter(), this::compileToModel).renderKafkaYaml(cluster, head);
   }
 

@@ -61,7 +61,7 @@ class ImportOmissionsTest {
   void listsUnrelatedObjectsAsNotImported(String version, String kind) throws Exception {
     for (String kafka : List.of(oneNodeManifests(), strimziManifests())) {
       writeManifest("kafka.yaml", kafka + objectYaml(version, kind, "clerk", ""));
-      assertImportContains("Not in here: " + kind + " clerk.");
+      assertImportContains("Objects that were not imported: " + kind + " clerk.");
     }
   }
 
@@ -81,7 +81,7 @@ class ImportOmissionsTest {
     assertImportContains(
         "num.partitions: 5",
         "Environment variables that were not imported: REGION.",
-        "Not in here: ConfigMap common, Pod clerk.");
+        "Objects that were not imported: ConfigMap common, Pod clerk.");
   }
 
   @ParameterizedTest
@@ -100,7 +100,7 @@ class ImportOmissionsTest {
   void reportsTopicArgumentsThatCannotBeEvaluated(String arguments, String expectedText)
       throws Exception {
     writeManifest("kafka.yaml", oneNodeManifests() + topicJob("topics", arguments));
-    assertImportContains("please compare: " + expectedText + " of the topic crossings");
+    assertImportContains("Could not evaluate " + expectedText + " of the topic crossings");
   }
 
   @Test
@@ -122,7 +122,7 @@ class ImportOmissionsTest {
         oneNodeManifests()
             .replace("env:", command)
             .replace("PLAINTEXT:PLAINTEXT", "PLAINTEXT:SASL_PLAINTEXT"));
-    assertImportContains("Not all users are here");
+    assertImportContains("Some users are missing here");
     assertFalse(importAsSingleLine().contains("<unknown>"));
   }
 
@@ -145,7 +145,7 @@ class ImportOmissionsTest {
   void reportsCommandsThatChangeTopicsOrSettings(String tool, String command) throws Exception {
     writeManifest(
         "kafka.yaml", oneNodeManifests() + topicJob("topics", "--partitions 3; " + command));
-    assertImportContains("crossings: {partitions: 3}", "please compare: a call of " + tool);
+    assertImportContains("crossings: {partitions: 3}", "Could not evaluate a call of " + tool);
   }
 
   @Test
@@ -217,7 +217,8 @@ class ImportOmissionsTest {
             + objectYaml(
                 "v1", "Pod", "clerk", "spec: {containers: [{image: a}], " + volumes + "}"));
     assertImportContains(
-        "from StatefulSet events: volumes[log4j].", "Not in here: ConfigMap logging");
+        "from StatefulSet events: volumes[log4j].",
+        "Objects that were not imported: ConfigMap logging");
   }
 
   @ParameterizedTest
@@ -238,7 +239,8 @@ class ImportOmissionsTest {
   void importsTopicsFromOtherDirectories(String kafka, String topics) throws Exception {
     writeManifest(kafka, oneNodeManifests());
     writeManifest(topics, topicJob("lay-topics", "--partitions 6"));
-    assertImportContains("crossings: {partitions: 6}", "Not in here: Job lay-topics.");
+    assertImportContains(
+        "crossings: {partitions: 6}", "Objects that were not imported: Job lay-topics.");
   }
 
   @Test
@@ -309,8 +311,8 @@ class ImportOmissionsTest {
       delimiter = '|',
       value = {
         "KAFKA_METRIC_REPORTERS | ''                    | metric.reporters (its value is empty)",
-        "KAFKA_HEAP_OPTS        | -Xmx1g -XX:+UseZGC    | not carried over: KAFKA_HEAP_OPTS.",
-        "OTEL_SERVICE_NAME      | kafka                 | not carried over: OTEL_SERVICE_NAME."
+        "KAFKA_HEAP_OPTS        | -Xmx1g -XX:+UseZGC    | not imported: KAFKA_HEAP_OPTS.",
+        "OTEL_SERVICE_NAME      | kafka                 | not imported: OTEL_SERVICE_NAME."
       })
   void listsPartlyImportedVariables(String name, String value, String comment) throws Exception {
     String variable = "\n        - {name: %s, value: '%s'}".formatted(name, value);
@@ -341,7 +343,8 @@ class ImportOmissionsTest {
         "registry.lan/queue",
         "registry.lan/kafka-mirror")) {
       writeManifest("kafka.yaml", manifests.replace("bitnamilegacy/kafka", image));
-      assertImportContains("it reuses the disks", "logDir: data", "runAsUser: 1001", "size: 8Gi");
+      assertImportContains(
+          "This file reuses the disks", "logDir: data", "runAsUser: 1001", "size: 8Gi");
     }
   }
 

@@ -79,7 +79,8 @@ class ImportTaskTest {
         "log.dirs=/var/lib/kafka/data      | log.dirs=/srv/kafka             | KK6008",
         "log.dirs=/var/lib/kafka/data      | log.dirs=/var/lib/kafka/records | ''",
         "mountPath: /var/lib/kafka}        | mountPath: /var/lib/kafka/data} | ''",
-        "log.dirs=/var/lib/kafka/data      | log.dirs=/var/lib/kafka/logs\\n    metadata.log.dir=/tmp/m | directory of its own"
+        "log.dirs=/var/lib/kafka/data      | log.dirs=/var/lib/kafka/logs\\n"
+            + "    metadata.log.dir=/tmp/m | a separate directory"
       })
   void reusesVolumesOnlyIfTheyHoldTheData(
       String original, String replacement, String reason, @TempDir Path directory)
@@ -90,7 +91,7 @@ class ImportTaskTest {
     String text = importAsSingleLine(
         manifests.replace(original, replacement.replace("\\n", "\n")), directory);
     boolean isReused = reason.isEmpty();
-    assertEquals(isReused, text.contains("it reuses the disks"), text);
+    assertEquals(isReused, text.contains("This file reuses the disks"), text);
     assertEquals(isReused, text.contains("logDir:"), text);
     assertEquals(isReused, text.contains("bootstrap: false"), text);
     assertEquals(!isReused, text.contains("copy the topics before you stop the old cluster"), text);
@@ -313,7 +314,7 @@ class ImportTaskTest {
           .replaceAll("\n *# ", " ");
       parents.forEach((marker, parent) -> assertTrue(
           text.contains(marker)
-              || text.matches("(?s).*Not carried over[^\n]*\\b" + parent + "[,.].*"),
+              || text.matches("(?s).*Fields that were not imported[^\n]*\\b" + parent + "[,.].*"),
           () -> parent + " " + marker + "\n" + text));
     }
   }

@@ -259,8 +259,8 @@ final class DiskLossSimulator {
     return guarantees.declaredGuarantees().stream()
         .filter(each -> each.capability() == Capability.DURABILITY)
         .filter(each -> losses.stream().noneMatch(loss -> coversGuarantee(each, loss.pods())))
-        .map(each ->
-            "the guarantee \"%s\", because %s".formatted(Guarantees.describe(each), reasonNotTested(each)))
+        .map(each -> "the guarantee \"%s\", because %s"
+            .formatted(Guarantees.describe(each), reasonNotTested(each)))
         .toList();
   }
 

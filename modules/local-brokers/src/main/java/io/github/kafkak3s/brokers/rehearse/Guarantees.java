@@ -50,8 +50,9 @@ record Guarantees(List<AvailabilityGuarantee> declaredGuarantees) {
     for (AvailabilityGuarantee each : declaredGuarantees) {
       if (each.capability() != Capability.DURABILITY
           && model.smallestFailure(each).isEmpty()) {
-        untried.add("the guarantee \"%s\", because the manifests do not show which pods a %s failure would stop"
-            .formatted(describe(each), each.domain().displayName()));
+        untried.add(
+            "the guarantee \"%s\", because the manifests do not show which pods a %s failure would stop"
+                .formatted(describe(each), each.domain().displayName()));
       }
     }
     return untried;
@@ -59,7 +60,8 @@ record Guarantees(List<AvailabilityGuarantee> declaredGuarantees) {
 
   /** Formats a guarantee, for example {@code writes: 1 node failure}. */
   static String describe(AvailabilityGuarantee guarantee) {
-    return guarantee.capability().displayName() + ": " + NumberFormat.countWithNoun(
+    return guarantee.capability().displayName() + ": "
+        + NumberFormat.countWithNoun(
             guarantee.toleratedFailures(), guarantee.domain().displayName() + " failure");
   }
 }

@@ -65,7 +65,7 @@ class DiskLossSimulatorTest {
     assertEquals(List.of(List.of("kafka-2")), disks.plannedPodSets());
     assertEquals(
         List.of("the guarantee \"durability: 1 node failure\", because no disk was lost in the"
- + " steps that ran"),
+            + " steps that ran"),
         disks.untestedGuarantees());
     killAndRestart(disks, "kafka-1");
     killAndRestart(disks, "kafka-2");
@@ -149,9 +149,8 @@ class DiskLossSimulatorTest {
     fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
     killAndRestart(disks, "kafka-2");
     assertEquals(
-        List.of(
-            "the guarantee \"durability: 2 node failures\", because the controllers could"
- + " not form a quorum again after losing that many disks"),
+        List.of("the guarantee \"durability: 2 node failures\", because the controllers could"
+            + " not form a quorum again after losing that many disks"),
         disks.untestedGuarantees());
   }
 }

@@ -95,7 +95,11 @@ record BackupJob(
         "state",
         "failed",
         "message",
-        "the container exited with code %s%s\n%s".formatted(end.exitCode(), end.reason().isEmpty() ? "" : " (" + end.reason() + ")", end.message()),
+        "the container exited with code %s%s\n%s"
+            .formatted(
+                end.exitCode(),
+                end.reason().isEmpty() ? "" : " (" + end.reason() + ")",
+                end.message()),
         "time",
         end.finishedAt().map(Instant::toString).orElse("")));
   }

@@ -95,7 +95,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       case "delete" -> new PodDeletion(context).safeDeletionAdvice(List.of(pod));
       case "remount" ->
         Help.sentences(
-            "the pod must be recreated so that its volume is mounted again",
+            "the volume is mounted again only when the pod is recreated",
             new PodDeletion(context).safeDeletionAdvice(List.of(pod)));
       case "path" -> dataPaths(message).findPathOnRootFileSystem().orElseThrow();
       case "nodeId" -> nodeIdAdvice(argument);

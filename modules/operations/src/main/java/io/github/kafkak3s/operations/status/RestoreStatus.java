@@ -64,7 +64,10 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
     }
     List<String> lines = new ArrayList<>();
     lines.add("  " + (isAutomatic() ? "automatic " : "") + "restore: "
-        + report.instant("restoredTo").map(time -> "to " + time + ", ").orElse("") + "compared at "
+        + report
+            .instant("restoredTo")
+            .map(time -> "to the state of " + time + ", ")
+            .orElse("") + "compared with the backup at "
         + Timestamps.format(report.time()));
     lines.addAll(Status.formatTable(rows));
     return lines;

@@ -48,10 +48,10 @@ no leader:
   error: The controller quorum has no leader, so Kafka cannot elect partition leaders or create topics
   help: 'look for the reason in the logs of the controllers: {kubectl} logs $1'
 slow:
-  warning: Kafka did not answer the status queries in time, so the state of its quorum and partitions is unknown
+  warning: Kafka did not answer the status queries in time, so this report may be incomplete
   help: 'look for the reason in the log of a Kafka pod: {kubectl} logs $1'
 overridden setting:
-  warning: A dynamic broker setting sets $1 to $2, which overrides the value $3 in the committed manifests
+  warning: The broker setting $1 was changed dynamically to $2, which overrides the value $3 in the committed manifests
   help:
   - $4
   - to go back to the value in the manifests, run $5
@@ -481,7 +481,7 @@ missing key:
 
 # ProvisionProblems
 provisioning fails:
-  error: The provisioner cannot apply the topics and users of kafka.yaml$1
+  error: The provisioner cannot apply the declared topics and users$1
   happens: will keep retrying
   help: fix the error shown above. To read the provisioner's full log, run {kubectl} logs deployment/$2 -c $3
 failed Job:
@@ -565,8 +565,9 @@ other ConfigMap:
 # CaProblems
 changed CA:
   warning: The CA of Kafka changed on $1. Clients that trust only the previous CA cannot open connections
-  help: give the new CA to each client and restart the client, even if it is still connected (docs/cert-manager.md, "Recover
-    from a changed CA"). This warning is shown until $2
+  help:
+  - give the new CA to each client and restart the client, even if it is still connected
+  - follow docs/cert-manager.md, "Recover from a changed CA". This warning is shown until $2
   rule: KK5020
 short-lived CA:
   warning: The CA $1 expires on $2. Clients cannot connect once it has expired, or once cert-manager has renewed it with a new key

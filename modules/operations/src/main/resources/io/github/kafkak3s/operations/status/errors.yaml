@@ -126,7 +126,7 @@ scheduler:
   what: No Kubernetes node has enough free $1{sizes $1}
   help:
   - stop other pods, or add a larger Kubernetes node
-  - to make Kafka request less instead, {edit lower the fields resources and heap of the node pool | lower the requests}
+  - to make Kafka request less instead, {edit lower the node pool's resources and heap fields | lower the requests}
   rule: KK7016
 - sign: Too many pods
   what: The Kubernetes nodes already run their maximum number of pods

@@ -45,7 +45,10 @@ class BackupsTest {
           kafka-0.backup.report: restorePoints=2026-12-20T17:00:00Z 2026-12-01T00:00:00Z
           kafka-1.backup.report: restorePoints=2026-12-20T18:00:00Z 2026-12-20T17:00:00Z
         """);
-    assertContains("backup: kafka-0-backup 45 min ago, kafka-1-backup 45 min ago", output);
+    assertContains(
+        "backup: kafka-0-backup (last success: 45 min ago), kafka-1-backup (last"
+            + " success: 45 min ago)",
+        output);
     assertContains("restore points: 2026-12-20T18:00:00Z, 2026-12-20T17:00:00Z\n", output);
     assertFalse(output.contains("overdue"), output);
   }
@@ -57,7 +60,8 @@ class BackupsTest {
         reports: {kafka-1.backup.report: "state=failed\\nmessage=The password does not open it"}
         """);
     assertContains(
-        "error: The backup CronJob kafka-1-backup is overdue. Last successful backup: 4 h 45 min ago", output);
+        "error: The backup CronJob kafka-1-backup is overdue. Last successful backup: 4 h 45 min ago",
+        output);
     assertContains("seen: The password does not open it", output);
   }
 
@@ -68,7 +72,9 @@ class BackupsTest {
           CronJob/kafka-0-backup: {metadata: {creationTimestamp: "2026-12-19T00:00:00Z"}}
           CronJob/kafka-2-backup: null
         """);
-    assertContains("error: The backup CronJob kafka-0-backup is overdue. Last successful backup: none yet", output);
+    assertContains(
+        "error: The backup CronJob kafka-0-backup is overdue. Last successful backup: none yet",
+        output);
     assertContains("warning: The CronJob kafka-2-backup is missing", output);
   }
 
@@ -106,14 +112,17 @@ class BackupsTest {
           kafka-0.backup.report: restorePoints=2026-12-20T18:00:00Z
           kafka-0.restore.report: "%s"
         """.formatted(SUCCESSFUL_RESTORE_REPORT));
-    assertContains("The restore has ended, but is still declared", output);
+    assertContains("The restore has ended, but kafka.yaml still has the field \"restore\"", output);
     assertContains("restore: {before: <time before the deletion>, topics: [orders]}", output);
   }
 
   @Test
   void callsRestoreCompleteAfterComparison() throws Exception {
     String output = statusOutput(restoreReport(TABLE.formatted("restored", 3000)));
-    assertContains("restore: to 2026-12-20T18:00:00Z, compared at 2026-12-20 18:40:00Z", output);
+    assertContains(
+        "restore: to the state of 2026-12-20T18:00:00Z, compared with the backup at"
+            + " 2026-12-20 18:40:00Z",
+        output);
     assertContains("orders  restored  3000               3000            40 min", output);
     assertContains("The restore is complete", output);
   }
@@ -156,7 +165,8 @@ class BackupsTest {
     CommittedManifests committed = compileWithBackup("");
     String output =
         statusOutput(committed, NO_TOPICS + finishedPod(committed, "check", 0, PREDECESSOR));
-    assertContains("error: This cluster is empty, but its backup repository has the backups", output);
+    assertContains(
+        "error: This cluster is empty, but its backup repository has the backups", output);
     assertContains("set restore: {before: 2026-12-20T17:00:04Z}", output);
     assertContains("set backup.startOver: 2026-12-20T17:00:04Z", output);
     assertFalse(output.contains("creates it empty"), output);
@@ -218,7 +228,7 @@ class BackupsTest {
 
     String done = "state=succeeded\\nverdict=own\\n" + TABLE.formatted("restored", 3000);
     String output = statusOutput(committed, report.formatted(done));
-    assertContains("automatic restore: to 2026-12-20T18:00:00Z", output);
+    assertContains("automatic restore: to the state of 2026-12-20T18:00:00Z", output);
     assertFalse(output.contains("lost cluster"), output);
   }
 
@@ -228,9 +238,9 @@ class BackupsTest {
       value = {
         "verify | state=failed\\nkind=damage\\nmessage=pack 1f2e | error: The backup repository is damaged",
         "verify | state=failed\\nkind=repository\\nmessage=pack 1f2e | warning: CronJob"
- + " kafka-verify has failed",
+            + " kafka-verify has failed",
         "prune | state=failed\\nkind=locked\\nmessage=pack 1f2e | warning: CronJob"
- + " kafka-prune has failed",
+            + " kafka-prune has failed",
         "prune | killed at pack 1f2e | warning: CronJob kafka-prune has failed",
       })
   void reportsFailedNightlyJobUntilItSucceeds(String command, String report, String expected)
@@ -268,7 +278,7 @@ class BackupsTest {
         committed,
         jobPod(committed, "backup", "running: {startedAt: '2026-12-20T18:00:00Z'}")
             .replace("labels:", "deletionTimestamp: '2026-12-20T18:10:00Z', labels:"));
-    assertContains("keeps the volume of kafka-0 attached to node-1", output);
+    assertContains("keeps the volume of kafka-0 attached to node node-1", output);
   }
 
   @Test

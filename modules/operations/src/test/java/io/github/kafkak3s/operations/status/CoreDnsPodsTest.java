@@ -47,7 +47,9 @@ class CoreDnsPodsTest {
   @Test
   void ignoresStaleReadinessOnFailedNode() throws Exception {
     assertEquals(Optional.of("CoreDNS is down, because it ran only on node-3"), diagnoseDns(STALE));
-    assertEquals(Optional.of("CoreDNS is down, because it ran only on node-3"), diagnoseDns(TERMINATING, PENDING));
+    assertEquals(
+        Optional.of("CoreDNS is down, because it ran only on node-3"),
+        diagnoseDns(TERMINATING, PENDING));
   }
 
   @Test

@@ -83,7 +83,8 @@ class DataSafetyTest {
       "The disks belong to different Kafka clusters (INCONSISTENT_CLUSTER_ID)",
       "The controller has a new disk, but the quorum still expects its old disk",
       "$1",
-      "The controller's disk is empty, and bootstrap: false forbids formatting it",
+      "The controller's disk is empty, and the setting \"bootstrap: false\" in"
+          + " kafka.yaml forbids formatting it",
       "The disk holds records of another Kafka installation ($1)",
       "Kafka finds no meta.properties in its log directory",
       "The checkpoint file $1 is damaged, which can happen after a power cut",
@@ -285,7 +286,7 @@ class DataSafetyTest {
       })
   void keepsIdentityThatOtherPodsRunWith(String message) throws Exception {
     String help = diagnose(contextOf(threeBrokers), message).get(0).help();
-    assertTrue(help.startsWith("keep the"), help);
+    assertTrue(help.matches("(?s)(keep the disk, and )?do not change the .*"), help);
     assertFalse(help.contains("kafka-k3s.accept"), help);
   }
 

@@ -81,7 +81,8 @@ class KubectlTest {
     assertEquals(List.of(), live.problems());
     assertEquals(saved.problems(), live.problems());
     assertEquals(
-        "Cluster kafka/kafka in context lab: clients can write. 3 of 3 pods are ready", liveLines.get(0));
+        "Cluster kafka/kafka in context lab: clients can write. 3 of 3 pods are ready",
+        liveLines.get(0));
     assertEquals(savedLines.subList(1, savedLines.size()), liveLines.subList(1, liveLines.size()));
   }
 
@@ -264,6 +265,6 @@ class KubectlTest {
     List<String> lines = new ArrayList<>();
     assertEquals(
         List.of(), Status.queryAndDiagnose(committed, kubectl, lines::add).problems());
-    assertTrue(lines.contains("  not queried: nodes is forbidden"), lines::toString);
+    assertTrue(lines.contains("  a kubectl query failed: nodes is forbidden"), lines::toString);
   }
 }

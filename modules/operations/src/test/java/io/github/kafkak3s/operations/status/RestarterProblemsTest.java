@@ -70,7 +70,7 @@ class RestarterProblemsTest {
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}} | The restarter pod, which performs rolling updates, is not running
       image: kafka, state: {waiting: {reason: ErrImagePull, message: not found}} | The restarter pod, which performs rolling updates, is not running
-      state: {running: {startedAt: '2026-12-20T18:30:00Z'}} | All Kafka pods are ready, but the restarter does not
+      state: {running: {startedAt: '2026-12-20T18:30:00Z'}} | All Kafka pods are ready, but the restarter, which performs rolling updates, does not
       """)
   void brokenRestarterIsAnErrorWhilePodsAreOutdated(String container, String cause)
       throws Exception {
@@ -92,7 +92,10 @@ class RestarterProblemsTest {
   void reportsMissingRestarter() throws Exception {
     String missing =
         "changes: {Deployment/kafka-restarter: null, Pod/%s: null}".formatted(RESTARTER_POD);
-    assertOnlyProblem(Severity.ERROR, "The restarter Deployment, which performs rolling updates, does not exist", problems(OUTDATED, missing));
+    assertOnlyProblem(
+        Severity.ERROR,
+        "The restarter Deployment, which performs rolling updates, does not exist",
+        problems(OUTDATED, missing));
   }
 
   private static void assertOnlyProblem(Severity severity, String cause, List<Problem> problems) {

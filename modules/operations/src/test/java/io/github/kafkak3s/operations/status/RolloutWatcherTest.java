@@ -81,7 +81,7 @@ class RolloutWatcherTest {
             "Waiting for StatefulSet kafka (0 of 3 pods)",
             "Waiting for kafka-1 and kafka-2",
             "Waiting for kafka-0 (old revision)",
-            "kafka/kafka: rolled out"),
+            "The rollout of kafka/kafka is complete"),
         lines);
   }
 
@@ -94,7 +94,7 @@ class RolloutWatcherTest {
         List.of(
             "Waiting for kafka-1 and kafka-2",
             "Waiting for the API server",
-            "kafka/kafka: rolled out"),
+            "The rollout of kafka/kafka is complete"),
         lines);
   }
 
@@ -121,7 +121,9 @@ class RolloutWatcherTest {
     String running = "{state: running, changes: {Job/*: {status: {conditions: []}}}}";
     assertTrue(
         awaitSimulatedRollout("provisioning-job", Duration.ofMinutes(5), running, ALL_READY_STATE));
-    assertEquals(List.of("Waiting for Job kafka-provision-0", "kafka/kafka: rolled out"), lines);
+    assertEquals(
+        List.of("Waiting for Job kafka-provision-0", "The rollout of kafka/kafka is complete"),
+        lines);
   }
 
   @Test
@@ -131,7 +133,8 @@ class RolloutWatcherTest {
     assertTrue(awaitSimulatedRollout(
         "provisioning-deployment", Duration.ofMinutes(5), old, running, ALL_READY_STATE));
     assertEquals(
-        List.of("Waiting for Deployment kafka-provision", "kafka/kafka: rolled out"), lines);
+        List.of("Waiting for Deployment kafka-provision", "The rollout of kafka/kafka is complete"),
+        lines);
   }
 
   @Test
@@ -145,9 +148,9 @@ class RolloutWatcherTest {
         ALL_READY_STATE));
     assertEquals(
         List.of(
-            "Waiting for partitions to move: 1 partition left",
+            "Waiting for partitions to move (1 partition left)",
             "Waiting for Kafka to list its partitions",
-            "kafka/kafka: rolled out"),
+            "The rollout of kafka/kafka is complete"),
         lines);
   }
 
@@ -157,7 +160,9 @@ class RolloutWatcherTest {
     assertTrue(awaitSimulatedRollout(
         "broker-removed", Duration.ofMinutes(5), registered, ALL_READY_STATE));
     assertEquals(
-        List.of("Waiting for broker 100 to be unregistered", "kafka/kafka: rolled out"), lines);
+        List.of(
+            "Waiting for broker 100 to be unregistered", "The rollout of kafka/kafka is complete"),
+        lines);
   }
 
   /**

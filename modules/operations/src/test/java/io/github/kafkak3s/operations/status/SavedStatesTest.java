@@ -57,7 +57,7 @@ class SavedStatesTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
           acl-group-denied       | ERROR   | No ACL allows user ledger to use the group reports | add reports to users.ledger.groups
-          finalizer              | ERROR   | the finalizer backup.example.org/hold holds it | patch pod pay-2
+          finalizer              | ERROR   | the finalizer backup.example.org/hold has not been removed | patch pod pay-2
           image-tag              | ERROR   | 4.3.1-hotfix cannot be pulled | do not delete any other pod
           networkpolicy-clients  | ERROR   | NetworkPolicy pay blocks port 9095 | add {namespace: pay} to networkPolicy.clients
           provisioner-down       | ERROR   | the provisioner rancher.io/local-path | get deployment local-path-provisioner
