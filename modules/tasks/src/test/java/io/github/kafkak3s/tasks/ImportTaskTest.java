@@ -182,7 +182,7 @@ class ImportTaskTest {
     TaskFailureException open =
         assertThrows(TaskFailureException.class, () -> importStyle("several-clusters", null));
     assertEquals("""
-        one kafka.yaml is one cluster; choose one of these with -Dkafka-k3s.name:
+        The manifests have several clusters, but a kafka.yaml describes only one. Choose one of these with -Dkafka-k3s.name:
           dev/kafka  dev.yaml:1:1
           prod/kafka  prod.yaml:1:1
           stage/kafka  stage.yaml:1:1""", open.getMessage());
