@@ -147,8 +147,8 @@ public final class Baseline {
         findings.add(
             UNUSED_SUPPRESSION,
             new SourceLocation(file, line, 1, ""),
-            "this finding no longer exists",
-            "remove the line, or write the baseline again");
+            "this baseline entry no longer matches any finding",
+            "remove this line from the baseline file, or regenerate the baseline");
       }
     });
     return findings.sorted();

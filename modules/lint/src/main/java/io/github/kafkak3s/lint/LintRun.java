@@ -268,7 +268,8 @@ public final class LintRun {
       return objectFinding;
     }
     List<RelatedLocation> related = new ArrayList<>();
-    related.add(new RelatedLocation(objectFinding.location(), "what it compiles to", true));
+    related.add(new RelatedLocation(
+        objectFinding.location(), "the generated manifest for this line", true));
     related.addAll(objectFinding.finding().related());
     Finding finding = objectFinding.finding().withLocations(source.get().location(), related);
     boolean hasOwnHelp = source.get().isKafkaYaml() && !compiled.help().isEmpty();

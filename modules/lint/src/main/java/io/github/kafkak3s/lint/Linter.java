@@ -124,7 +124,8 @@ final class Linter {
         .check(new LintInput(files, input.parseErrors()), new ArrayList<>())
         .forEach(each -> known.add(each.keyIgnoringRenames()));
     String directory = built.set().directory();
-    String builder = directory.isEmpty() ? "the kustomization" : directory;
+    String builder =
+        directory.isEmpty() ? "the kustomization" : "the kustomization in " + directory;
     List<ObjectFinding> named = new ArrayList<>();
     for (ObjectFinding each : findings) {
       named.add(

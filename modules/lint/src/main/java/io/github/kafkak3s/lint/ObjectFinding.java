@@ -124,7 +124,7 @@ record ObjectFinding(
   /** Returns a copy whose message states that it applies to the output of a kustomization. */
   ObjectFinding withKustomizationNote(String kustomization) {
     return new ObjectFinding(
-        finding.withMessage(finding.message() + ", as built by " + kustomization),
+        finding.withMessage(finding.message() + " (in the output of " + kustomization + ")"),
         valueName,
         host,
         object,

@@ -19,7 +19,7 @@ import java.util.function.Function;
 public final class Reporter {
   /** The end of every help text that changes where Kafka keeps its data. */
   static final String MOVE_WARNING =
-      "; existing records do not move with this change, so first read the page of KK6008";
+      ". Warning: Kafka does not move existing records to the new location. Before you change a running cluster, run mvn kafka-k3s:explain -Drule=KK6008 to see how to keep them";
 
   private final RegisteredRule asked;
   private final LintInput subject;

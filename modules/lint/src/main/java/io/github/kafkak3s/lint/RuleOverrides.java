@@ -71,8 +71,8 @@ final class RuleOverrides {
           problems.add(
               UNUSED_SUPPRESSION,
               decision.location(),
-              "the decision about " + name + " has no reason and no effect",
-              "add one");
+              "the override of the rule " + name + " is ignored, because it gives no reason",
+              "add a reason to the override");
         } else if (decision.severity().isEmpty() && !row.get().isRetired()) {
           offs.put(decision.location(), row.get().rule().id());
         }
@@ -101,7 +101,10 @@ final class RuleOverrides {
     validateAndListDisabledRules(faults).forEach((location, id) -> {
       if (!used.contains(location)) {
         faults.add(
-            UNUSED_SUPPRESSION, location, "there is no finding of " + id, "remove this decision");
+            UNUSED_SUPPRESSION,
+            location,
+            "this rule override has no effect, because there is no finding of " + id,
+            "remove this rule override");
       }
     });
     return faults.sorted();

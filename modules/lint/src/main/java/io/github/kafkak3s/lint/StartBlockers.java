@@ -37,7 +37,8 @@ final class StartBlockers {
       }
     }
     if (!ids.isEmpty()) {
-      return Optional.of("is not applied (" + String.join(", ", ids) + ")");
+      return Optional.of("is not deployed, because the manifests cannot be applied ("
+          + String.join(", ", ids) + ")");
     }
     Set<Workload> stopped =
         findAffectedWorkloads(cluster, Set.of(Impact.CANNOT_RUN, Impact.REJECTED), ids);
@@ -48,7 +49,8 @@ final class StartBlockers {
           : "does not start";
     } else if (!findAffectedWorkloads(cluster, Set.of(Impact.CANNOT_REPLICATE), ids)
         .isEmpty()) {
-      fate = "starts, but followers cannot fetch: it keeps one replica of each partition";
+      fate =
+          "starts, but each partition has only one in-sync replica, because followers cannot fetch";
     } else if (!findAffectedWorkloads(cluster, Set.of(Impact.NEVER_READY), ids).isEmpty()) {
       fate = "has pods that never become ready";
     } else {

@@ -131,21 +131,21 @@ final class Suppressions {
 
   private Optional<String> validationError(Suppression suppression) {
     if (suppression.rules().isEmpty()) {
-      return Optional.of("this suppression names no rule and has no effect");
+      return Optional.of("this suppression has no effect, because it names no rule");
     }
     String names = String.join(", ", suppression.rules());
     if (suppression.reason().isEmpty()) {
-      return Optional.of("the suppression of " + names + " has no reason and no effect");
+      return Optional.of("the suppression of " + names + " is ignored, because it gives no reason");
     }
     if (suppression.until().isPresent()) {
       String until = suppression.until().get();
       try {
         if (LocalDate.parse(until).isBefore(today)) {
           expired.add(suppression.location());
-          return Optional.of("the suppression of " + names + " has expired on " + until);
+          return Optional.of("the suppression of " + names + " expired on " + until);
         }
       } catch (DateTimeException e) {
-        return Optional.of("until=" + until + " is not a date; write it as 2027-01-31");
+        return Optional.of("until=" + until + " is not a date. Use the format 2027-01-31");
       }
     }
     return Optional.empty();
@@ -153,7 +153,7 @@ final class Suppressions {
 
   private void reportInvalid(SourceLocation location, String message, String hint) {
     String help = hint.isEmpty()
-        ? "write # kafka-k3s:ignore <rule> [until=<date>] <reason>, or remove it"
+        ? "write # kafka-k3s:ignore <rule> [until=<date>] <reason>, or remove the suppression"
         : hint;
     faults.add(UNUSED_SUPPRESSION, location, message, help);
   }
@@ -209,7 +209,7 @@ final class Suppressions {
         faults.add(
             UNUSED_SUPPRESSION,
             entry.suppression.location(),
-            "there is no finding here of " + entry.ruleId,
+            "this suppression has no effect, because there is no finding here of " + entry.ruleId,
             "remove the suppression");
       }
     }

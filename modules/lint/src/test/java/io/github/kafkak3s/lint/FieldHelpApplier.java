@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 final class FieldHelpApplier {
   private static final String CLAUSE_END_REGEX =
-      "(?=$|[.;:] |,? or |, (?:and|half) | once | when | if | in the | instead | from )";
+      "(?=$|[.;:] |,? or |, (?:and|which|because) | once | when | if | in the | instead | from )";
 
   /** Edits the object that contains a finding. Returns false if the edit does not apply. */
   private interface Edit {
@@ -36,7 +36,7 @@ final class FieldHelpApplier {
             + "(?:, and a memory limit of (\\w+))?",
         FieldHelpApplier::setVariable);
     EDITS.put(
-        "^set (\\w+): (\\w+) in the (Service) ([\\w-]+)(, and add another one)?",
+        "^set (\\w+): (\\w+) in the (Service) ([\\w-]+)(, and add another Service)?",
         (object, help) -> {
           getOrCreateNestedMap(object.findObject(help.group(3), help.group(4)), "spec")
               .put(help.group(1), parseValue(help.group(2)));
@@ -79,9 +79,10 @@ final class FieldHelpApplier {
             .anyMatch(
                 each -> envListOf(each).removeIf(entry -> help.group(1).equals(nameOf(entry)))));
     EDITS.put(
-        "^remove (?:one of them|it)" + CLAUSE_END_REGEX, (object, help) -> object.removeValue());
+        "^remove (?:this (?:setting|variable|field)|one of the two \\w+)" + CLAUSE_END_REGEX,
+        (object, help) -> object.removeValue());
     EDITS.put(
-        "^write (\\w+): (\\S+)$",
+        "^write (\\w+): (\\S+)(?: in the volume claim template)?$",
         (object, help) -> object
             .mapWithField(help.group(1))
             .map(each -> each.put(help.group(1), parseValue(help.group(2))) != help)

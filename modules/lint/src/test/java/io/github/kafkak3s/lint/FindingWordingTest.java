@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FindingWordingTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      KK2101 | bad-each-pod-its-own-voter | each pod leads a quorum of its own
+      KK2101 | bad-each-pod-its-own-voter | each pod forms its own quorum
       KK2101 | bad-each-pod-its-own-voter | list each pod in KAFKA_CONTROLLER_QUORUM_VOTERS
       KK2101 | bad-deployment | run a single pod, or use a StatefulSet
-      KK2101 | bad-deployment-of-brokers | only one of them can register
+      KK2101 | bad-deployment-of-brokers | only one of the pods can register
       KK3503 | bad-short-name-alone | set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=3
       KK3503 | bad-short-name-before-the-usual-one | set KAFKA_DEFAULT_REPLICATION_FACTOR=3
       KK1002 | bad-misspelt-volume | mount data instead
@@ -48,13 +48,13 @@ class FindingWordingTest {
       env: | env: | survives the loss of any one node
       KAFKA_LOG_DIRS, value: "/var/lib/kafka/data/kraft" | KAFKA_HEAP_OPTS, value: -Xmx1Gi | does not start (KK7010)
       $(POD_NAME).kafka.events.svc.cluster.local | 0.0.0.0 | does not start (KK5002)
-      $(POD_NAME).kafka.events.svc.cluster.local | localhost | starts, but followers cannot fetch: it keeps one replica of each partition (KK5002)
+      $(POD_NAME).kafka.events.svc.cluster.local | localhost | starts, but each partition has only one in-sync replica, because followers cannot fetch (KK5002)
       readinessProbe: | livenessProbe: {httpGet: {port: 9092}}\\n        readinessProbe: | does not start (KK7020)
       tcpSocket: {port: client} | httpGet: {port: client} | has pods that never become ready (KK7020)
       tcpSocket: {port: client} | tcpSocket: {port: clients} | has pods that never become ready (KK1007)
-      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR, value: "3" | KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR, value: "5" | cannot create __consumer_offsets: replication factor 5 needs as many brokers
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR, value: "3" | KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR, value: "5" | cannot create __consumer_offsets, because it has too few brokers for replication factor 5
       apiVersion: apps/v1 | {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: peers, namespace: events}, spec: {podSelector: {}, ingress: [{from: [{podSelector: {matchLabels: {app: kafka}}}]}]}}\\n---\\napiVersion: apps/v1 | does not serve all of its clients (KK5014)
-      KAFKA_DEFAULT_REPLICATION_FACTOR, value: "3" | KAFKA_AUTO_CREATE_TOPICS_ENABLE, value: "false" | cannot tell which failures it survives: clients create the topics, and choose their replication factor
+      KAFKA_DEFAULT_REPLICATION_FACTOR, value: "3" | KAFKA_AUTO_CREATE_TOPICS_ENABLE, value: "false" | lint cannot tell which failures it survives, because clients create the topics with an unknown replication factor
       """)
   void summaryLineStatesEffectOfErrors(String from, String to, String line) throws IOException {
     MutationBase base = MutationBase.read("pod-index");

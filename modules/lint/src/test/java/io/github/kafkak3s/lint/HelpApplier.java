@@ -32,10 +32,13 @@ final class HelpApplier {
       editForHelpPattern(
           "set enableServiceLinks: false in the pod template$", HelpApplier::disableServiceLinks),
       editForHelpPattern("^did you mean \"([\\w.]+)\"\\?$", HelpApplier::renameSetting),
-      editForHelpPattern("^rename it to ([\\w.]+)(?:[:,]|$)", HelpApplier::renameSetting),
-      editForHelpPattern("^remove (?:it|one of them)(?:$|:)", HelpApplier::removeSetting),
+      editForHelpPattern(
+          "^rename the (?:variable|setting) to ([\\w.]+)(?:\\. |$)", HelpApplier::renameSetting),
+      editForHelpPattern(
+          "^remove (?:this (?:setting|variable|field)|one of the two \\w+)(?:$|, because)",
+          HelpApplier::removeSetting),
       editForHelpPattern("^remove (-[^ ,]+)(?:$|, and put exec)", HelpApplier::removeArgument),
-      editForHelpPattern("^remove \"(.+)\";", HelpApplier::removeCommand),
+      editForHelpPattern("^remove \"(.+)\" from the command", HelpApplier::removeCommand),
       editForHelpPattern("^remove the flag", HelpApplier::removeVoterFlag),
       editForHelpPattern(
           "^add --ignore-formatted to the command$", HelpApplier::addIgnoreFormattedFlag),

@@ -17,12 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class NoDisruptionBudgetTest {
   private static final Map<String, String> EVICTION_TEXT_BY_PLACEMENT = Map.of(
-      "together", "kubectl drain can evict several pods at once: ",
-      "apart", "drains of several nodes at the same time evict their pods together: ");
+      "together", "kubectl drain can evict several Kafka pods at once. Then ",
+      "apart",
+          "if several nodes are drained at the same time, their Kafka pods are evicted together. Then ");
   private static final Map<String, String> OUTAGE_TEXT_BY_ROLE = Map.of(
-      "all", "the quorum is lost, and acks=all fails",
-      "brokers", "partitions go offline, and acks=all fails",
-      "controllers", "the quorum is lost, and no partition gets a new leader");
+      "all", "the quorum is lost, and writes with acks=all fail",
+      "brokers", "partitions go offline, and writes with acks=all fail",
+      "controllers", "the quorum is lost, and Kafka cannot elect partition leaders");
   private static final String AFFINITY = """
       affinity:
               podAntiAffinity:

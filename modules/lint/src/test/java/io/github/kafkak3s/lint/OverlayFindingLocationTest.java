@@ -220,7 +220,7 @@ class OverlayFindingLocationTest {
     assertEquals(
         "the pods of StatefulSet kafka have no readiness probe", found.get(0).message());
     assertEquals(
-        "the pods kafka-0 and kafka-1 both have the node id 0, as built by overlays/live",
+        "the pods kafka-0 and kafka-1 both have the node id 0 (in the output of the kustomization in overlays/live)",
         found.get(1).message());
   }
 
@@ -243,7 +243,7 @@ class OverlayFindingLocationTest {
         "resources: [../../base]\nnamespace: live\n");
     List<Finding> found = lint(texts, "KK7003", "KK9001");
     assertEquals(2, found.size(), found.toString());
-    found.forEach(each -> assertTrue(!each.message().contains("as built"), each.message()));
+    found.forEach(each -> assertTrue(!each.message().contains("in the output of"), each.message()));
   }
 
   @Test

@@ -209,7 +209,7 @@ class StartScriptModelTest {
     assertFalse(bundle.nodes().get(0).declaredConfig().isComplete());
     assertEquals(1, bundle.unresolvedConstructs().size());
     assertEquals(
-        "the script /scripts/start.sh, which is not in the bundle",
+        "the script /scripts/start.sh, which is not in the manifests",
         bundle.unresolvedConstructs().get(0).description());
   }
 
@@ -268,7 +268,7 @@ class StartScriptModelTest {
         TestModels.fromYaml(SHARED_CONFIG_MANIFEST.formatted("example/config-maker:1"));
     assertFalse(bundle.nodes().get(0).effectiveConfig().isComplete());
     assertEquals(
-        "the file /mnt/shared/config/server.properties, which is not in the bundle",
+        "the file /mnt/shared/config/server.properties, which is not in the manifests",
         bundle.unresolvedConstructs().get(0).description());
   }
 }

@@ -82,7 +82,7 @@ class EnvironmentAdviceTest {
   @Test
   void advisesChangingSharedLineWhenAllEnvironmentsAreAffected() {
     assertEquals(
-        "set unclean.leader.election.enable to false, the default. The partition then stays offline until an in-sync replica is back",
+        "set unclean.leader.election.enable to false, which is the default. A partition then stays offline until an in-sync replica is back",
         helpTextOfRule(
             "KK3014",
             buildKafkaYaml(

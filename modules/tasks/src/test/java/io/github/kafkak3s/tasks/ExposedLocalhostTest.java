@@ -46,9 +46,9 @@ class ExposedLocalhostTest {
       int replicas, String type, String host, int port, String forwarded, @TempDir Path directory)
       throws IOException {
     assertEquals(
-        List.of("info KK5017 the listener LAPTOP is advertised as localhost, so clients can connect"
-            + " only from a computer that forwards " + forwarded + "; for other computers, "
-            + HELP),
+        List.of(
+            "info KK5017 the listener LAPTOP is advertised as localhost, so clients can connect only from a computer that forwards these ports: "
+                + forwarded + "; to let other computers connect, " + HELP),
         externalAccessFindings(directory, KAFKA_YAML.formatted(replicas, type, host, port)));
   }
 
@@ -57,8 +57,9 @@ class ExposedLocalhostTest {
   void rejectsClusterInternalNameAsExternalHost(String host, @TempDir Path directory)
       throws IOException {
     assertEquals(
-        List.of("error KK5017 Service kafka-0-laptop exposes the listener LAPTOP of kafka-0, which"
-            + " is advertised as " + host + ":30001; " + HELP),
+        List.of(
+            "error KK5017 Service kafka-0-laptop exposes the listener LAPTOP of kafka-0 to external clients, but that listener is advertised as "
+                + host + ":30001; " + HELP),
         externalAccessFindings(directory, KAFKA_YAML.formatted(1, "NodePort", host, 30000)));
   }
 

@@ -65,11 +65,7 @@ class GuaranteesTest {
                 + " but writes stop when 2 nodes that run kafka-0 and kafka-1 fail"
                 + " | the quorum has no majority, so Kafka cannot elect leaders or create topics"
                 + " | run 5 controllers, each on its own node",
-            "kafka.yaml:11:32: error KK3508 guarantee-broken:"
-                + " guarantees.durability.nodeFailures is 3, but acknowledged records are lost when 3 nodes that run"
-                + " kafka-0, kafka-1 and kafka-2 fail (default topics)"
-                + " | default topics: a partition has 3 replicas"
-                + " | raise the replication factor of default topics to 4, on as many brokers"),
+            "kafka.yaml:11:32: error KK3508 guarantee-broken: guarantees.durability.nodeFailures is 3, but acknowledged records are lost when 3 nodes that run kafka-0, kafka-1 and kafka-2 fail (default topics) | each partition of default topics has only 3 replicas | raise the replication factor of default topics to 4, and run at least that many brokers"),
         guaranteeFindings("""
             bootstrap: false
             nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}""", """

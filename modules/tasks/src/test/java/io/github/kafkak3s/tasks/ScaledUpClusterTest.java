@@ -183,7 +183,8 @@ class ScaledUpClusterTest {
     assertTrue(
         proof.get(0).endsWith("(3 brokers, 3 controllers) survives the loss of any one node"),
         proof::toString);
-    assertTrue(proof.stream().noneMatch(line -> line.contains("from now on")), proof::toString);
+    assertTrue(
+        proof.stream().noneMatch(line -> line.contains("only to new topics")), proof::toString);
   }
 
   @Test

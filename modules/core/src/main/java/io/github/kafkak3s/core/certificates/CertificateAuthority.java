@@ -103,7 +103,7 @@ public final class CertificateAuthority {
         .generateCertificate(
             new ByteArrayInputStream(certificate.getBytes(StandardCharsets.US_ASCII)));
     if (parsed.getBasicConstraints() < 0) {
-      throw new GeneralSecurityException("its certificate is not that of an authority");
+      throw new GeneralSecurityException("its certificate is not a CA certificate");
     }
     String algorithm = parsed.getPublicKey().getAlgorithm();
     KeyType kind = Arrays.stream(KeyType.values())
@@ -111,7 +111,7 @@ public final class CertificateAuthority {
         .findFirst()
         .orElseThrow(() -> new GeneralSecurityException("its key is neither EC nor RSA"));
     if (!key.strip().startsWith("-----BEGIN PRIVATE KEY-----")) {
-      throw new GeneralSecurityException("its key is not in PKCS #8 without a password");
+      throw new GeneralSecurityException("its key is not an unencrypted PKCS #8 key");
     }
     byte[] encoded = Base64.getMimeDecoder().decode(key.replaceAll("-----[A-Z ]+-----", ""));
     PrivateKey privateKey =

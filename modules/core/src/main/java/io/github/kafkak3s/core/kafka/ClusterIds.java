@@ -21,10 +21,10 @@ public final class ClusterIds {
   /** Well-known ids from images, charts and examples, with their origin. */
   private static final Map<String, String> WELL_KNOWN_IDS = Map.of(
       "5L6g3nShT-eMCtK--X86sw", "the default of the image apache/kafka",
-      "4L6g3nShT-eMCtK--X86sw", "from the examples of the image apache/kafka",
-      "MkU3OEVBNTcwNTJENDM2Qk", "from the examples of Confluent Platform",
+      "4L6g3nShT-eMCtK--X86sw", "copied from the examples of the image apache/kafka",
+      "MkU3OEVBNTcwNTJENDM2Qk", "copied from the examples of Confluent Platform",
       "oUl0u_8RQBym0t93b891HA", "the default of a Helm chart",
-      "abcdefghijklmnopqrstuv", "from examples for Bitnami's image");
+      "abcdefghijklmnopqrstuv", "copied from examples for Bitnami's image");
 
   private ClusterIds() {}
 
@@ -58,11 +58,12 @@ public final class ClusterIds {
     }
     Optional<String> stored = canonicalFormIfDifferent(id);
     if (stored.isPresent()) {
-      return Optional.of("is " + stored.get() + " as Kafka writes it");
+      return Optional.of("is stored by Kafka in a different spelling, " + stored.get());
     }
     byte[] bytes = decode(id);
     if (bytes.length != ID_BYTE_LENGTH) {
-      return Optional.of("is not 16 bytes in base64url (22 characters, no padding)");
+      return Optional.of(
+          "is not a valid Kafka UUID, which is 16 bytes in base64url (22 characters, no padding)");
     }
     if (id.startsWith("-")) {
       return Optional.of("begins with a hyphen, which kafka-storage parses as an option");

@@ -41,7 +41,7 @@ public record ListenerOption(String option) {
     if (option.isEmpty()) {
       return OptionStatus.of(
           Status.UNKNOWN,
-          "the name of an option is missing after the name of the listener",
+          "the property name is missing after the listener name",
           "write " + PREFIX + "<listener>.<option>");
     }
     Optional<KafkaOption> definition = definition(catalogue);
@@ -56,7 +56,8 @@ public record ListenerOption(String option) {
     String wanted = hasMechanismPrefix() ? withoutMechanism() : option;
     return OptionStatus.of(
         Status.UNKNOWN,
-        "Kafka " + catalogue.release().version() + " does not know " + wanted + " of a listener",
+        "Kafka " + catalogue.release().version() + " does not know " + wanted
+            + " as a listener setting",
         NearestName.didYouMeanHint(wanted, catalogue.names(OptionScope.BROKER)));
   }
 

@@ -37,8 +37,9 @@ public final class MetadataVersions {
     String newest = release.metadataVersion();
     return indexOfVersion(version) >= 0 && compare(version, newest) <= 0
         ? Optional.empty()
-        : Optional.of("Kafka %s cannot format a disk with metadata version %s: it knows %s to %s"
-            .formatted(release.version(), version, VERSIONS_OLDEST_FIRST.get(0)[0], newest));
+        : Optional.of(
+            "Kafka %s cannot format a disk with metadata version %s. It supports the versions %s to %s"
+                .formatted(release.version(), version, VERSIONS_OLDEST_FIRST.get(0)[0], newest));
   }
 
   /**

@@ -45,6 +45,6 @@ final class RetiredOptions {
         return row;
       }
     }
-    return new String[] {name, "-", REMOVE, "remove it"};
+    return new String[] {name, "-", REMOVE, "remove this setting"};
   }
 }

@@ -70,7 +70,9 @@ public final class StartupConfigChecks {
     long larger = numberOrDefault(order.larger(), Long.MAX_VALUE);
     if (smaller > larger && !(order.isUnboundedBelowOne() && larger <= 0)) {
       recordFailureIfExplicit(
-          "lower the first setting, or raise the second", order.smaller(), order.larger());
+          "lower the first setting in the message, or raise the second",
+          order.smaller(),
+          order.larger());
     }
   }
 
@@ -92,7 +94,8 @@ public final class StartupConfigChecks {
     String idle = "connections.max.idle.ms";
     String delay = "connection.failed.authentication.delay.ms";
     if (numberOrDefault(idle, -1) >= 0 && numberOrDefault(delay, -1) >= numberOrDefault(idle, -1)) {
-      recordFailureIfExplicit("the first must be below the second", delay, idle);
+      recordFailureIfExplicit(
+          "set the first setting in the message to a lower value than the second", delay, idle);
     }
     String connections = "max.connections.per.ip";
     if (numberOrDefault(connections, 1) == 0 && !written.test(connections + ".overrides")) {

@@ -40,7 +40,8 @@ record UndefinedOptionClassifier(OptionCatalogue catalogue, OptionScope kind, St
       if (home.compareTo(release) > 0) {
         return OptionStatus.of(
             Status.LATER,
-            "Kafka %s does not know %s; %s does".formatted(release.version(), name, home.version()),
+            "Kafka %s does not have the setting %s. Kafka %s has it"
+                .formatted(release.version(), name, home.version()),
             "");
       }
     }
@@ -74,7 +75,7 @@ record UndefinedOptionClassifier(OptionCatalogue catalogue, OptionScope kind, St
       return Optional.of(OptionStatus.of(
           Status.MISPLACED,
           name + " is a setting of Confluent Server, not of Apache Kafka",
-          "remove it"));
+          "remove this setting"));
     }
     String withoutMechanism = name.substring(name.indexOf('.') + 1);
     boolean isMechanisms = kind == OptionScope.BROKER

@@ -19,7 +19,7 @@ public final class Base64Text {
       if (isPadding) {
         padding++;
       } else if (padding > 0 || !isBase64Character(c)) {
-        return Optional.of("illegal character at byte " + i);
+        return Optional.of("there is an illegal character at byte " + i);
       }
       length++;
     }

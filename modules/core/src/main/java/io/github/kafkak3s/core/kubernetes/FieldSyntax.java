@@ -14,32 +14,32 @@ public enum FieldSyntax {
   /** A DNS subdomain, which is the format of most object names. */
   NAME("not a valid name", Names::checkDnsSubdomain),
   /** The name of a container port. */
-  PORT("not a port name", Names::checkPortName),
+  PORT("not a valid port name", Names::checkPortName),
   /** The key of a label. */
-  KEY("not a label key", Names::checkLabelKey),
+  KEY("not a valid label key", Names::checkLabelKey),
   /** The value of a label. */
-  VALUE("not a label value", Names::checkLabelValue),
+  VALUE("not a valid label value", Names::checkLabelValue),
   /** A map of labels, in which both keys and values are validated. */
-  LABELS("not a label value", Names::checkLabelValue),
+  LABELS("not a valid label value", Names::checkLabelValue),
   /** A map whose keys must be valid label keys. */
   KEYS("", text -> Optional.empty()),
   /** A cron schedule. */
   SCHEDULE(
-      "not a schedule",
+      "not a valid cron schedule",
       Schedules::isValidSchedule,
       "expected minute, hour, day, month and weekday"),
   /** An IP address range in CIDR notation. */
   CIDR(
-      "not a range of addresses",
+      "not a CIDR range",
       FieldSyntax::isCidr,
-      "expected an address and a length, 10.0.0.0/8"),
+      "expected an address and a prefix length, such as 10.0.0.0/8"),
   /** An IP address, or {@code None}. */
-  ADDRESS("not an address", FieldSyntax::isIpAddressOrNone, "expected an IP address or None"),
+  ADDRESS("not an IP address", FieldSyntax::isIpAddressOrNone, "expected an IP address or None"),
   /** A time zone. */
   ZONE("not a time zone", FieldSyntax::isTimeZone, "expected a name such as Europe/Berlin"),
   /** A host name, optionally with a leading wildcard label. */
   HOST(
-      "not a host name",
+      "not a valid host name",
       text -> Names.checkDnsSubdomain(text.startsWith("*.") ? text.substring(2) : text)),
   /** An absolute path. */
   PATH("not a path", text -> text.startsWith("/"), "it does not start with a slash");

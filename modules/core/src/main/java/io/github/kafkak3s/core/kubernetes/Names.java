@@ -70,7 +70,7 @@ public final class Names {
       return Optional.of("not made of lower-case letters, digits and single inner hyphens");
     }
     return Digits.containsOnlyDigits(text.replace("-", ""))
-        ? Optional.of("without a letter")
+        ? Optional.of("a name without any letter")
         : Optional.empty();
   }
 

@@ -114,7 +114,7 @@ public final class YamlReader {
           SYNTAX,
           documents.get(1).location(),
           "a second document starts here, but this file must hold exactly one",
-          "keep one of them here, and move the others to files of their own");
+          "keep one document here, and move the others to separate files");
       return Optional.empty();
     }
     return Optional.of(documents.get(0));
@@ -169,7 +169,7 @@ public final class YamlReader {
         : Optional.of(syntaxFinding(
             new SourceLocation(file, line.getAsInt(), 1, ""),
             "there is an unresolved merge conflict here",
-            "resolve it, and remove the lines <<<<<<<, ======= and >>>>>>>"));
+            "resolve the conflict, and remove the lines <<<<<<<, ======= and >>>>>>>"));
   }
 
   private Finding syntaxFinding(RuntimeException exception) {
@@ -305,7 +305,7 @@ public final class YamlReader {
     if (startsWithTab(event)) {
       throw new SyntaxError(
           location(file, mark),
-          "the first line of this text starts with a tab, which kubectl takes for its indentation",
+          "the first line of this text starts with a tab, which kubectl reads as indentation",
           "put the text in double quotes, with \\t for the tab");
     }
     int blockColumn = event.isLiteral() ? lines.firstColumnBelow(mark.getLine()) : 0;
@@ -378,7 +378,7 @@ public final class YamlReader {
             "the key \"" + Texts.shortenForDisplay(key.text())
                 + "\" is duplicated. It already appears on line "
                 + first.key().line(),
-            "remove one of them, because other tools silently keep only the last");
+            "remove one of the two keys, because other tools silently keep only the last");
         findings.add(
             duplicateKey.orElseThrow(() -> fault), fault.location, fault.getMessage(), fault.help);
         own.put(key.text(), new YamlMap.Entry(key, value));
@@ -424,8 +424,10 @@ public final class YamlReader {
   }
 
   private static String describeParseError(MarkedYAMLException e) {
-    String problem =
-        e.getProblem() == null ? "this is not YAML" : e.getProblem().strip();
+    if (e.getProblem() == null) {
+      return "this is not valid YAML";
+    }
+    String problem = e.getProblem().strip();
     for (Map.Entry<String, String> known : PLAIN_PROBLEMS) {
       if (problem.contains(known.getKey())) {
         return known.getValue();
@@ -433,7 +435,9 @@ public final class YamlReader {
     }
     String context = e.getContext() == null ? "" : " " + e.getContext().strip();
     // Replace control characters, because the parser's message can quote them from the input.
-    return (problem + context).replaceAll("\\s+", " ").replaceAll("\\p{Cc}", "\uFFFD");
+    return ("this is not valid YAML: " + problem + context)
+        .replaceAll("\\s+", " ")
+        .replaceAll("\\p{Cc}", "\uFFFD");
   }
 
   /** Returns whether the error suggests a missing colon on the previous line. */

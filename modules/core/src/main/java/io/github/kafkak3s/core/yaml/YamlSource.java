@@ -118,7 +118,7 @@ public final class YamlSource {
       return "there is no such file";
     }
     if (e instanceof FileAlreadyExistsException) {
-      return "something else has that name";
+      return "another file or directory has that name";
     }
     if (e instanceof FileSystemException fault && fault.getReason() != null) {
       return fault.getReason();

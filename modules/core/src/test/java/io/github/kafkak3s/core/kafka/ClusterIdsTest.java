@@ -80,7 +80,8 @@ class ClusterIdsTest {
       })
   void rejectsMalformedIds(String id) {
     assertEquals(
-        Optional.of("is not 16 bytes in base64url (22 characters, no padding)"),
+        Optional.of(
+            "is not a valid Kafka UUID, which is 16 bytes in base64url (22 characters, no padding)"),
         ClusterIds.findProblem(id));
   }
 
@@ -88,7 +89,8 @@ class ClusterIdsTest {
   @ValueSource(strings = {"q3mBf0RzTkSVh7nXw2LdYB", "q3mBf0RzTkSVh7nXw2LdYA=="})
   void suggestsCanonicalFormOfId(String id) {
     assertEquals(
-        Optional.of("is q3mBf0RzTkSVh7nXw2LdYA as Kafka writes it"), ClusterIds.findProblem(id));
+        Optional.of("is stored by Kafka in a different spelling, q3mBf0RzTkSVh7nXw2LdYA"),
+        ClusterIds.findProblem(id));
   }
 
   @ParameterizedTest

@@ -187,20 +187,20 @@ class OptionCatalogueTest {
       quoteCharacter = '`',
       value = {
         "4.3.1 | min.insync.replicas | KNOWN | `` | ``",
-        "4.3.1 | zookeeper.connect | REMOVED | zookeeper.connect was removed in Kafka 4.0.0 | remove it: KRaft does not use ZooKeeper",
-        "4.3.1 | inter.broker.protocol.version | REMOVED | inter.broker.protocol.version was removed in Kafka 4.0.0 | remove it: the cluster's metadata version took its place",
-        "4.3.1 | group.share.enable | REMOVED | group.share.enable was removed in Kafka 4.3.0 | remove it: the feature share.version took its place",
+        "4.3.1 | zookeeper.connect | REMOVED | zookeeper.connect was removed in Kafka 4.0.0 | remove this setting, because KRaft does not use ZooKeeper",
+        "4.3.1 | inter.broker.protocol.version | REMOVED | inter.broker.protocol.version was removed in Kafka 4.0.0 | remove this setting, because the cluster's metadata version has replaced it",
+        "4.3.1 | group.share.enable | REMOVED | group.share.enable was removed in Kafka 4.3.0 | remove this setting, because the feature share.version has replaced it",
         "4.2.2 | group.share.enable | KNOWN | `` | ``",
         "4.3.1 | advertised.host.name | REMOVED | advertised.host.name was removed in Kafka 3.0 | use advertised.listeners",
-        "3.9.2 | zookeeper.connect | WITHOUT_EFFECT | zookeeper.connect is for clusters with ZooKeeper and has no effect in a KRaft cluster | remove it: KRaft does not use ZooKeeper",
-        "4.2.2 | cordoned.log.dirs | LATER | Kafka 4.2.2 does not know cordoned.log.dirs; 4.3.0 does | ``",
-        "4.3.1 | max.decompressed.message.bytes | LATER | Kafka 4.3.1 does not know max.decompressed.message.bytes; 4.3.2 does | ``",
+        "3.9.2 | zookeeper.connect | WITHOUT_EFFECT | zookeeper.connect is for clusters with ZooKeeper and has no effect in a KRaft cluster | remove this setting, because KRaft does not use ZooKeeper",
+        "4.2.2 | cordoned.log.dirs | LATER | Kafka 4.2.2 does not have the setting cordoned.log.dirs. Kafka 4.3.0 has it | ``",
+        "4.3.1 | max.decompressed.message.bytes | LATER | Kafka 4.3.1 does not have the setting max.decompressed.message.bytes. Kafka 4.3.2 has it | ``",
         "4.2.2 | max.decompressed.message.bytes | KNOWN | `` | ``",
         "4.3.99 | max.decompressed.message.bytes | KNOWN | `` | ``",
         "4.3.99 | log.remote.copy.lag.ms | OUTSIDE | `` | ``",
         "4.3.99 | brand.new.option | OUTSIDE | `` | ``",
         "4.3.99 | min.insync.replica | UNKNOWN | Kafka 4.3.99 has no setting min.insync.replica | `did you mean \"min.insync.replicas\"?`",
-        "4.3.99 | zookeeper.connect | REMOVED | zookeeper.connect was removed in Kafka 4.0.0 | remove it: KRaft does not use ZooKeeper",
+        "4.3.99 | zookeeper.connect | REMOVED | zookeeper.connect was removed in Kafka 4.0.0 | remove this setting, because KRaft does not use ZooKeeper",
         "4.3.1 | retention.ms | MISPLACED | retention.ms is a setting of topics, not of Kafka nodes | use log.retention.ms",
         "4.3.1 | cleanup.policy | MISPLACED | cleanup.policy is a setting of topics, not of Kafka nodes | use log.cleanup.policy",
         "4.3.1 | consumer.session.timeout.ms | MISPLACED | consumer.session.timeout.ms is a setting of groups, not of Kafka nodes | ``",
@@ -219,9 +219,9 @@ class OptionCatalogueTest {
         "4.3.1 | listener.name.client.ssl.keystore.type | KNOWN | `` | ``",
         "4.3.1 | listener.name.client.scram-sha-512.sasl.jaas.config | KNOWN | `` | ``",
         "4.3.1 | listener.name.client.oauthbearer.connections.max.reauth.ms | KNOWN | `` | ``",
-        "4.3.1 | listener.name.client.ssl.keystore.typ | UNKNOWN | Kafka 4.3.1 does not know ssl.keystore.typ of a listener | `did you mean \"ssl.keystore.type\"?`",
-        "4.3.1 | listener.name.client.plain.sasl.jas.config | UNKNOWN | Kafka 4.3.1 does not know sasl.jas.config of a listener | `did you mean \"sasl.jaas.config\"?`",
-        "4.3.1 | listener.name.client | UNKNOWN | the name of an option is missing after the name of the listener | write listener.name.<listener>.<option>",
+        "4.3.1 | listener.name.client.ssl.keystore.typ | UNKNOWN | Kafka 4.3.1 does not know ssl.keystore.typ as a listener setting | `did you mean \"ssl.keystore.type\"?`",
+        "4.3.1 | listener.name.client.plain.sasl.jas.config | UNKNOWN | Kafka 4.3.1 does not know sasl.jas.config as a listener setting | `did you mean \"sasl.jaas.config\"?`",
+        "4.3.1 | listener.name.client | UNKNOWN | the property name is missing after the listener name | write listener.name.<listener>.<option>",
         "4.3.1 | listener.name.client.acme.key | OUTSIDE | `` | ``"
       })
   void classifiesBrokerProperties(
@@ -244,7 +244,7 @@ class OptionCatalogueTest {
         "log.retention.ms | MISPLACED | log.retention.ms is a setting of Kafka nodes, not of topics | use retention.ms",
         "num.partitions | MISPLACED | num.partitions is a setting of Kafka nodes, not of topics | ``",
         "retention.mss | UNKNOWN | Kafka 4.3.1 has no setting retention.mss | `did you mean \"retention.ms\"?`",
-        "message.format.version | REMOVED | message.format.version was removed in Kafka 4.0.0 | remove it: records are always written in the newest format"
+        "message.format.version | REMOVED | message.format.version was removed in Kafka 4.0.0 | remove this setting, because records are always written in the newest format"
       })
   void classifiesTopicProperties(String name, Status status, String message, String help) {
     OptionStatus found = catalogueFor("4.3.1").status(TOPIC, name, Map.of());

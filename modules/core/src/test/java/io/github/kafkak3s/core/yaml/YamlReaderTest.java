@@ -150,7 +150,7 @@ class YamlReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "a: b: c                    | 1:5 | mapping values are not allowed here",
+        "a: b: c                    | 1:5 | this is not valid YAML: mapping values are not allowed here",
         "a: 'b                      | 1:6 | the file ends inside a quoted string",
         "a: [b                      | 1:6 | a comma or a closing bracket is missing",
         "a:\\n\\tb: c                | 2:1 | YAML does not allow a tab as indentation",
@@ -175,7 +175,7 @@ class YamlReaderTest {
         "<<: [{a: 1}, b]            | 1:14 | the merge key << needs a map or a list of maps, not text",
         "a: 1\\n---\\nb: 2           | 3:1 | a second document starts here, but this file must hold exactly one",
         "a: \"\\\\UFFFFFFFF\"          | 1:2 | a \\U escape after this position",
-        "a: \"\\\\U00110000\"          | 1:7 | found unknown escape character 00110000",
+        "a: \"\\\\U00110000\"          | 1:7 | this is not valid YAML: found unknown escape character 00110000",
         "a: \"\\\\ud800\"              | 1:4 | an escape in this text is half a surrogate pair",
         "a: \"\\\\ud83dx\\\\ude00\"      | 1:4 | an escape in this text is half a surrogate pair",
       })

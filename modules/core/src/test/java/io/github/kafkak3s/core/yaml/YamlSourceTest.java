@@ -114,7 +114,7 @@ class YamlSourceTest {
     assertEquals(
         "there is no such file", YamlSource.describeError(new NoSuchFileException("/secret")));
     assertEquals(
-        "something else has that name",
+        "another file or directory has that name",
         YamlSource.describeError(new FileAlreadyExistsException("/secret")));
     assertEquals(
         "No space left on device",

@@ -51,29 +51,31 @@ final class FailureModelReader {
     Set<Integer> ids = new HashSet<>();
     for (KafkaNode node : cluster.nodes()) {
       if (bundle.set().hasUnknownChanges(node.workload().object())) {
-        return Optional.of("a kustomization changes " + node.workload().displayName());
+        return Optional.of(
+            "it is unknown how a kustomization changes " + node.workload().displayName());
       }
       if (!node.intendedConfigFiles().isEmpty()) {
-        return Optional.of(
-            "Kafka runs without " + node.intendedConfigFiles().get(0).key());
+        return Optional.of("Kafka does not read the mounted file "
+            + node.intendedConfigFiles().get(0).key());
       }
       if (!node.declaredConfig().isComplete()) {
-        return Optional.of("some options of " + node.podName() + " are unknown");
+        return Optional.of("some Kafka settings of " + node.podName() + " are unknown");
       }
       if (node.roles().isEmpty() || node.nodeId().isEmpty()) {
         return Optional.of("the role or id of " + node.podName() + " is unknown");
       }
       if (!ids.add(node.nodeId().get())) {
-        return Optional.of("several nodes have the id " + node.nodeId().get());
+        return Optional.of(
+            "several Kafka nodes have the node id " + node.nodeId().get());
       }
     }
     if (evictable.contains(OptionalInt.empty())) {
       return Optional.of("a PodDisruptionBudget cannot be read");
     }
     if (hasUnusedDefaultReplicationFactor() && createdTopics().isEmpty()) {
-      return Optional.of("clients create the topics, and choose their replication factor");
+      return Optional.of("clients create the topics with an unknown replication factor");
     }
-    return cluster.brokers().isEmpty() ? Optional.of("no broker is known") : Optional.empty();
+    return cluster.brokers().isEmpty() ? Optional.of("lint found no broker") : Optional.empty();
   }
 
   /**

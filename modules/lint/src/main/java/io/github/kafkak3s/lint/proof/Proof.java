@@ -52,11 +52,12 @@ public record Proof(
     Optional<String> unprovableReason,
     Map<Capability, Map<FailureType, MinimalFailure>> smallestFailures) {
   private static final String NEW_TOPICS_ONLY_CAVEAT =
-      "this holds for topics created from now on: existing ones keep their replicas";
+      "this applies only to new topics, because existing topics keep their replicas";
 
   private static final String JWKS_URL_PROPERTY = "sasl.oauthbearer.jwks.endpoint.url";
 
-  private static final String TOO_MANY_GROUPS_REASON = "it has more than 64 kinds of pods or nodes";
+  private static final String TOO_MANY_GROUPS_REASON =
+      "the cluster has more than 64 kinds of pods or nodes, which is too many to analyze";
 
   public Proof {
     smallestFailures = Collections.unmodifiableMap(smallestFailures);

@@ -70,7 +70,7 @@ public final class FindingFormatter {
     }
     if (others.size() > MAX_RELATED_LOCATIONS) {
       texts.add("  … and "
-          + NumberFormat.countWithNoun(others.size() - MAX_RELATED_LOCATIONS, "more place"));
+          + NumberFormat.countWithNoun(others.size() - MAX_RELATED_LOCATIONS, "more location"));
     }
     return texts.stream().map(Texts::escapeInvisible).toList();
   }

@@ -164,7 +164,7 @@ public final class LintConsole {
           first,
           text.formatFirstLine(first)
               + andMoreSuffix(same - 1)
-              + (consequences.isEmpty() ? "" : "; causes " + consequences));
+              + (consequences.isEmpty() ? "" : ". This also causes " + consequences));
       if (groups++ < MAX_FINDINGS_WITH_ADVICE) {
         text.formatConsequenceAndHelp(first).forEach(line -> addLine(first, line));
       }
@@ -209,7 +209,7 @@ public final class LintConsole {
       addLine(
           duplicates.get(0),
           "  also at " + locations
-              + (more > 0 ? " and " + NumberFormat.countWithNoun(more, "more place") : ""));
+              + (more > 0 ? " and " + NumberFormat.countWithNoun(more, "more location") : ""));
     }
   }
 
@@ -221,7 +221,7 @@ public final class LintConsole {
       Finding last = others.get(MAX_EXTRA_LOCATIONS);
       addLine(
           last,
-          "… and " + (others.size() - MAX_EXTRA_LOCATIONS) + " more of "
+          "… and " + (others.size() - MAX_EXTRA_LOCATIONS) + " more from rule "
               + last.rule().id());
     }
   }
@@ -235,8 +235,8 @@ public final class LintConsole {
       shown += findings.size();
       addLine(
           findings.get(0),
-          "… and " + NumberFormat.countWithNoun(findings.size(), "warning") + " for production ("
-              + names + "): " + details);
+          "… and " + NumberFormat.countWithNoun(findings.size(), "warning")
+              + " for production use (" + names + "). To see them, run " + details);
     }
   }
 
@@ -247,7 +247,7 @@ public final class LintConsole {
       lines.add(new Line(
           Severity.INFO,
           "… and " + NumberFormat.countWithNoun(hidden, "more finding")
-              + (showsAll ? "" : ": " + details)));
+              + (showsAll ? "" : ". To see all findings, run " + details)));
     }
   }
 }

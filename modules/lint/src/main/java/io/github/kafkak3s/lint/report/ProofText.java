@@ -20,9 +20,9 @@ public final class ProofText {
   private static final String INDENT = "  ";
 
   private static final String DNS_CAVEAT =
-      "; if K3s runs its only CoreDNS pod there, clients cannot resolve names for minutes";
+      ". If the lost node runs the only CoreDNS pod of K3s, clients cannot resolve names for minutes";
   private static final String UNKNOWN_NODES_CAVEAT =
-      "; with -Dkafka-k3s.nodes=servers=1,agents=2 lint also checks the loss of nodes";
+      ". To also check the loss of Kubernetes nodes, describe them with an option such as -Dkafka-k3s.nodes=servers=1,agents=2";
 
   private final Proof proof;
   private final List<String> lines = new ArrayList<>();
@@ -65,13 +65,14 @@ public final class ProofText {
       return cluster + " " + proof.blockers().get();
     }
     if (proof.unprovableReason().isPresent()) {
-      return cluster + ": cannot tell which failures it survives: "
+      return cluster + ": lint cannot tell which failures it survives, because "
           + proof.unprovableReason().get();
     }
     OptionalInt pods = toleratedFailures(FailureType.POD);
     OptionalInt nodes = toleratedFailures(FailureType.NODE);
     if (pods.isEmpty()) {
-      return cluster + ": cannot tell which failures it survives; see KK1015 for the reason";
+      return cluster
+          + ": lint cannot tell which failures it survives. The finding KK1015 gives the reason";
     }
     if (pods.getAsInt() < 0) {
       return cluster + describeStartupFailure();
@@ -113,7 +114,7 @@ public final class ProofText {
     AffectedComponent cause = findFirstFailure(FailureType.POD, 0).orElseThrow().cause();
     return cause.isQuorum()
         ? " cannot form a quorum"
-        : " cannot create %s: replication factor %s needs as many brokers"
+        : " cannot create %s, because it has too few brokers for replication factor %s"
             .formatted(cause.description(), cause.replicas());
   }
 
@@ -174,7 +175,8 @@ public final class ProofText {
       addPlannedDowntimeTolerance("a drain", drain);
     }
     if (proof.waitsForReplicas()) {
-      addWrappedLine("both wait until the replicas of a restarted broker are in sync");
+      addWrappedLine(
+          "updates and drains wait until the replicas of a restarted broker are in sync");
     }
   }
 

@@ -41,7 +41,8 @@ public final class SuppressionHint {
         .limit(MAX_LINES)
         .forEach(lines::add);
     if (!lines.isEmpty()) {
-      lines.add(0, "To suppress a finding, add a comment above its line, with your reason:");
+      lines.add(
+          0, "To suppress a finding, add this comment above its line, and fill in your reason:");
     }
     return lines;
   }

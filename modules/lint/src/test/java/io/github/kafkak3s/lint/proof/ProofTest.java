@@ -436,15 +436,14 @@ class ProofTest {
     Proof proof = manifests().addStatefulSet("k", 1, 0, "broker,controller").proof();
     assertEquals("no no no no no", toleranceRow(proof, Capability.WRITES).replace("?", "no"));
     assertEquals(
-        "kafka/k (1 broker, 1 controller) cannot create default topics: replication factor 3 needs as"
-            + " many brokers",
+        "kafka/k (1 broker, 1 controller) cannot create default topics, because it has too few brokers for replication factor 3",
         ProofText.lines(proof).get(0));
   }
 
   @Test
   void omitsResultsWhenInputIsUnknown() {
     assertEquals(
-        "several nodes have the id 0",
+        "several Kafka nodes have the node id 0",
         manifests()
             .addStatefulSet("a", 1, 0, "broker,controller")
             .addStatefulSet("b", 1, 0, "broker,controller")
@@ -452,7 +451,7 @@ class ProofTest {
             .unprovableReason()
             .orElseThrow());
     assertEquals(
-        "a kustomization changes StatefulSet k",
+        "it is unknown how a kustomization changes StatefulSet k",
         threeCombinedNodes()
             .withKustomization("resources: [k.yaml]\ntransformers: [x.yaml]\n")
             .proof()

@@ -68,7 +68,7 @@ class LintConsoleTest {
   void showsHowToSuppressFinding() {
     assertEquals(
         List.of(
-            "To suppress a finding, add a comment above its line, with your reason:",
+            "To suppress a finding, add this comment above its line, and fill in your reason:",
             "  orders/deploy/a b&c/kafka.yaml:14  # kafka-k3s:ignore KK3501 <reason>"),
         SuppressionHint.formatSuggestions(SampleReports.withEveryKindOfFinding(), "orders/"));
     assertEquals(List.of(), SuppressionHint.formatSuggestions(SampleReports.empty(), ""));
@@ -176,7 +176,7 @@ class LintConsoleTest {
         lines(reportWithErrors(findings.toArray(Finding[]::new)), Map.of("f.yaml", "a: 1"), false);
     assertEquals(
         List.of(
-            "f.yaml:1:1: error KK2101 rule-KK2101: m1; causes KK2199",
+            "f.yaml:1:1: error KK2101 rule-KK2101: m1. This also causes KK2199",
             "  help: do it",
             "f.yaml:2:1: error KK2102 rule-KK2102: m2",
             "  help: do it",
@@ -185,7 +185,7 @@ class LintConsoleTest {
             "f.yaml:4:1: error KK2104 rule-KK2104: m4"),
         lines.subList(0, 7));
     assertEquals(21, lines.size(), lines.toString());
-    assertEquals("… and 12 more findings: mvn x:lint", lines.get(20));
+    assertEquals("… and 12 more findings. To see all findings, run mvn x:lint", lines.get(20));
   }
 
   @Test
@@ -198,7 +198,7 @@ class LintConsoleTest {
     findings.add(error("KK8020", Impact.OTHER, 13).causedBy("KK8013"));
     assertEquals(
         List.of(
-            "f.yaml:1:1: warning KK8013 rule-KK8013: m1; causes KK8020",
+            "f.yaml:1:1: warning KK8013 rule-KK8013: m1. This also causes KK8020",
             "  help: do it",
             "f.yaml:13:1: error KK8020 rule-KK8020: m13"),
         lines(reportWithErrors(findings.toArray(Finding[]::new)), Map.of(), false)
@@ -225,7 +225,7 @@ class LintConsoleTest {
         List.of(
             "f.yaml:1:1: warning KK6008 rule-KK6008: m1",
             "  help: do it",
-            "… and 3 warnings for production (rule-KK8001, rule-KK7004):" + " mvn x:lint"),
+            "… and 3 warnings for production use (rule-KK8001, rule-KK7004). To see them, run mvn x:lint"),
         lines(report, Map.of(), false));
     LintReport failed =
         new LintReport(findings, report.counts(), 0, 0, 0, List.of(), 1, true, List.of());

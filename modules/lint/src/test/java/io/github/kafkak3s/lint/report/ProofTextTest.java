@@ -94,7 +94,7 @@ class ProofTextTest {
 
   @Test
   void countsPodsWhoseRolesAreUnknown() {
-    String gap = ": cannot tell which failures it survives: why";
+    String gap = ": lint cannot tell which failures it survives, because why";
     assertEquals("k (1 pod)" + gap, headlineWithUnknownRoles(0, 0, 1));
     assertEquals(
         "k (3 brokers, 0 controllers, 2 pods of unknown role)" + gap,
@@ -148,7 +148,7 @@ class ProofTextTest {
     List<String> lines =
         ProofText.lines(SampleReports.withEveryKindOfFinding().proofs().get(0));
     assertEquals(
-        "kafka/k (2 brokers, 1 controller): cannot tell which failures it survives; see KK1015 for the reason",
+        "kafka/k (2 brokers, 1 controller): lint cannot tell which failures it survives. The finding KK1015 gives the reason",
         lines.get(0));
     assertTrue(
         lines.contains("  writes stop while an update restarts k-0 (__consumer_offsets)"),
@@ -161,7 +161,9 @@ class ProofTextTest {
     List<String> lines = ProofText.lines(proofs.get(1));
     assertEquals(1, lines.size());
     assertTrue(
-        lines.get(0).endsWith(": cannot tell which failures it survives: no broker is known"),
+        lines
+            .get(0)
+            .endsWith(": lint cannot tell which failures it survives, because no broker is known"),
         lines.get(0));
     assertTrue(
         proofs.stream()

@@ -58,7 +58,7 @@ class RunDirectoryTest {
     Path file = Files.writeString(root.resolve("precious.txt"), "precious");
     assertEquals(
         "The directory " + file
-            + " cannot be used: something else has that name. Fix the cause, or choose another directory.",
+            + " cannot be used: another file or directory has that name. Fix the cause, or choose another directory.",
         claimErrorMessage(file));
     assertEquals("precious", Files.readString(file));
   }

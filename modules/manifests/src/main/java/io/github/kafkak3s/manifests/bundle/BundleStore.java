@@ -69,12 +69,12 @@ public record BundleStore(Path output, String displayName) {
       findings.add(
           UNWRITABLE_OUTPUT,
           SourceLocation.ofFile(write.currentFileName()),
-          "this cannot be %s: %s; %s"
+          "this path cannot be %s (%s). So far, %s"
               .formatted(
                   write.currentOperation(), YamlSource.describeError(e), write.describeProgress()),
           write.writtenFiles().isEmpty()
-              ? "nothing was changed; fix the cause and run it again"
-              : "every file is complete; fix the cause and run it again");
+              ? "fix the cause, and run the goal again. Nothing was changed"
+              : "fix the cause, and run the goal again. No file is half-written");
       return Optional.empty();
     }
   }
@@ -116,15 +116,19 @@ public record BundleStore(Path output, String displayName) {
               UNMANAGED_OUTPUT_FILE,
               location,
               message,
-              "move it away, or name another kafka-k3s.outputDirectory; nothing was written");
+              "move it to another location, or set kafka-k3s.outputDirectory to another directory. No files were written");
         case LINK ->
           findings.add(
               UNMANAGED_OUTPUT_FILE,
               location,
               message,
-              "remove the link, or name the directory itself in kafka-k3s.outputDirectory; nothing was written");
+              "remove the link, or set kafka-k3s.outputDirectory to the directory that it points to. No files were written");
         case BLOCKED ->
-          findings.add(UNWRITABLE_OUTPUT, location, message, "move it away; nothing was written");
+          findings.add(
+              UNWRITABLE_OUTPUT,
+              location,
+              message,
+              "move it to another location. No files were written");
         default -> {}
       }
     }

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  */
 public final class ManifestReader {
   private static final String REJECTED_FILE_CONSEQUENCE =
-      "kubectl rejects the file; Kustomize, Argo CD and Flux reject the whole directory";
+      "kubectl rejects the file. Kustomize, Argo CD and Flux reject the whole directory";
 
   /** The line breaks defined by YAML 1.1. */
   private static final Pattern LINE_BREAK = Pattern.compile("\\r\\n|[\\n\\r\\u0085\\u2028\\u2029]");
@@ -117,16 +117,15 @@ public final class ManifestReader {
     if (FileNames.isKustomization(location.file())) {
       return parseError
           .withSeverity(Severity.WARNING)
-          .withConsequence("Kustomize keeps the last one");
+          .withConsequence("Kustomize keeps only the last value");
     }
     boolean isJoined = lines[location.line() - 1].startsWith("annotations", location.column() - 1);
     return parseError
         .withSeverity(usesKustomize && !isJoined ? Severity.ERROR : Severity.WARNING)
         .withConsequence(
             isJoined
-                ? "kubectl keeps the last one, Kustomize joins them"
-                : "kubectl keeps the last one; Kustomize, Argo CD and Flux reject the whole"
-                    + " directory");
+                ? "kubectl keeps only the last value, but Kustomize merges the values"
+                : "kubectl keeps only the last value. Kustomize, Argo CD and Flux reject the whole directory");
   }
 
   private static Finding toRuleFinding(Rule rule, Finding parseError) {

@@ -94,7 +94,7 @@ final class SkippedPaths {
                 SourceLocation.ofFile(each.name),
                 "%s appears to define Kafka brokers, but %s".formatted(each.name, each.reason),
                 each.help)
-            .withConsequence("errors in these brokers go unnoticed"));
+            .withConsequence("lint cannot report errors in these brokers"));
       }
     }
   }

@@ -39,10 +39,10 @@ final class UnrenderedTemplateDetector {
             parseError.rule(),
             parseError.severity(),
             new SourceLocation(parseError.location().file(), number, start.start() + 1, ""),
-            "the file is a %s (%s in line %s), which kubectl does not render"
+            "the file is a %s (it has %s in line %s), and kubectl does not render templates"
                 .formatted(isHelm ? "Helm template" : "template", start.group(), number),
             isHelm
-                ? "move it into its chart, and run lint on the output of helm template"
+                ? "move the file into its chart, and run lint on the output of helm template"
                 : "run lint on the rendered files");
       }
     }

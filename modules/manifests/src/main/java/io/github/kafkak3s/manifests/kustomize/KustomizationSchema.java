@@ -88,10 +88,14 @@ record KustomizationSchema(BuildDiagnostics notes, boolean isStrict) {
           "the kind of a kustomization must be Kustomization, not " + Texts.shortenForDisplay(kind),
           "set kind: Kustomization");
     } else if (!List.of("", version).contains(fields.textAt("apiVersion"))) {
-      reportInvalid(fields.at("apiVersion"), "the apiVersion must be " + version, "correct it");
+      reportInvalid(
+          fields.at("apiVersion"), "the apiVersion must be " + version, "correct the apiVersion");
     } else if (kustomization.without("apiVersion").without("kind").entries().stream()
         .allMatch(entry -> YamlEdits.isNull(entry.value()))) {
-      reportInvalid(fields, "the kustomization is empty", "list its files under resources:");
+      reportInvalid(
+          fields,
+          "the kustomization is empty",
+          "list the manifest files under resources in the kustomization");
     }
     return fields;
   }
@@ -123,8 +127,10 @@ record KustomizationSchema(BuildDiagnostics notes, boolean isStrict) {
           type.at("path") != null
               ? "write path: before the name of the file"
               : type instanceof YamlScalar && value instanceof YamlScalar
-                  ? found == Kind.STRING ? "write it without quotes" : "quote it"
-                  : "write it as " + wanted);
+                  ? found == Kind.STRING
+                      ? "write the value without quotes"
+                      : "put the value in quotes"
+                  : "write the value as " + wanted);
       return null;
     }
     if (value instanceof YamlList list) {
@@ -138,8 +144,8 @@ record KustomizationSchema(BuildDiagnostics notes, boolean isStrict) {
         .filter(item -> YamlEdits.isNull(item)
             && FileNames.isKustomization(item.file())
             && !FIELDS_ALLOWING_BLANK_ITEMS.contains(name))
-        .forEach(
-            item -> reportInvalid(item, "an item in " + name + " is blank", "remove its dash"));
+        .forEach(item ->
+            reportInvalid(item, "an item in " + name + " is blank", "remove the empty list item"));
     return items.stream()
         .map(item -> validateValue("an item in " + name, item, type))
         .filter(item -> !YamlEdits.isNull(item))

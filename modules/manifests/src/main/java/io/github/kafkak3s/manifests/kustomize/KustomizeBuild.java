@@ -71,7 +71,10 @@ public final class KustomizeBuild {
         kustomizations.put(directory(each), each);
       } else if (isRead && !other.file().equals(each.file())) {
         notes.recordProblem(
-            BuildEffect.INVALID, each.node(), "the directory has two kustomizations", "remove one");
+            BuildEffect.INVALID,
+            each.node(),
+            "the directory has two kustomization files",
+            "remove one of the two files");
       }
     }
     kustomizations.replaceAll((name, each) ->
@@ -199,12 +202,12 @@ public final class KustomizeBuild {
         }
       }
     } else if (open.contains(other)) {
-      notes.recordBuildError(path, lists + " in a cycle", "remove the line");
+      notes.recordBuildError(path, lists + ", which creates a cycle", "remove the line");
       layer.isIncomplete = true;
     } else if (open.stream().anyMatch(each -> FileNames.isSameOrAncestor(name, directory(each)))) {
       notes.recordBuildError(
           path,
-          lists + ", a directory that contains the overlay, which Kustomize rejects as a cycle",
+          lists + ", which contains the overlay itself. Kustomize rejects this as a cycle",
           "move the base to a directory of its own, such as base, and list that directory");
       layer.isIncomplete = true;
     } else if (other == null) {
@@ -217,16 +220,16 @@ public final class KustomizeBuild {
       // Stop here to prevent exponential growth. For example, ten levels that each include the next
       // level twice would produce 1,024 copies.
       layer.addExternalSource(
-          path, "so many nested kustomizations", new KustomizeOutcome.ExternalSource("", ""));
+          path, "this many nested kustomizations", new KustomizeOutcome.ExternalSource("", ""));
     } else {
       if (other.hasKind("Component") != isComponent) {
         notes.recordBuildError(
             path,
             lists
                 + (isComponent
-                    ? " under components, which is not a Component"
-                    : " under resources, which is a Component"),
-            "move it to " + (isComponent ? "resources:" : "components:"));
+                    ? " under components, but it is not a Component"
+                    : " under resources, but it is a Component"),
+            "move the entry to " + (isComponent ? "resources:" : "components:"));
       }
       Layer own = other.hasKind("Component") ? layer : new Layer(notes);
       evaluateKustomization(other, own);
@@ -266,7 +269,9 @@ public final class KustomizeBuild {
         notes.recordBuildError(
             object.node(),
             "the kustomization contains %s twice".formatted(object.displayName()),
-            isSame ? "list its file or its base only once" : "remove or rename one of them");
+            isSame
+                ? "list the object's file or base only once"
+                : "remove or rename one of the two objects");
       }
       return isSame;
     });
@@ -277,7 +282,9 @@ public final class KustomizeBuild {
       for (YamlNode entry : fields.itemsAt(field)) {
         if (entry.textAt("name").isEmpty()) {
           notes.recordBuildError(
-              fields.byName().get(field).key(), "a generator has no name", "add name:");
+              fields.byName().get(field).key(),
+              "a generator has no name",
+              "add a name field to the generator");
         } else if (layer.spendBudgetPerObject(entry, 1)) {
           new KustomizeGenerator(layer, files, (YamlMap) entry, field.startsWith("secret"))
               .generateObject(fields);
@@ -296,7 +303,7 @@ public final class KustomizeBuild {
               .allMatch(plugin -> plugin.textAt("kind").matches("ksops|.*Secret.*"));
       layer.addExternalSource(
           path,
-          "what a plugin generates",
+          "the output of a Kustomize plugin",
           new KustomizeOutcome.ExternalSource("", isOfSecrets ? "Secret" : ""));
     }
   }
@@ -332,7 +339,9 @@ public final class KustomizeBuild {
           : List.<YamlNode>of()) {
         if (subject.at("namespace") instanceof YamlScalar namespace && namespace.isNull()) {
           notes.recordBuildError(
-              subject, "the namespace of the subject is blank", "set it, or remove the line");
+              subject,
+              "the namespace of this subject is empty",
+              "set the namespace, or remove the line");
         }
       }
       // Kustomize parses YAML 1.2, so yes and off are strings and are quoted in the output.

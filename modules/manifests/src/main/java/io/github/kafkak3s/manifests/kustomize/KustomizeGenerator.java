@@ -80,7 +80,7 @@ final class KustomizeGenerator {
   private void addLiteral(YamlScalar literal) {
     String[] pair = literal.text().split("=", 2);
     if (pair.length < 2 || pair[0].isEmpty()) {
-      recordGeneratorError("has a literal that is not key=value", "write it as key=value");
+      recordGeneratorError("has a literal that is not key=value", "write the literal as key=value");
       return;
     }
     String value = pair[1].replaceFirst("(?s)\\A([\"'])(.*)\\1\\z", "$2");
@@ -122,7 +122,7 @@ final class KustomizeGenerator {
     if (texts.containsKey(key.text()) || binaries.containsKey(key.text())) {
       recordGeneratorError(
           "has the key %s twice".formatted(Texts.shortenForDisplay(key.text())),
-          "remove one of them");
+          "remove one of the two keys");
     }
     if (!isSecret && Arrays.equals(value.text().getBytes(UTF_8), bytes)) {
       texts.put(key.text(), new YamlMap.Entry(key, value));
@@ -202,12 +202,14 @@ final class KustomizeGenerator {
             BuildEffect.REJECTED,
             entry.at("behavior"),
             "the kustomization contains no %s to %s".formatted(object.displayName(), behavior),
-            "use the name and namespace that it has in the base, or remove behavior");
+            "use the name and namespace that the object has in the base, or remove behavior");
       }
     } else if (isNew || found.size() > 1) {
       recordGeneratorError(
-          "makes a %s that the kustomization already contains".formatted(object.kind()),
-          isNew ? "add behavior: merge or behavior: replace" : "use a name that only one has");
+          "creates a %s that the kustomization already contains".formatted(object.kind()),
+          isNew
+              ? "add behavior: merge or behavior: replace"
+              : "use a name that matches only one object");
     }
     boolean isMerged = behavior.equals("merge");
     resource.isUnknown = isUnknown || isMerged && (resource.isUnknown || found.isEmpty());

@@ -41,7 +41,7 @@ public record KustomizeInputFiles(
   private static List<YamlNode> parseInline(Layer layer, YamlScalar scalar) {
     int line = scalar.locationOfLine(1).line();
     if (line > MAX_INLINE_YAML_START_LINE || !layer.notes.spendBudget(line / 10)) {
-      layer.notes.markUnresolved(layer.resources, scalar, "so many inline patches");
+      layer.notes.markUnresolved(layer.resources, scalar, "this many inline patches");
       return List.of();
     }
     int column = scalar.locationOfLine(1).column();
@@ -60,7 +60,7 @@ public record KustomizeInputFiles(
         faults);
     if (parsed.isEmpty()) {
       layer.notes.recordBuildError(
-          scalar, "the inline text is empty or invalid YAML", "correct it");
+          scalar, "the inline text is empty or invalid YAML", "correct the inline YAML");
     }
     return parsed;
   }
@@ -90,7 +90,7 @@ public record KustomizeInputFiles(
     } else if (!FileNames.isBelow(directory, name)) {
       layer.notes.recordBuildError(
           path,
-          lists + "is outside of its directory",
+          lists + "is outside the kustomization's directory",
           "add a kustomization.yaml beside the file, and list that directory");
     } else if (!isThere && (isPrivate || gitIgnoredFiles.contains(name))) {
       layer.notes.recordProblem(
@@ -107,6 +107,6 @@ public record KustomizeInputFiles(
 
   static String describeUnavailablePath(YamlScalar path) {
     // Remove the credentials from the URL, because they may contain an access token.
-    return path.text().replaceFirst("//[^/@]*+@", "//") + ", which is not among these files";
+    return path.text().replaceFirst("//[^/@]*+@", "//") + ", which is not among the checked files";
   }
 }

@@ -34,12 +34,15 @@ record KustomizePatches(
     YamlNode text = entry instanceof YamlScalar ? entry : entry.at("patch");
     YamlNode path = entry.at("path");
     if (text instanceof YamlScalar == path instanceof YamlScalar) {
-      layer.notes.recordBuildError(entry, "a patch needs either path or patch", "set one of them");
+      layer.notes.recordBuildError(
+          entry,
+          "a patch needs exactly one of the fields path and patch",
+          "set either path or patch");
       return;
     }
     boolean hasTarget = entry.at("target") != null;
     if (isJson6902(entry) && hasTarget && entry.textAt("target", "name").isEmpty()) {
-      String help = "add name:, or move the entry to patches:";
+      String help = "add a name to the target, or move the entry to patches";
       layer.notes.recordBuildError(entry, "a target of patchesJson6902 has no name", help);
       return;
     }
@@ -54,7 +57,9 @@ record KustomizePatches(
     }
     if (hasTarget && parts.size() > 1 && parts.get(0) instanceof YamlMap) {
       layer.notes.recordBuildError(
-          entry, "a patch with a target has several documents", "list each by itself");
+          entry,
+          "a patch with a target contains several YAML documents",
+          "list each document as a separate patch");
       return;
     }
     for (YamlNode part : parts) {
@@ -79,7 +84,9 @@ record KustomizePatches(
         findPatchTargets(entry).forEach(resource -> applyJsonPatch(resource, operations, entry));
       } else if (part instanceof YamlList) {
         layer.notes.recordBuildError(
-            entry, "the JSON patch has no target or no operation", "add what is missing");
+            entry,
+            "the JSON patch has no target or no operation",
+            "add the missing target or operations");
       } else if (part.textAt("kind").endsWith("List")) {
         layer.notes.markUnresolved(layer.resources, entry, "a list of patches");
       } else if (part.textAt("kind").isEmpty()
@@ -123,7 +130,10 @@ record KustomizePatches(
       layer.reportNoMatch(
           BuildEffect.REJECTED, patch.node(), what + "does not contain", IDENTIFY_TARGET_HELP);
     } else if (found.size() > 1) {
-      layer.notes.recordBuildError(patch.node(), what + "contains several times", "add a target");
+      layer.notes.recordBuildError(
+          patch.node(),
+          what + "contains several times",
+          "add a target that selects exactly one object");
     }
     return found;
   }
@@ -132,7 +142,9 @@ record KustomizePatches(
     KustomizeTarget target = new KustomizeTarget(entry.at("target"));
     if (entry.textAt("target", "name").startsWith("*")) {
       layer.notes.recordBuildError(
-          entry, "the target's name is not a valid regular expression", "write .* for *");
+          entry,
+          "the target's name is not a valid regular expression",
+          "write .* instead of * to match any text");
     }
     List<BuiltResource> selected =
         layer.resources.stream().filter(target::matchesPatchTarget).toList();
@@ -140,7 +152,7 @@ record KustomizePatches(
       layer.reportNoMatch(
           BuildEffect.IGNORED,
           target.target(),
-          "the target of the patch selects no object: " + target,
+          "the target of the patch selects no object. The target is " + target,
           "correct the target, or remove the patch");
     }
     return selected;
@@ -169,7 +181,7 @@ record KustomizePatches(
         // the whole object from the work budget.
         YamlNode touched = operation.at("from") == null ? operation : result;
         if (!layer.notes.spendBudget(touched.scalarsAt().size())) {
-          layer.notes.markUnresolved(List.of(resource), operations, "so many patches");
+          layer.notes.markUnresolved(List.of(resource), operations, "this many patches");
           return;
         }
         result = JsonPatch.apply(result, toStrictOperation(operation, result));
@@ -182,8 +194,10 @@ record KustomizePatches(
               "the patch of %s fails: %s"
                   .formatted(
                       resource.object().displayName(),
-                      operation.textAt("op").equals("test") ? "its test is false" : e.getMessage()),
-              "correct the operation; kubectl kustomize of the base shows the object");
+                      operation.textAt("op").equals("test")
+                          ? "its test operation does not match"
+                          : e.getMessage()),
+              "correct the operation. To see the object before the patch, run kubectl kustomize on the base");
         }
         resource.gap =
             new UnresolvedConstruct(operation.location(), "a patch of the kustomization");
@@ -235,7 +249,7 @@ record KustomizePatches(
    */
   private void applyStrategicMergePatch(BuiltResource resource, K8sObject patch, YamlNode entry) {
     if (!layer.notes.spendBudget(patch.node().scalarsAt().size())) {
-      layer.notes.markUnresolved(List.of(resource), entry, "so many patches");
+      layer.notes.markUnresolved(List.of(resource), entry, "this many patches");
       return;
     }
     K8sObject old = resource.object();

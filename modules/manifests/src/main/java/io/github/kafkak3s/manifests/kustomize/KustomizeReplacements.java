@@ -119,7 +119,7 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
           "%s has no field %s"
               .formatted(resource.object().displayName(), Texts.shortenForDisplay(path)),
           path.matches(".*\\w\\[.*")
-              ? "name an item as containers.0 or containers.[name=kafka]"
+              ? "refer to a list item by index or name, as in containers.0 or containers.[name=kafka]"
               : "correct the path");
     }
   }
@@ -134,8 +134,9 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
       layer.reportNoMatch(
           BuildEffect.REJECTED,
           source,
-          "the source selects %s objects, not one: %s".formatted(found.size(), target),
-          "use kind and name from the object's own file, and in objref its apiVersion");
+          "the source of a replacement must select exactly one object, but it selects %s (%s)"
+              .formatted(found.size(), target),
+          "use the kind and name from the object's own file. In objref, also use its apiVersion");
     }
     return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
   }
@@ -158,7 +159,7 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
     YamlNode source = entry.at("source");
     if (source == null && entry.at("sourceValue") == null || entry.at("targets") == null) {
       layer.notes.recordBuildError(
-          entry, "a replacement needs source and targets", "add what is missing");
+          entry, "a replacement needs source and targets", "add the missing source or targets");
       return;
     }
     Optional<YamlNode> value = source == null
@@ -168,7 +169,10 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
             .flatMap(whole -> extractDelimitedPart(whole, source));
     for (YamlNode target : entry.itemsAt("targets")) {
       if (!(target.at("select") instanceof YamlMap select)) {
-        layer.notes.recordBuildError(target, "the target has no select", "add select:");
+        layer.notes.recordBuildError(
+            target,
+            "this replacement target has no select field",
+            "add a select field to the target");
         continue;
       }
       List<BuiltResource> selected = layer.spendBudgetPerObject(target, 4)
@@ -220,7 +224,10 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
     List<String> parts = splitAtDelimiter(value, source);
     if (delimiterIndex(source) < 0 || delimiterIndex(source) >= parts.size()) {
       layer.notes.recordBuildError(
-          source, "the value has no part " + delimiterIndex(source), "correct the index");
+          source,
+          "after splitting at the delimiter, the value has no part with the index "
+              + delimiterIndex(source),
+          "correct the index");
       return Optional.empty();
     }
     return Optional.of(

@@ -129,7 +129,8 @@ record KustomizeTransformers(Layer layer, KustomizeInputFiles files, K8sObject k
       layer.reportNoMatch(
           BuildEffect.REJECTED,
           entry,
-          "the kustomization sets replicas of %s, which it does not contain".formatted(name),
+          "the kustomization sets the replicas of %s, but contains no workload with that name"
+              .formatted(name),
           "use the name of the workload");
     } else {
       Map<String, YamlMap.Entry> fields = ((YamlMap) entry).byName();
@@ -174,8 +175,9 @@ record KustomizeTransformers(Layer layer, KustomizeInputFiles files, K8sObject k
       layer.reportNoMatch(
           BuildEffect.IGNORED,
           entry,
-          "the kustomization changes the image %s, which no container has".formatted(name),
-          "use the name as the container has it, with its registry");
+          "the kustomization changes the image %s, but no container uses that image"
+              .formatted(name),
+          "write the image name exactly as in the container, including its registry");
     }
   }
 

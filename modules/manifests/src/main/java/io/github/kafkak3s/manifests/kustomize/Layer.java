@@ -43,7 +43,9 @@ final class Layer {
     String name = entry.textAt("name");
     if (vars.keySet().stream().anyMatch(other -> other.textAt("name").equals(name))) {
       notes.recordBuildError(
-          entry, "the variable %s is declared twice".formatted(name), "use replacements");
+          entry,
+          "the variable %s is declared twice".formatted(name),
+          "use replacements instead of vars");
     }
     vars.put(entry, source);
   }
@@ -80,7 +82,7 @@ final class Layer {
   boolean spendBudgetPerObject(YamlNode entry, long costPerObject) {
     boolean isLeft = notes.spendBudget(costPerObject * resources.size());
     if (!isLeft && resources.stream().anyMatch(resource -> resource.gap == null)) {
-      notes.markUnresolved(resources, entry, "so many changes");
+      notes.markUnresolved(resources, entry, "this many changes");
     }
     return isLeft;
   }

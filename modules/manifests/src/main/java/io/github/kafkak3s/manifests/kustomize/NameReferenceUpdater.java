@@ -79,7 +79,7 @@ final class NameReferenceUpdater {
       layer.notes.recordBuildError(
           reference,
           "several objects of the kustomization were named %s %s".formatted(object.kind(), name),
-          "give them different names in their files");
+          "give the objects different names in their files");
     }
     UnaryOperator<YamlNode> renamed = YamlEdits.textEdit(old -> object.name());
     if (reference instanceof YamlMap map && !object.namespace().equals(map.textAt("namespace"))) {

@@ -100,7 +100,7 @@ record StrategicMerge(BuiltResource resource, BuildDiagnostics notes) {
       String what = "%s of the patch must be %s, as in the object"
           .formatted(Texts.shortenForDisplay(field), base.describeKind());
       if (resource.gap == null) {
-        notes.recordBuildError(patch, what, "write it as " + base.describeKind());
+        notes.recordBuildError(patch, what, "write the value as " + base.describeKind());
       }
       return base;
     }
@@ -183,7 +183,7 @@ record StrategicMerge(BuiltResource resource, BuildDiagnostics notes) {
             KustomizeOutcome.BuildEffect.IGNORED,
             item,
             "$patch: replace does not replace an item of a list",
-            "remove it, and set the unwanted fields to null");
+            "remove $patch: replace, and set the unwanted fields to null");
         (isInPlace ? old : merged).put(id, old.get(id));
       } else if (isOld
           || !seconds.contains(

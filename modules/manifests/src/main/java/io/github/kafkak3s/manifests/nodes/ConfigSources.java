@@ -121,8 +121,8 @@ final class ConfigSources {
       options.addPropertiesFile(
           properties, mounted.isPresent() ? PropertyOrigin.FILE : PropertyOrigin.SCRIPT);
       if (properties.mayHaveUnknownProperties()) {
-        recordUnresolved("all of the file " + node.propertiesFilePath().orElseThrow()
-            + ", which a script writes");
+        recordUnresolved("the whole content of the file "
+            + node.propertiesFilePath().orElseThrow() + ", which a script writes");
         for (NodeProperty property : SampleConfig.propertiesAfterEdits(node, tracer, catalogue)) {
           if (options.get(property.name()).isEmpty()) {
             options.put(property);
@@ -142,7 +142,7 @@ final class ConfigSources {
           .ifPresent(sample ->
               options.addImageDefaults(sample, node.mainLaunch().program().location()));
       recordUnresolved(node.propertiesFilePath()
-          .map(path -> "the file " + path + ", which is not in the bundle")
+          .map(path -> "the file " + path + ", which is not in the manifests")
           .orElse("the properties file that Kafka is started with"));
     }
     options.addCommandLineOverrides(node.mainLaunch().arguments());
@@ -151,7 +151,7 @@ final class ConfigSources {
   private void addEntrypointConfig(KafkaNodeConfigBuilder options) {
     KafkaImage image = node.image();
     if (node.modifiesEntrypointScripts()) {
-      recordUnresolved("the image's entrypoint, parts of which the start script changes");
+      recordUnresolved("the image's entrypoint, because the start script changes parts of it");
     }
     boolean hasFile = addPropertiesFileIfPresent(options);
     boolean mayHaveFile = !hasFile && recordUnavailableFile(options);
@@ -179,7 +179,7 @@ final class ConfigSources {
         options.markIncomplete();
         unresolved.add(new UnresolvedConstruct(
             mount.isPresent() ? mount.get().location() : node.container().envLocation(),
-            "the file " + path + ", which is not in the bundle"));
+            "the file " + path + ", which is not in the manifests"));
         return true;
       }
     }

@@ -27,6 +27,12 @@ public record LogDirectory(
     Kind kind,
     Optional<YamlMap> volume,
     Optional<String> shadowingImageVolume) {
+  /**
+   * The path of a log directory that only the image knows. Fingerprints contain this text, so
+   * rewording it would invalidate baselines.
+   */
+  public static final String UNKNOWN_PATH = "wherever the image keeps it";
+
   private static final Pattern DATA_ENTRY =
       Pattern.compile(".+-[0-9]+|meta\\.properties|.+[-.]checkpoint");
 

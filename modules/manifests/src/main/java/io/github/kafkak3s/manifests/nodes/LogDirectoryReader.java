@@ -46,8 +46,7 @@ record LogDirectoryReader(
   }
 
   private LogDirectory guessLogDirectory(SourceLocation location) {
-    // Fingerprints contain this text, so rewording it would invalidate baselines.
-    String path = "wherever the image keeps it";
+    String path = LogDirectory.UNKNOWN_PATH;
     for (Mount mount : BrokerDetector.persistentMounts(workload, container)) {
       if (path.charAt(0) != '/' || mount.path().contains("kafka") && !path.contains("kafka")) {
         path = mount.path() + "/…";

@@ -92,7 +92,7 @@ public final class NodeReader {
     if (pods == Workload.MAX_PODS && started.size() < workload.replicas()) {
       unknowns.add(new UnresolvedConstruct(
           workload.object().locationOf("spec", "replicas"),
-          "the pods of the bundle beyond the first " + Workload.MAX_PODS));
+          "the pods beyond the first " + Workload.MAX_PODS));
     }
     Set<String> read = new HashSet<>();
     for (ResolvedPod node : started) {
@@ -124,8 +124,9 @@ public final class NodeReader {
     if (!locations.isEmpty()) {
       unknowns.add(new UnresolvedConstruct(
           Collections.min(locations.values()),
-          "the value of " + String.join(", ", locations.keySet()) + ", which is only known in the"
-              + " running pods of " + nodes.get(0).workload().object().displayName(),
+          "the value of " + String.join(", ", locations.keySet())
+              + ", which is known only at run time in the pods of "
+              + nodes.get(0).workload().object().displayName(),
           nodes.get(0).workload().object()));
     }
   }
@@ -170,7 +171,7 @@ public final class NodeReader {
     if (!release.release().hasExactCatalogue() && declaredRelease.isEmpty()) {
       unknowns.add(new UnresolvedConstruct(
           container.node().at("image").location(),
-          "the changes in Kafka %s, so it uses the settings of %s"
+          "the changes in Kafka %s, so it checks against the settings of Kafka %s"
               .formatted(release.release().version(), release.release().catalogueVersion())));
     }
     OptionCatalogue catalogue = catalogues.of(release.release());

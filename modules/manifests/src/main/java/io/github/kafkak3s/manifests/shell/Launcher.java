@@ -102,7 +102,7 @@ final class Launcher {
     List<ShellField> words = line.subList(invocation.programIndex(), line.size());
     int at = invocation.scriptIndex();
     if (at >= line.size()) {
-      run.recordUnresolved("a script that comes by the input");
+      run.recordUnresolved("a script that is read from standard input");
       recordExternalProgram(ProgramClassifier.baseName(words.get(0).raw()), words, launchMode);
     } else if (flags.hasInlineScriptFlag()) {
       ScriptLine position = run.currentScriptLine();

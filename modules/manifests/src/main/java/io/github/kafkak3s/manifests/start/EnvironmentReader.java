@@ -100,7 +100,7 @@ final class EnvironmentReader {
         complete = false;
         unknowns.add(new UnresolvedConstruct(
             entry.location(),
-            "the variables of the " + kind + " " + name + ", which is not in the bundle"));
+            "the variables of the " + kind + " " + name + ", which is not in the manifests"));
       }
     }
   }

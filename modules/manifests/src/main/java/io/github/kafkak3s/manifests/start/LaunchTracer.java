@@ -182,7 +182,7 @@ final class LaunchTracer {
   private ProcessLaunch traceCommand(
       List<LocatedWord> line, Map<String, YamlScalar> scalars, int depth) {
     if (depth > MAX_DEPTH) {
-      return unresolvedLaunch(line.get(0), "a command that is nested so deeply");
+      return unresolvedLaunch(line.get(0), "a command that is nested this deeply");
     }
     Invocation invocation =
         Invocation.parse(line.stream().map(word -> word.text().raw()).toList());
@@ -191,7 +191,7 @@ final class LaunchTracer {
     List<LocatedWord> rest = line.subList(invocation.programIndex() + 1, line.size());
     String name = first.program();
     if (name.isEmpty()) {
-      return unresolvedLaunch(first, "the command: its program is only known in the running pod");
+      return unresolvedLaunch(first, "a command whose program is known only at run time");
     }
     if (STORAGE_SCRIPTS.contains(name)) {
       recordStorageCall(first, rest, List.of(), Set.of());
@@ -229,7 +229,7 @@ final class LaunchTracer {
       return traceScript(script, ShellFlags.parseShebang(text), first, rest, depth);
     }
     return containerFiles.isUnderUnknownMount(path)
-        ? unresolvedLaunch(first, "the script " + path + ", which is not in the bundle")
+        ? unresolvedLaunch(first, "the script " + path + ", which is not in the manifests")
         : buildLaunch(Kind.OTHER, first, rest);
   }
 
@@ -318,7 +318,7 @@ final class LaunchTracer {
     }
     LocatedText script = word.valueIfKnown().map(files::get).orElse(null);
     return script == null
-        ? unresolvedLaunch(word, "the script " + word.text() + ", which is not in the bundle")
+        ? unresolvedLaunch(word, "the script " + word.text() + ", which is not in the manifests")
         : traceScript(script, flags, word, arguments, depth);
   }
 

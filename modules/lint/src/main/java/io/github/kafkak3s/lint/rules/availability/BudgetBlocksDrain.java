@@ -22,7 +22,7 @@ public final class BudgetBlocksDrain implements LintRule {
             .at(
                 budget.object(),
                 disruption.location(),
-                "%s has %s for %s: no pod can be evicted"
+                "%s has %s for %s, so no pod can ever be evicted"
                     .formatted(
                         budget.object().displayName(),
                         disruption.displayName(),

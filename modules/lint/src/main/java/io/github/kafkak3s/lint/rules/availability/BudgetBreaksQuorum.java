@@ -21,7 +21,7 @@ import java.util.Set;
  */
 public final class BudgetBreaksQuorum implements LintRule {
   private static final String NOT_IN_SYNC_CONSEQUENCE =
-      "the next Kafka pod can stop before the previous pod is in sync: the quorum is lost, or acks=all fails";
+      "the next Kafka pod can stop before the previous pod is in sync. The quorum is then lost, or writes with acks=all fail";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -54,13 +54,13 @@ public final class BudgetBreaksQuorum implements LintRule {
           .at(
               plan,
               plan.keyLocationOf("spec", "drain", "disableEviction"),
-              "%s bypasses the PodDisruptionBudget of Kafka: with disableEviction, its drains delete pods%s"
+              "%s sets disableEviction, so its drains ignore Kafka's PodDisruptionBudget and delete the pods%s"
                   .formatted(
                       plan.displayName(),
-                      concurrency > 1 ? ", on %s nodes at once".formatted(concurrency) : ""))
+                      concurrency > 1 ? " on %s nodes at once".formatted(concurrency) : ""))
           .consequence(
               concurrency > 1
-                  ? "each upgrade can stop several Kafka pods at once: the quorum is lost, or acks=all fails"
+                  ? "each node upgrade can stop several Kafka pods at once. The quorum is then lost, or writes with acks=all fail"
                   : NOT_IN_SYNC_CONSEQUENCE)
           .help("remove disableEviction" + (concurrency > 1 ? ", and set concurrency: 1" : ""));
     }
@@ -78,7 +78,7 @@ public final class BudgetBreaksQuorum implements LintRule {
         .forEach(word -> reporter
             .at(
                 word.location(),
-                "kured bypasses the PodDisruptionBudget of Kafka: with --force-reboot, it reboots a node whose drain has failed")
+                "kured runs with --force-reboot, so it reboots a node even if Kafka's PodDisruptionBudget blocks the drain")
             .consequence(NOT_IN_SYNC_CONSEQUENCE)
             .affectsKafka()
             .help("remove --force-reboot"));
@@ -131,18 +131,19 @@ public final class BudgetBreaksQuorum implements LintRule {
         .at(
             disruption.budget().object(),
             disruption.location(),
-            "%s of %s allows drains to evict %s pods%s, but %s tolerates only %s"
+            "%s in %s allows drains to evict %s pods%s, but %s tolerates the loss of only %s"
                 .formatted(
                     disruption.displayName(),
                     disruption.budget().object().displayName(),
                     evicted,
                     earlierBudgets.isEmpty()
                         ? " at once"
-                        : " at once, with the other PodDisruptionBudgets",
+                        : " at once, together with the other PodDisruptionBudgets",
                     tolerance.subject(),
                     tolerance.max()))
         .markLatent()
-        .consequence("two nodes that are drained at the same time stop the cluster")
+        .consequence(
+            "if two Kubernetes nodes are drained at the same time, the Kafka cluster stops working")
         .help(
             earlierBudgets.isEmpty()
                 ? disruption.maxUnavailableHelp(tolerance.max())

@@ -66,7 +66,7 @@ public final class DefaultHeap implements TemplateRule {
         .severity(Severity.ERROR)
         .consequence("the container is OOMKilled before Kafka starts")
         .help("write " + text.replaceFirst("[A-Za-z]*$", "Mi")
-            + (text.endsWith("m") ? ": m is a thousandth" : ""));
+            + (text.endsWith("m") ? ", because the suffix m means a thousandth of a byte" : ""));
   }
 
   private static void checkRejectedOptions(KafkaNode node, Reporter reporter) {
@@ -91,11 +91,13 @@ public final class DefaultHeap implements TemplateRule {
         variable
             .flatMap(EnvVariable::value)
             .flatMap(InvalidHeapOptions::findMalformedOption)
-            .ifPresent(fault -> reporter
-                .at(variable.get().valueLocation(), name + ": " + fault)
-                .severity(Severity.ERROR)
-                .consequence(REJECTED_CONSEQUENCE)
-                .help("write a size as an integer with k, m or g, and a percentage without %"));
+            .ifPresent(
+                fault -> reporter
+                    .at(variable.get().valueLocation(), name + " is invalid, because " + fault)
+                    .severity(Severity.ERROR)
+                    .consequence(REJECTED_CONSEQUENCE)
+                    .help(
+                        "write each size as an integer with the unit k, m or g. Write each percentage without %"));
       }
     }
   }
@@ -121,7 +123,7 @@ public final class DefaultHeap implements TemplateRule {
     } else {
       report
           .impact(Impact.IN_PRODUCTION)
-          .consequence("the heap is 1 GiB, whatever the memory limit is");
+          .consequence("Kafka uses a heap of 1 GiB, regardless of the container's memory limit");
     }
   }
 
@@ -149,11 +151,13 @@ public final class DefaultHeap implements TemplateRule {
         : InvalidHeapOptions.findError(options);
     if (fault.isPresent()) {
       reporter
-          .at(heap.valueLocation(), "%s: %s".formatted(HEAP_VARIABLE, fault.get()))
+          .at(
+              heap.valueLocation(),
+              "%s is invalid, because %s".formatted(HEAP_VARIABLE, fault.get()))
           .severity(Severity.ERROR)
           .consequence(REJECTED_CONSEQUENCE)
           .help(heapHelp(node, recommendation)
-              + "; use the units k, m or g, and no quotes inside the value");
+              + ". Use the units k, m or g, and do not put quotes inside the value");
       return;
     }
     OptionalLong size = HeapSize.explicitMaxMebibytes(options);
@@ -177,7 +181,7 @@ public final class DefaultHeap implements TemplateRule {
               "the maximum heap in %s is less than 2 MiB".formatted(HEAP_VARIABLE))
           .severity(Severity.ERROR)
           .consequence(REJECTED_CONSEQUENCE)
-          .help(heapHelp(node, recommendation) + "; a number without a unit means bytes");
+          .help(heapHelp(node, recommendation) + ". A number without a unit means bytes");
       return false;
     }
     Optional<Long> buffer = RecommendedHeap.cleanerBufferMebibytes(node);
@@ -189,7 +193,7 @@ public final class DefaultHeap implements TemplateRule {
                       .formatted(size, buffer.get())
                   + " (log.cleaner.dedupe.buffer.size)")
           .severity(Severity.ERROR)
-          .consequence("the broker exits at startup: OutOfMemoryError")
+          .consequence("the broker exits at startup with an OutOfMemoryError")
           .help(heapHelp(node, recommendation));
       return false;
     }
@@ -212,7 +216,7 @@ public final class DefaultHeap implements TemplateRule {
     long heap = largest.getAsLong();
     long memory = limit.get().mebibytes();
     String shown = limit.get().toCanonicalForm();
-    String leaves = "the heap of %sm leaves %s MiB of the memory limit of %s"
+    String leaves = "the heap of %sm leaves only %s MiB of the memory limit of %s"
         .formatted(heap, memory - heap, shown);
     if (heap >= memory || recommendation.isOomKilled(heap, memory)) {
       String message = heap >= memory
@@ -225,7 +229,8 @@ public final class DefaultHeap implements TemplateRule {
       reporter
           .at(location, leaves)
           .impact(Impact.IN_PRODUCTION)
-          .consequence("reads and writes are slow: Kafka depends on the page cache")
+          .consequence(
+              "reads and writes are slow, because too little memory is left for the page cache")
           .help(recommendation.help(memory));
     }
   }

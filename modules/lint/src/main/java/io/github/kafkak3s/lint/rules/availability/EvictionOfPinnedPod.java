@@ -43,16 +43,15 @@ public final class EvictionOfPinnedPod implements TemplateRule {
     reporter
         .at(
             location,
-            ("the pods of %s are evicted %s s after their node is unreachable, but their volumes "
-                        + "of the")
+            ("the pods of %s are evicted %s s after their node becomes unreachable, but their volumes of the")
                     .formatted(
                         workload.displayName(),
                         toleration.map(each -> each.textAt(TOLERATION_SECONDS)).orElse("300"))
-                + " class " + directory.storageClass().orElse("") + " exist only on that node")
+                + " storage class " + directory.storageClass().orElse("")
+                + " exist only on that node")
         .related(directory.volumeLocation(), "the volume")
         .consequence(
-            "after a network outage, the kubelet kills brokers that kept running, and they "
-                + "restart on the same node")
+            "after a network outage, the kubelet kills brokers that were still running, only to restart them on the same node")
         .help(
             toleration.isPresent()
                 ? "remove tolerationSeconds from the tolerations of unreachable and not-ready nodes"

@@ -72,7 +72,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
     Reporter.FindingBuilder report = reporter
         .at(
             location,
-            "the %s runs %s, which starts a JVM, every %s s%s"
+            "the %s starts a new JVM to run %s every %s s%s"
                 .formatted(
                     probe.field(),
                     tool,
@@ -80,15 +80,13 @@ public final class ExecProbeStartsJvm implements TemplateRule {
                     isTooShort ? ", with a timeout of 1 s" : ""))
         .consequence(
             isTooShort
-                ? "on a busy node the tool needs more than 1 s: the probe fails, and the pod is "
-                    + "not ready or keeps restarting"
-                : "each run needs seconds of CPU time and 100 MB or more of the pod's memory; "
-                    + "the probe of a busy broker fails, and "
+                ? "on a busy node, the tool needs more than 1 s, so the probe fails. The pod then is not ready or keeps restarting"
+                : "each run needs seconds of CPU time and at least 100 MB of the pod's memory. On a busy broker the probe fails, and "
                     + (probe.field().equals("readinessProbe")
-                        ? "Services stop routing clients to it"
-                        : "the kubelet kills it")
+                        ? "Services stop routing clients to that broker"
+                        : "the kubelet kills the container")
                     + (node.workload().replicas() > 1
-                        ? ", which moves its load to the others"
+                        ? ". Its load then moves to the other brokers"
                         : ""))
         .help("use a tcpSocket probe on the port of the broker's listener");
     if (isTooShort) {

@@ -53,7 +53,7 @@ record FaultTolerance(List<KafkaNode> nodes, int max, String subject) {
       tolerances.add(new FaultTolerance(
           brokers,
           (int) max,
-          "acks=all to %s (%s replicas, min.insync.replicas %s)"
+          "writing with acks=all to %s (%s replicas, min.insync.replicas %s)"
               .formatted(counts.topics(), counts.replicas(), counts.minInSync())));
     }
   }

@@ -23,12 +23,12 @@ public final class IdenticalProbes implements TemplateRule {
       reporter
           .at(
               readiness.get().location(),
-              "the readiness and the liveness probe of container %s are identical"
+              "the readinessProbe and the livenessProbe of container %s are identical"
                   .formatted(container.name()))
           .related(liveness.get().location(), "the liveness probe")
           .consequence("the kubelet restarts a broker that is slow for a moment, instead of only "
               + "removing it from its Services")
-          .help("set a higher failureThreshold for the liveness probe, or remove it");
+          .help("set a higher failureThreshold in the livenessProbe, or remove the livenessProbe");
     }
   }
 }

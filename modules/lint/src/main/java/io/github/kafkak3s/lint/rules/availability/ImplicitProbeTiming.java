@@ -17,7 +17,8 @@ public final class ImplicitProbeTiming implements TemplateRule {
                 ("%s of container %s does not set timeoutSeconds, periodSeconds or "
                         + "failureThreshold")
                     .formatted(probe.field(), node.container().name()))
-            .consequence("the defaults apply: 1 s, 10 s and 3 failures")
+            .consequence(
+                "Kubernetes uses its defaults, which are a timeout of 1 s, a period of 10 s and a threshold of 3 failures")
             .help("set timeoutSeconds, periodSeconds and failureThreshold");
       }
     }

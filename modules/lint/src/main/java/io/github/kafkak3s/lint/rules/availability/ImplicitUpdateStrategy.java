@@ -20,7 +20,7 @@ public final class ImplicitUpdateStrategy implements WorkloadRule {
     if (object.node().at("spec", "updateStrategy") == null) {
       reporter
           .at(object.keyLocationOf("spec"), object.displayName() + " has no updateStrategy")
-          .consequence("the default, RollingUpdate, applies")
+          .consequence("Kubernetes uses the default strategy, RollingUpdate")
           .help("set updateStrategy: {type: RollingUpdate}");
     } else if (object.node().textAt("spec", "updateStrategy", "type").equals("OnDelete")
         && !workload.isUpdatedByRestarter()) {
@@ -29,7 +29,8 @@ public final class ImplicitUpdateStrategy implements WorkloadRule {
               object.keyLocationOf("spec", "updateStrategy"),
               object.displayName() + " has the updateStrategy OnDelete")
           .severity(Severity.WARNING)
-          .consequence("a changed pod template applies to a pod only after it is deleted by hand")
+          .consequence(
+              "a change of the pod template reaches a pod only after someone deletes that pod")
           .help("set updateStrategy: {type: RollingUpdate}");
     }
   }

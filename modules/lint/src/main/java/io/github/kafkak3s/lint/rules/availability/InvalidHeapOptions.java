@@ -30,7 +30,7 @@ final class InvalidHeapOptions {
     for (String word : options.strip().split("\\s+")) {
       Matcher size = SIZE_OPTION.matcher(word);
       if (size.matches() && !VALID_SIZE.matcher(size.group(1)).matches()) {
-        return Optional.of(word + " is not a size");
+        return Optional.of(word + " is not a valid memory size");
       }
       if (MALFORMED_PERCENTAGE_OPTION.matcher(word).matches()) {
         return Optional.of(word + " is not a number such as 50.0");
@@ -50,14 +50,14 @@ final class InvalidHeapOptions {
       // therefore needs no leading hyphen.
       boolean isOfOption = before.startsWith("--") || before.equals("-cp") || before.equals("-p");
       if (!word.isEmpty() && "-@".indexOf(word.charAt(0)) < 0 && !isOfOption) {
-        return Optional.of(word + " does not begin with a hyphen");
+        return Optional.of(word + " does not begin with a hyphen, as every JVM option must");
       }
       before = word;
     }
     OptionalLong first = HeapSize.initialHeapMebibytes(options);
     OptionalLong largest = HeapSize.explicitMaxMebibytes(options);
     return first.isPresent() && largest.isPresent() && first.getAsLong() > largest.getAsLong()
-        ? Optional.of("the initial heap %sm is above the maximum %sm"
+        ? Optional.of("the initial heap of %sm is larger than the maximum heap of %sm"
             .formatted(first.getAsLong(), largest.getAsLong()))
         : Optional.empty();
   }

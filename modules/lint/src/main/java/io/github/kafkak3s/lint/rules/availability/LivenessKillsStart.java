@@ -59,12 +59,12 @@ public final class LivenessKillsStart implements TemplateRule {
       reporter
           .at(
               first.get().location(),
-              "the %s probe kills a broker after %s s, but it may wait %s s for the quorum"
+              "the %s probe kills a broker after %s s, but a starting broker may wait %s s for the quorum"
                   .formatted(
                       startup.isPresent() ? "startup" : "liveness", budget, timeout.get() / 1000))
           .markLatent()
-          .consequence("a broker opens its port only after the quorum has formed and its logs are "
-              + "recovered: killed before that, it restarts forever")
+          .consequence(
+              "a broker opens its port only after the quorum has formed and its logs are recovered. If the probe kills it earlier, it restarts forever")
           .help(help)
           .causedBy("KK5001");
     } else if (timeout.isPresent() && logSurvivesRestart(node)) {
@@ -93,11 +93,10 @@ public final class LivenessKillsStart implements TemplateRule {
                     budget,
                     isLiveness
                         ? ", and there is no startup probe on that port"
-                        : "; log recovery can take "
+                        : ", but log recovery can take "
                             + (needed <= 60 ? "a minute" : (needed + 59) / 60 + " minutes")))
         .consequence(
-            "after a crash, a broker recovers its logs before it opens its port: killed during "
-                + "that, it restarts forever")
+            "after a crash, a broker recovers its logs before it opens its port. If the probe kills it during recovery, it restarts forever")
         .help(help);
   }
 

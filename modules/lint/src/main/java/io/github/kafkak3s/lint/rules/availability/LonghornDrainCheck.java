@@ -27,16 +27,16 @@ final class LonghornDrainCheck {
         .distinct()
         .filter(each -> each.isLonghornWithOneReplica() && !hasWorkingPolicy(bundle, each))
         .map(each -> each.object().orElseThrow())
-        .forEach(object -> reporter
-            .at(
-                object,
-                object.keyLocationOf("parameters"),
-                ("%s gives Kafka's volumes one Longhorn replica, and Longhorn's default"
-                        + " node-drain-policy blocks the drain of a node with a volume's last replica")
-                    .formatted(object.displayName()))
-            .consequence("kubectl drain never completes, and node upgrades stop")
-            .help("set Longhorn's node-drain-policy to allow-if-replica-is-stopped; a drained node"
-                + " then still holds the only copy of its volumes, so do not remove it"));
+        .forEach(
+            object -> reporter
+                .at(
+                    object,
+                    object.keyLocationOf("parameters"),
+                    ("%s gives Kafka's volumes only one Longhorn replica. By default, Longhorn blocks the drain of a node that holds the last replica of a volume")
+                        .formatted(object.displayName()))
+                .consequence("kubectl drain never completes, and node upgrades stop")
+                .help(
+                    "set Longhorn's node-drain-policy to allow-if-replica-is-stopped. Do not remove a drained node, because it still holds the only copy of its volumes"));
   }
 
   /** Returns whether a Setting or the values of a Helm chart in the bundle permit the drain. */

@@ -47,13 +47,14 @@ public final class NoDisruptionBudget implements ClusterRule {
                       object.displayName()))
           .markLatent()
           .consequence((mustRunOnSeparateNodes(cluster, uncovered)
-                  ? "drains of several nodes at the same time evict their pods together: "
-                  : "kubectl drain can evict several pods at once: ")
+                  ? "if several nodes are drained at the same time, their Kafka pods are evicted together. Then "
+                  : "kubectl drain can evict several Kafka pods at once. Then ")
               + describeOutage(cluster, uncovered))
           .help("add one PodDisruptionBudget with maxUnavailable: 1 that selects all Kafka pods");
       for (Workload other : uncovered.subList(1, uncovered.size())) {
         report.related(
-            other.object().location(), other.object().displayName() + " has none either");
+            other.object().location(),
+            other.object().displayName() + " has no PodDisruptionBudget either");
       }
     }
   }
@@ -62,11 +63,11 @@ public final class NoDisruptionBudget implements ClusterRule {
   private static String describeOutage(KafkaCluster cluster, List<Workload> evicted) {
     boolean votes = runsReplicatedRole(cluster.controllers(), evicted);
     if (votes && runsReplicatedRole(cluster.brokers(), evicted)) {
-      return "the quorum is lost, and acks=all fails";
+      return "the quorum is lost, and writes with acks=all fail";
     }
     return votes
-        ? "the quorum is lost, and no partition gets a new leader"
-        : "partitions go offline, and acks=all fails";
+        ? "the quorum is lost, and Kafka cannot elect partition leaders"
+        : "partitions go offline, and writes with acks=all fail";
   }
 
   /**

@@ -55,14 +55,14 @@ public final class NoExec implements TemplateRule {
                         Texts.shortenForDisplay(command.words().get(0).text().toString()),
                         isPiped ? "in a pipeline" : "without exec"))
             .consequence(
-                "the shell does not forward SIGTERM to Kafka: the kubelet kills it after the grace period"
+                "the shell does not forward SIGTERM to Kafka, so the kubelet kills Kafka after the grace period"
                     + (node.hasPersistentLogDirectory()
-                        ? ", and the next start has to recover every log"
+                        ? ". The next start then has to recover every log"
                         : ""))
             .help(
                 isPiped
-                    ? "remove the pipe, and start the command with exec: kubectl logs shows its output"
-                    : "put exec before the command");
+                    ? "remove the pipe, and start the command with exec. You can read its output with kubectl logs"
+                    : "put exec before the command that starts Kafka");
       }
     }
   }

@@ -12,9 +12,11 @@ public final class NoPriority implements WorkloadRule {
       reporter
           .at(
               workload.podSpecLocation(),
-              "the pods of " + workload.displayName() + " have no priorityClassName")
-          .consequence("when a node runs out of memory, the kubelet evicts them like any batch job")
-          .help("set priorityClassName to a PriorityClass of the Kubernetes cluster");
+              workload.displayName() + " does not set a priorityClassName")
+          .consequence(
+              "when a node runs out of memory, the kubelet gives Kafka's pods no priority over other pods, and may evict them")
+          .help(
+              "set priorityClassName in the pod template to a PriorityClass that exists in the Kubernetes cluster");
     }
   }
 }

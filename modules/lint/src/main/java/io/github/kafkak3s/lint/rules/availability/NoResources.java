@@ -47,7 +47,7 @@ public final class NoResources implements TemplateRule {
                   ? "when the node runs out of memory, these pods are killed first"
                   : "these containers can use up the memory of their node")
           .help(
-              "set resources.requests.memory and resources.limits.memory; for Kafka, use twice the heap size");
+              "set resources.requests.memory and resources.limits.memory. For the Kafka container, use twice the heap size");
     }
   }
 

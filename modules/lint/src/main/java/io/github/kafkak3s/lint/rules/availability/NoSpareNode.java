@@ -76,7 +76,7 @@ public final class NoSpareNode implements LintRule {
         .at(
             group.get(group.size() - 1).workload().object(),
             group.get(0).workload().locationOfPodSpecField("affinity"),
-            "%s pods of %s need different nodes (anti-affinity), but the cluster has %s"
+            "anti-affinity requires a separate node for each of the %s pods of %s, and the Kubernetes cluster has %s"
                 .formatted(
                     pods,
                     group.stream()
@@ -86,16 +86,18 @@ public final class NoSpareNode implements LintRule {
         .severity(tooMany ? Severity.ERROR : areBound ? Severity.INFO : WARNING)
         .impact(nodes * 2 <= pods ? Impact.CANNOT_RUN : Impact.UNAVAILABLE)
         .consequence(
-            tooMany ? "some pods stay Pending" : "while a node is down, its pod stays Pending")
+            tooMany
+                ? "some pods stay Pending"
+                : "while a node is down, its pod stays Pending, because there is no spare node")
         .help(
             tooMany
-                ? "add nodes, or let pods share a node: "
+                ? "add Kubernetes nodes. To let pods share a node instead, "
                     + (bundle.context().isGenerated()
                         ? "set spread: preferred on these pools"
                         : "make the anti-affinity preferred instead of required")
                 : areBound
-                    ? "accept it: node-local volumes keep the pods on their nodes"
-                    : "add a node");
+                    ? "leave this as it is, because node-local volumes keep the pods on their nodes anyway"
+                    : "add a spare Kubernetes node");
   }
 
   private static int countPods(List<KafkaNode> group) {

@@ -45,7 +45,7 @@ public final class NoSpread implements ClusterRule {
 
     String consequence() {
       return this == CONTROLLERS
-          ? "if that node fails, the quorum is lost, and the cluster is down"
+          ? "if that node fails, the controller quorum is lost, and the Kafka cluster is down"
           : "if that node fails, all replicas of some partitions are lost";
     }
   }
@@ -91,19 +91,19 @@ public final class NoSpread implements ClusterRule {
       reporter
           .at(
               findingLocation(workload),
-              "%s of %s %s may run on one node: %s"
+              "%s of %s %s may run on the same Kubernetes node, because %s"
                   .formatted(
                       together.size(),
                       nodes.size(),
                       group.displayName,
                       selectsOnlyOtherPods(workload)
                           ? "their anti-affinity or topology spread selects other pods"
-                          : "no anti-affinity or topology spread"))
+                          : "they have no anti-affinity or topology spread constraint"))
           .markLatent()
           .consequence(group.consequence())
           .help(
               together.get(0).pod().equals(together.get(1).pod())
-                  ? "run each Kafka node in a pod of its own: use a StatefulSet"
+                  ? "use a StatefulSet, so that each Kafka node runs in a separate pod"
                   : help(workload));
     }
   }
@@ -129,18 +129,19 @@ public final class NoSpread implements ClusterRule {
         Reporter.FindingBuilder report = reporter
             .at(
                 workload.podSpecLocation(),
-                "%s of %s %s have only one node to run on: their pod template allows only %s"
+                "%s of %s %s must run on the same Kubernetes node, because their pod template allows only %s"
                     .formatted(
                         pods, nodes.size(), group.displayName, String.join(" and ", each.getKey())))
             .markLatent()
             .consequence(group.consequence())
             .help(
-                "allow as many nodes as pods in nodeName, nodeSelector and affinity, and separate the pods with podAntiAffinity");
+                "change nodeName, nodeSelector or affinity to allow as many nodes as there are pods. Then separate the pods with podAntiAffinity");
         if (NoSpareNode.hasAntiAffinityTo(workload, workload)) {
           report
               .severity(Severity.ERROR)
               .impact(hosts * 2 > nodes.size() ? Impact.UNAVAILABLE : Impact.CANNOT_RUN)
-              .consequence("their anti-affinity allows one pod on a node: the others stay Pending");
+              .consequence(
+                  "their anti-affinity allows only one pod per node, so the other pods stay Pending");
         }
         return true;
       }
@@ -168,7 +169,7 @@ public final class NoSpread implements ClusterRule {
       reporter
           .at(
               nodes.get(0).workload().podSpecLocation(),
-              "%s of %s %s may run on one node: their PersistentVolumes are on %s"
+              "%s of %s %s may run on the same Kubernetes node, because their PersistentVolumes are on %s"
                   .formatted(
                       volumeHosts.pods(), nodes.size(), group.displayName, volumeHosts.host()))
           .markLatent()
@@ -219,12 +220,12 @@ public final class NoSpread implements ClusterRule {
   private static String help(Workload workload) {
     List<YamlNode> missed = PodPlacement.termsWithMisspeltKey(workload);
     if (missed.isEmpty() && selectsOnlyOtherPods(workload)) {
-      return "set its labelSelector to labels of these pods";
+      return "set labelSelector in the anti-affinity or topology spread constraint to labels that these pods have";
     }
     return missed.isEmpty()
         ? "add podAntiAffinity or topologySpreadConstraints for these pods, with topologyKey: "
             + "kubernetes.io/hostname"
-        : "set topologyKey: %2$s instead of %1$s, which no node has"
+        : "set topologyKey: %2$s instead of %1$s, because no node has that label"
             .formatted(
                 missed.get(0).textAt("topologyKey"),
                 PodPlacement.intendedTopologyKey(missed.get(0)).orElseThrow());

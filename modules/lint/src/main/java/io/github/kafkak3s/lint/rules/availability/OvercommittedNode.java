@@ -56,7 +56,7 @@ public final class OvercommittedNode implements LintRule {
   /** A node resource that pods consume. */
   private enum ResourceType {
     REQUESTED_MEMORY("a memory request", KubernetesNode::memory),
-    REQUESTED_CPU("a cpu request", KubernetesNode::cpu),
+    REQUESTED_CPU("a CPU request", KubernetesNode::cpu),
     MEMORY_LIMIT("a memory limit", KubernetesNode::memory),
     DISK("local volumes", KubernetesNode::disk);
 
@@ -165,8 +165,8 @@ public final class OvercommittedNode implements LintRule {
         hosts.stream().map(host -> demand.has.apply(host).orElseThrow()).toList();
     String size = new Quantity(pods.size().amount(), sizes.get(0).form()).toCanonicalForm();
     String shown = hosts.size() == 1
-        ? "one node with " + sizes.get(0).toCanonicalForm()
-        : hosts.size() + " nodes that each have "
+        ? "one node with a capacity of " + sizes.get(0).toCanonicalForm()
+        : hosts.size() + " nodes that each have a capacity of "
             + String.join(
                 " or ", sizes.stream().map(Quantity::toCanonicalForm).distinct().toList());
     reporter
@@ -180,18 +180,16 @@ public final class OvercommittedNode implements LintRule {
                     size,
                     shown,
                     demand == ResourceType.MEMORY_LIMIT
-                        ? "; K3s itself uses 1.6 GB on a server and 0.3 GB on an agent"
+                        ? ". K3s itself uses 1.6 GB on a server node and 0.3 GB on an agent node"
                         : ""))
         .consequence(
             switch (demand) {
               case MEMORY_LIMIT ->
-                "a node runs out of memory before its pods reach their limits, and the kernel "
-                    + "kills one of them";
+                "a node runs out of memory before its pods reach their limits, and the kernel kills one of the pods";
               case DISK ->
-                "the size of node-local volumes is not enforced: when the node's disk is full, "
-                    + "the kubelet evicts its pods";
-              default -> "some pods stay Pending, at the latest after a node restarts";
+                "nothing enforces the size of node-local volumes. When the node's disk is full, the kubelet evicts the pods on that node";
+              default -> "some pods stay Pending, either immediately or after a node restarts";
             })
-        .help("reduce the requests, or add a node");
+        .help("request less for the Kafka pods, or add a Kubernetes node");
   }
 }

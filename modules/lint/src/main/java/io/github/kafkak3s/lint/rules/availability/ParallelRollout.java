@@ -56,14 +56,14 @@ public final class ParallelRollout implements LintRule {
                 object,
                 object.locationOf(
                     "spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, MAX_UNAVAILABLE),
-                "a rolling update of %s restarts %s pods at once (maxUnavailable: %s), but %s tolerates only %s"
+                "a rolling update of %s restarts %s pods at once (maxUnavailable: %s), but %s tolerates the loss of only %s"
                     .formatted(
                         object.displayName(), number, text, tolerance.subject(), tolerance.max()))
             .markLatent()
             .consequence(
                 "every change of the pod template stops the cluster until these pods are ready "
                     + "again")
-            .help("remove maxUnavailable: the default is 1");
+            .help("remove maxUnavailable. The default is 1");
         return;
       }
     }
@@ -84,8 +84,7 @@ public final class ParallelRollout implements LintRule {
                   .formatted(object.displayName(), number, number))
           .markLatent()
           .consequence(
-              "some pods keep the old template, also after a restart: the cluster runs two "
-                  + "versions at once")
+              "some pods keep the old pod template even after a restart, so the cluster runs two versions at once")
           .help("set partition: 0 when the canary test is done");
     }
   }

@@ -41,8 +41,7 @@ public final class ProbeOnWrongPort implements NodeRule {
       String fault = "sends HTTP to the Kafka listener " + asked.get().name();
       report(node, probe, port.location(), fault, reporter)
           .consequence(
-              "Kafka closes the connection, and the probe always fails: the pod never becomes "
-                  + "ready, or keeps restarting")
+              "Kafka closes the connection, so the probe always fails. The pod never becomes ready or keeps restarting")
           .help("use tcpSocket instead of httpGet");
     } else if (number.isPresent() && OpenPorts.neverOpens(node, number.get())) {
       reportClosedPort(node, probe, port.location(), "port " + number.get(), reporter);
@@ -109,7 +108,8 @@ public final class ProbeOnWrongPort implements NodeRule {
       Reporter reporter) {
     String fault = "connects to %s, but Kafka listens on %s"
         .formatted(probedAddress, OpenPorts.describeListenerPorts(node));
-    report(node, probe, location, fault, reporter).help("use the port of one of these listeners");
+    report(node, probe, location, fault, reporter)
+        .help("change the probe's port to the port of one of these listeners");
   }
 
   private static Reporter.FindingBuilder report(
@@ -120,8 +120,8 @@ public final class ProbeOnWrongPort implements NodeRule {
             "the %s of %s %s".formatted(probe.field(), node.workload().displayName(), problem))
         .consequence(
             probe.field().equals("readinessProbe")
-                ? "the probe always fails: the pod never becomes ready"
-                : "the probe always fails: the kubelet keeps restarting the container")
+                ? "the probe always fails, so the pod never becomes ready"
+                : "the probe always fails, so the kubelet keeps restarting the container")
         .impact(impactOfFailingProbe(node.workload(), probe.field()))
         .about(probe.field());
   }

@@ -68,7 +68,7 @@ record QuotaCheck(ManifestModel bundle, Reporter reporter) {
             .at(
                 workload.object(),
                 container.node().keyLocationOf("resources"),
-                "%s requires %s in every container, but the container %s of %s has none"
+                "%s requires %s in every container, but the container %s of %s does not set it"
                     .formatted(
                         quota.displayName(), field, container.name(), workload.displayName()))
             .severity(severityFor(quota, workload))
@@ -103,12 +103,12 @@ record QuotaCheck(ManifestModel bundle, Reporter reporter) {
                       quota.displayName(),
                       limit.name(),
                       limit.value().textAt(),
-                      isKafkaAlone ? "the Kafka pods" : "the pods of the bundle",
+                      isKafkaAlone ? "the Kafka pods" : "the pods in these manifests",
                       needed))
           .severity(isKafkaAlone ? severityFor(quota, kafka.get(0)) : Severity.WARNING)
           .impact(Impact.CANNOT_RUN)
           .consequence("the API server rejects some of the pods or their PVCs (exceeded quota)")
-          .help("raise %s to at least %s".formatted(limit.name(), needed));
+          .help("raise %s in the ResourceQuota to at least %s".formatted(limit.name(), needed));
     }
   }
 
@@ -182,7 +182,7 @@ record QuotaCheck(ManifestModel bundle, Reporter reporter) {
         .at(
             workload.object(),
             container.node().keyLocationOf("resources"),
-            "the %s of the container %s of %s is %s, which is %s of a LimitRange, %s"
+            "the %s of the container %s of %s is %s, which is %s that a LimitRange sets (%s)"
                 .formatted(
                     setting,
                     container.name(),

@@ -96,7 +96,7 @@ record RecommendedHeap(
     long half = Math.min(limit / 2, MAX_HEAP_MIB);
     if (half >= min && !leavesTooLittlePageCache(half, limit)) {
       return "set " + formatHeapSetting(half)
-          + (half == limit / 2 ? ", half of the memory limit" : "");
+          + (half == limit / 2 ? ", which is half of the memory limit" : "");
     }
     long enough = Math.max(min, limit == 0 ? 1024 : 0);
     String memory = formatSize(Math.max(2 * enough, enough + minHeadroom)) + "i";

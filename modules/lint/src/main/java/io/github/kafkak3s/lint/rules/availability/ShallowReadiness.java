@@ -25,7 +25,7 @@ public final class ShallowReadiness implements TemplateRule {
         reporter
             .at(
                 node.workload().locationOfPodSpecField("containers"),
-                "the pods of " + object.displayName() + " have no readiness probe")
+                object.displayName() + " has no readiness probe for Kafka")
             .consequence("Services route clients to a broker that is still starting")
             .help("add a readinessProbe with tcpSocket on the broker's port");
       }
@@ -42,7 +42,7 @@ public final class ShallowReadiness implements TemplateRule {
           reporter,
           readiness.get().location(),
           node,
-          "are ready as soon as the port opens, and minReadySeconds is not set",
+          "count as ready as soon as their port opens, because minReadySeconds is not set",
           "set minReadySeconds: 30 in the spec of the " + object.kind());
     }
   }
@@ -53,10 +53,8 @@ public final class ShallowReadiness implements TemplateRule {
         .at(location, "the pods of %s %s".formatted(node.workload().displayName(), problem))
         .consequence(
             node.isDedicatedController()
-                ? "a rolling update restarts the next controller before this one has joined the "
-                    + "quorum again: for that time there is no leader"
-                : "a rolling update restarts the next broker while partitions are "
-                    + "under-replicated: acks=all fails")
+                ? "a rolling update restarts the next controller before the previous one has rejoined the quorum. During that time, the quorum has no leader"
+                : "a rolling update restarts the next broker while partitions are still under-replicated, so writes with acks=all fail")
         .help(help);
   }
 }

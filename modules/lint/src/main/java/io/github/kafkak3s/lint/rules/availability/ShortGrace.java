@@ -23,13 +23,13 @@ public final class ShortGrace implements TemplateRule {
       reporter
           .at(
               workload.locationOfPodSpecField(GRACE_PERIOD_FIELD),
-              "the pods of %s have %s s to stop%s"
+              "%s gives Kafka only %s s to shut down%s"
                   .formatted(
                       workload.displayName(),
                       seconds,
-                      written.isEmpty() ? ", the default of " + GRACE_PERIOD_FIELD : ""))
-          .consequence("the kubelet kills a broker that needs longer, and its next start has to"
-              + " recover every log")
+                      written.isEmpty() ? ", which is the default of " + GRACE_PERIOD_FIELD : ""))
+          .consequence(
+              "the kubelet kills a broker that needs longer to shut down. At its next start, that broker has to recover every log")
           .help("set " + GRACE_PERIOD_FIELD + ": 120")
           .fix(new Fix.Replace(GRACE_PERIOD_FIELD, "120"));
     }

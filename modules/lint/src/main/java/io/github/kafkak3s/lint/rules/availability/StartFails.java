@@ -23,16 +23,17 @@ public final class StartFails implements LintRule {
     for (Workload workload :
         reporter.hasAllObjectsOfKind("Service") ? bundle.kafkaWorkloads() : List.<Workload>of()) {
       InitDeadlock.detect(bundle, workload)
-          .ifPresent(wait -> reporter
-              .at(
-                  wait.location(),
-                  "the init container %s waits for %s, which only its own pods open (%s)"
-                      .formatted(wait.container(), wait.awaitedAddress(), workload.displayName()))
-              .consequence(
-                  "the pods stay in Init forever: Kafka starts only after the init container "
-                      + "has finished")
-              .help("remove the init container: brokers and controllers wait for each other by "
-                  + "themselves"));
+          .ifPresent(
+              wait -> reporter
+                  .at(
+                      wait.location(),
+                      "the init container %s waits for %s, but only the pods of its own %s open that port"
+                          .formatted(
+                              wait.container(), wait.awaitedAddress(), workload.displayName()))
+                  .consequence(
+                      "the pods stay in Init forever, because Kafka starts only after the init container has finished")
+                  .help(
+                      "remove the init container. Brokers and controllers already wait for each other"));
     }
     for (Workload workload : bundle.workloads()) {
       for (Container container : workload.allContainers()) {
@@ -78,22 +79,20 @@ public final class StartFails implements LintRule {
             "container %s of %s runs %s, which is not executable"
                 .formatted(container.name(), workload.displayName(), program.text()))
         .consequence(
-            "the container does not start (permission denied): files of ConfigMaps and Secrets "
-                + "have the mode 0644")
-        .help("run it with a shell, command: [bash, %s], or set defaultMode: 0755 on the volume"
-            .formatted(program.text()));
+            "the container does not start (permission denied), because files from ConfigMaps and Secrets have the mode 0644")
+        .help(
+            "run the script through a shell with command: [bash, %s]. Alternatively, set defaultMode: 0755 on the volume"
+                .formatted(program.text()));
   }
 
   private static void reportRepeatedFormat(KafkaNode node, Command format, Reporter reporter) {
     reporter
         .at(
             format.location(),
-            ("kafka-storage format without --ignore-formatted fails at every start of %s except "
-                    + "the first")
+            ("kafka-storage format runs without --ignore-formatted, so it fails at every start of %s except the first")
                 .formatted(node.podName()))
         .consequence(
-            "after its first restart, the pod is in CrashLoopBackOff: Log directory … is already "
-                + "formatted")
+            "after its first restart, the pod is in CrashLoopBackOff with the error \"Log directory … is already formatted\"")
         .help("add --ignore-formatted to the command");
   }
 
@@ -104,7 +103,7 @@ public final class StartFails implements LintRule {
             location,
             "the container of %s starts Kafka in the background, with -daemon"
                 .formatted(node.podName()))
-        .consequence("the container exits immediately, and Kafka with it (CrashLoopBackOff)")
+        .consequence("the container exits immediately, which also stops Kafka (CrashLoopBackOff)")
         .help("remove -daemon, and put exec before the command in a script");
   }
 
@@ -115,20 +114,20 @@ public final class StartFails implements LintRule {
       SourceLocation location,
       Reporter reporter) {
     String name = container.container().name();
-    String why = run.failure().map(failure -> ": " + failure.description()).orElse("");
+    String why =
+        run.failure().map(failure -> ", because " + failure.description()).orElse("");
     reporter
         .at(
             location,
             run.outcome() == ScriptRun.ScriptOutcome.FAILS
                 ? "the script of container %s always fails in %s%s"
                     .formatted(name, node.podName(), why)
-                : "the script of container %s exits in %s without starting Kafka"
+                : "in pod %2$s, the script of container %1$s exits without starting Kafka"
                     .formatted(name, node.podName()))
-        .consequence("Kafka never starts: the pod is in CrashLoopBackOff")
+        .consequence("Kafka never starts, and the pod is in CrashLoopBackOff")
         .help(
             run.outcome() == ScriptRun.ScriptOutcome.FAILS
-                ? "fix the command, or handle its failure: command || default"
-                : "end the script with exec and Kafka's start command, and close all "
-                    + "here-documents before it");
+                ? "fix the command, or handle its failure with a fallback, as in command || default"
+                : "end the script with exec followed by Kafka's start command. Check that every here-document before that line is closed");
   }
 }

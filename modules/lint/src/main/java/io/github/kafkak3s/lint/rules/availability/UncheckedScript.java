@@ -58,7 +58,7 @@ public final class UncheckedScript implements TemplateRule {
     reporter
         .at(
             command.location(),
-            "the script of container %s continues if \"%s\" fails"
+            "the script of container %s continues even if \"%s\" fails"
                 .formatted(run.container().name(), Texts.shortenForDisplay(command.text())))
         .consequence(
             isFormat
@@ -66,8 +66,7 @@ public final class UncheckedScript implements TemplateRule {
                 : "Kafka then fails with a misleading error, and the real cause appears earlier in the log")
         .help(
             isFormat
-                ? "add set -e at the top of the script, and --ignore-formatted to the format "
-                    + "command"
+                ? "add set -e at the top of the script. Also add --ignore-formatted to the format command"
                 : "add set -e at the top of the script");
   }
 }

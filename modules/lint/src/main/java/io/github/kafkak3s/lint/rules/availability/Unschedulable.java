@@ -76,14 +76,15 @@ public final class Unschedulable implements LintRule {
         .at(
             workload.object(),
             first.node().location(),
-            "a pod of %s needs %s, but no node fits: %s%s"
+            "a pod of %s needs %s, but no Kubernetes node offers that (%s%s)"
                 .formatted(
                     workload.displayName(),
                     first.requirement(),
                     String.join(", ", shown),
                     misfits.size() > MAX_SHOWN ? ", …" : ""))
         .consequence("the pod stays Pending")
-        .help("change the request or selector, or add a fitting node to target.nodes");
+        .help(
+            "change the pod's resource request or node selector, or add a suitable node to target.nodes");
   }
 
   private static void reportMissingToleration(Workload workload, Reporter reporter) {
@@ -94,6 +95,6 @@ public final class Unschedulable implements LintRule {
             "the pods of %s have no toleration, but every node is tainted"
                 .formatted(workload.displayName()))
         .consequence("the pods stay Pending")
-        .help("add a toleration for the taint, or a schedulable node to target.nodes");
+        .help("add a toleration for the taint, or add an untainted node to target.nodes");
   }
 }

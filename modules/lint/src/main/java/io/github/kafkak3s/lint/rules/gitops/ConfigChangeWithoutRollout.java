@@ -47,10 +47,9 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
             "a change of %s does not restart the pods of %s"
                 .formatted(configMap.displayName(), workload.object().displayName()))
         .consequence(
-            "Kafka reads its configuration only at startup: the brokers keep the old configuration"
-                + " until they restart, and then differ from each other")
-        .help("add a checksum of the ConfigMap as an annotation of the pod template, or use"
-            + " Kustomize's configMapGenerator, which adds a hash to its name")
+            "Kafka reads its configuration only at startup. Each broker keeps the old configuration until it happens to restart, so the brokers end up with different settings")
+        .help(
+            "add a checksum of the ConfigMap as an annotation of the pod template. Alternatively, use Kustomize's configMapGenerator, which adds a hash to the ConfigMap's name")
         .related(workload.podSpecLocation(), "the pod template, which does not change");
   }
 

@@ -38,13 +38,13 @@ public final class CrdAssumed implements LintRule {
             .at(
                 object,
                 object.location(),
-                "%s needs the CustomResourceDefinitions of %s, which K3s does not contain"
+                "%s needs the CustomResourceDefinitions of %s, which K3s does not include"
                     .formatted(object.displayName(), group))
             .consequence(
-                "if the add-on is not installed, the sync fails (no matches for kind), and the"
-                    + " brokers are not applied either")
-            .help("move it to a directory that is applied after the add-on, or annotate it: "
-                + K8sObject.ARGO_CD_SYNC_OPTIONS_ANNOTATION + ": " + SKIP_DRY_RUN_OPTION);
+                "if those CRDs are not installed, the GitOps sync fails with \"no matches for kind\". The brokers are then not deployed either")
+            .help(
+                "move this object to a directory that is applied after the CRDs are installed. Alternatively, add the annotation "
+                    + K8sObject.ARGO_CD_SYNC_OPTIONS_ANNOTATION + ": " + SKIP_DRY_RUN_OPTION);
       }
     }
   }

@@ -42,7 +42,8 @@ public final class DangerousSyncOption implements LintRule {
       if (object.hasKind("PersistentVolumeClaim") && object.hasSyncOption("Replace=true")) {
         report
             .severity(ERROR)
-            .consequence("every sync deletes the PVC, and its data as soon as the pod restarts");
+            .consequence(
+                "every GitOps sync deletes the PVC. Its data is lost as soon as the pod restarts");
       }
     }
     if (object
@@ -51,7 +52,7 @@ public final class DangerousSyncOption implements LintRule {
         .equalsIgnoreCase("enabled")) {
       report(
           object.keyLocationOf("metadata", "annotations", FLUX_FORCE_ANNOTATION),
-          "Flux's force",
+          "Flux's force option",
           object,
           reporter);
     }
@@ -71,7 +72,7 @@ public final class DangerousSyncOption implements LintRule {
     } else if (object.hasKind("Kustomization")
         && object.group().equals("kustomize.toolkit.fluxcd.io")
         && object.node().textAt("spec", "force").equals("true")) {
-      report(object.keyLocationOf("spec", "force"), "Flux's force", object, reporter);
+      report(object.keyLocationOf("spec", "force"), "Flux's force option", object, reporter);
     }
   }
 
@@ -81,9 +82,8 @@ public final class DangerousSyncOption implements LintRule {
         .at(object, location, "%s is enabled for %s".formatted(option, object.displayName()))
         .markLatent()
         .consequence(
-            "if the API server rejects a change, even a typo, the sync deletes and recreates the"
-                + " StatefulSet with all pods, or the PVC with its data")
-        .help("remove the option; to change an immutable field, run kubectl delete statefulset"
-            + " --cascade=orphan");
+            "if the API server rejects a change, even a typo, the GitOps sync deletes and recreates the object. A StatefulSet loses all its pods, and a PVC loses its data")
+        .help(
+            "remove the force option. To change an immutable field, run kubectl delete statefulset --cascade=orphan instead");
   }
 }

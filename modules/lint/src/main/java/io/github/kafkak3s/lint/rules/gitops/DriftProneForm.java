@@ -24,7 +24,7 @@ import java.util.function.Function;
  * KK9010: reports values that the API server normalizes, which Argo CD can show as permanent drift.
  */
 public final class DriftProneForm implements LintRule {
-  private static final String REMOVE_HELP = "remove it";
+  private static final String REMOVE_HELP = "remove this field";
   private static final Set<String> QUANTITY_MAP_FIELDS =
       Set.of("requests", "limits", "hard", "capacity");
   private static final Set<String> DROPPED_FIELDS =
@@ -78,7 +78,10 @@ public final class DriftProneForm implements LintRule {
       checkFileMode(mode, reporter);
     } else if (name.equals("creationTimestamp")) {
       report(
-          entry.keyLocation(), "creationTimestamp is set by the API server", REMOVE_HELP, reporter);
+          entry.keyLocation(),
+          "the manifest sets creationTimestamp, but the API server sets that field itself",
+          REMOVE_HELP,
+          reporter);
     }
     if (name.equals("volumeClaimTemplates") && value instanceof YamlList claims) {
       claims
@@ -92,7 +95,10 @@ public final class DriftProneForm implements LintRule {
         && value instanceof YamlMap map
         && map.entries().isEmpty()) {
       report(
-          entry.keyLocation(), name + " is empty; the API server drops it", REMOVE_HELP, reporter);
+          entry.keyLocation(),
+          name + " is empty, so the API server drops the field",
+          REMOVE_HELP,
+          reporter);
     }
   }
 
@@ -108,8 +114,8 @@ public final class DriftProneForm implements LintRule {
       String missing = String.join(", ", fields.keySet());
       report(
               location,
-              "the API server adds defaults to the claim template " + name,
-              "write " + missing,
+              "the API server adds default fields to the volume claim template " + name,
+              "write " + missing + " in the volume claim template",
               reporter)
           .about(name);
     }
@@ -127,8 +133,8 @@ public final class DriftProneForm implements LintRule {
       String text = scalar.text();
       String stored = normalizer.apply(text).orElse(text);
       if (!stored.equals(text)) {
-        String what =
-            "%s: %s is stored as %s".formatted(entry.name(), Texts.shortenForDisplay(text), stored);
+        String what = "the API server normalizes %s: %s to %s"
+            .formatted(entry.name(), Texts.shortenForDisplay(text), stored);
         report(scalar.location(), what, "write " + stored, reporter);
       }
     }
@@ -139,7 +145,8 @@ public final class DriftProneForm implements LintRule {
     if (mode.isPlain() && text.matches("0[0-7]{1,5}|0o[0-7]{1,4}")) {
       report(
           mode.location(),
-          "the mode %s is octal for some parsers and decimal for others".formatted(text),
+          "some YAML parsers read the file mode %s as octal, and others read it as decimal"
+              .formatted(text),
           "write " + Integer.parseInt(text.replace("o", ""), 8),
           reporter);
     }
@@ -154,7 +161,7 @@ public final class DriftProneForm implements LintRule {
     if (isPort && port.at("protocol") == null) {
       report(
           port.location(),
-          "the port has no protocol; the API server stores TCP",
+          "the port has no protocol, so the API server adds protocol: TCP",
           "write protocol: TCP",
           reporter);
     }
@@ -165,8 +172,7 @@ public final class DriftProneForm implements LintRule {
     return reporter
         .at(location, problem)
         .consequence(
-            "Argo CD can compare the text with the stored form and show the object as OutOfSync"
-                + " after every sync")
+            "the manifest differs from the object that the API server stores, so Argo CD may show the object as OutOfSync after every sync")
         .help(help);
   }
 }

@@ -94,12 +94,12 @@ public final class FluxSubstitution implements LintRule {
             location,
             (isSubstitutionEnabled
                     ? "Flux's post-build substitution rewrites %s in %s"
-                    : "Flux's post-build substitution, if it is enabled, rewrites %s in %s")
+                    : "if Flux's post-build substitution is enabled, it rewrites %s in %s")
                 .formatted(Texts.shortenForDisplay(expression), object.displayName()))
         .severity(isSubstitutionEnabled ? ERROR : INFO)
         .consequence(
-            "Flux replaces an unknown variable with an empty string or fails the Kustomization,"
-                + " and replaces $$ with $")
-        .help("annotate the object: " + SUBSTITUTE_ANNOTATION + ": disabled");
+            "Flux replaces an unknown variable with an empty string, or fails the Kustomization. It also replaces $$ with $")
+        .help("turn off substitution for this object with the annotation " + SUBSTITUTE_ANNOTATION
+            + ": disabled");
   }
 }

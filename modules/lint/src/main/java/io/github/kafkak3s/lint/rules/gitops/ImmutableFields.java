@@ -28,14 +28,15 @@ public final class ImmutableFields implements WorkloadRule {
         Reporter.FindingBuilder report = reporter
             .at(
                 locations.get(0),
-                "serviceName, podManagementPolicy and selector of %s are immutable"
+                "the fields serviceName, podManagementPolicy and selector of %s cannot be changed once it exists"
                     .formatted(workload.object().displayName()))
             .consequence(
-                "the API server rejects a change (422 Forbidden), and the sync fails until it is"
-                    + " reverted")
-            .help("run kubectl delete statefulset --cascade=orphan before you change one, then"
-                + " sync");
-        locations.stream().skip(1).forEach(location -> report.related(location, "also immutable"));
+                "the API server rejects a change to these fields (422 Forbidden). The GitOps sync fails until you revert the change")
+            .help(
+                "run kubectl delete statefulset --cascade=orphan before you change one of these fields. Then sync again");
+        locations.stream()
+            .skip(1)
+            .forEach(location -> report.related(location, "this field is also immutable"));
       }
     }
   }

@@ -41,14 +41,13 @@ public final class MutableHelperImage implements LintRule {
       reporter
           .at(location, named + " has no fixed version")
           .consequence(
-              "a rescheduled pod may run a different version from the other pods, and does not start"
-                  + " while the registry is down")
-          .help("set an exact version, or remove the container");
+              "a rescheduled pod may run a different version from the other pods. It also cannot start while the registry is down")
+          .help("set an exact version in the image tag, or remove the container");
     } else if (container.image().digest().isEmpty() && !kafkaImages.contains(image)) {
       reporter
           .at(location, named + " has a tag, but no digest")
           .severity(INFO)
-          .help("add its digest, @sha256:…");
+          .help("pin the image by adding its digest (@sha256:…) after the tag");
     }
   }
 }

@@ -28,7 +28,7 @@ public final class MutableImage implements TemplateRule {
               isAlone
                   ? "any restart can be an upgrade to another Kafka release"
                   : "a rescheduled pod may run a different Kafka release from the other brokers")
-          .help("set an exact version, preferably with its digest");
+          .help("set an exact version in the image tag, preferably with the image's digest");
       if (!isAlone) {
         report.markLatent();
       }
@@ -36,7 +36,7 @@ public final class MutableImage implements TemplateRule {
       reporter
           .at(location, "the image " + image + " has a tag, but no digest")
           .severity(INFO)
-          .help("add its digest, @sha256:…");
+          .help("pin the image by adding its digest (@sha256:…) after the tag");
     }
   }
 }

@@ -33,7 +33,8 @@ public final class NoKustomization implements LintRule {
       reporter
           .at(location.get(), "the directory has no kustomization.yaml")
           .impact(Impact.IN_PRODUCTION)
-          .consequence("files that are applied by hand can be forgotten")
+          .consequence(
+              "without a list of the files, it is easy to forget one when you apply them by hand")
           .help("add a kustomization.yaml that lists the files");
       return;
     }
@@ -52,8 +53,8 @@ public final class NoKustomization implements LintRule {
     for (K8sObject first : unlisted.values()) {
       reporter
           .at(first.location(), "the kustomization does not list this file")
-          .consequence("kubectl, Argo CD and Flux do not apply its objects")
-          .help("add it to resources: or patches: of the kustomization, or delete it")
+          .consequence("kubectl, Argo CD and Flux do not apply the objects in this file")
+          .help("add the file to resources or patches in kustomization.yaml, or delete the file")
           .related(
               set.kustomizations().get(0).keyLocationOf("resources"),
               "the resources of the kustomization");
@@ -75,10 +76,10 @@ public final class NoKustomization implements LintRule {
     Reporter.FindingBuilder finding =
         reporter.at(problem.location(), problem.message()).help(problem.help()).affectsKafka();
     switch (problem.effect()) {
-      case IGNORED -> finding.consequence("Kustomize ignores the entry without a message");
+      case IGNORED -> finding.consequence("Kustomize silently ignores the entry");
       case NEEDS_FILE ->
         finding.consequence(
-            "Kustomize fails without the file, and lint does not check its content");
+            "Kustomize fails if the file is missing, and lint cannot check the file's content");
       case REJECTED_BY_RELEASE ->
         finding.consequence("kubectl 1.32 (Kustomize 5.5) rejects the whole kustomization");
       default ->

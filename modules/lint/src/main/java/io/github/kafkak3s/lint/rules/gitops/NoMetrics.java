@@ -33,10 +33,9 @@ public final class NoMetrics implements LintRule {
       return;
     }
     reporter
-        .at(location.get(), "the bundle has no exporter, JMX port or monitor for Kafka metrics")
+        .at(location.get(), "the manifests have no exporter, JMX port or monitor for Kafka metrics")
         .consequence(
-            "under-replicated partitions, a full disk or a lost voter go unnoticed until clients"
-                + " fail")
+            "under-replicated partitions, a full disk or a lost controller go unnoticed until clients fail")
         .help("add a metrics exporter, and an alert on under-replicated partitions");
   }
 

@@ -42,12 +42,11 @@ public final class NoStandardLabels implements LintRule {
                 : "the pods have no app.kubernetes.io labels, and their selector is only %s"
                     .formatted(selector))
         .consequence(
-            "a Service or PodDisruptionBudget with this selector also matches other pods with the"
-                + " label, such as an exporter")
+            "a Service or PodDisruptionBudget with this selector also matches other pods with the same label, such as an exporter")
         .help(
-            "add the labels app.kubernetes.io/name, /instance and /component, and select by labels"
-                + " that only these pods have; the selector of a StatefulSet is immutable");
-    other.ifPresent(each -> report.related(each.object().location(), "also matched"));
+            "add the labels app.kubernetes.io/name, app.kubernetes.io/instance and app.kubernetes.io/component. Then select by labels that only these pods have. The selector of an existing StatefulSet cannot be changed");
+    other.ifPresent(
+        each -> report.related(each.object().location(), "the selector also matches these pods"));
   }
 
   private static Optional<Workload> otherSelectedWorkload(ManifestModel bundle, Workload workload) {

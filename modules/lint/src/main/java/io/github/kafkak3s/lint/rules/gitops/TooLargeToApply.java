@@ -24,9 +24,9 @@ public final class TooLargeToApply implements LintRule {
         reporter
             .at(object, object.location(), object.displayName() + " is larger than 256 KiB")
             .consequence(
-                "kubectl apply and Argo CD copy it into an annotation, and the API server"
-                    + " rejects that: metadata.annotations: Too long: may not be more than 262144 bytes")
-            .help("split it into several objects, or apply it with kubectl apply --server-side");
+                "kubectl apply and Argo CD copy the whole object into an annotation. The API server rejects it with \"metadata.annotations: Too long: may not be more than 262144 bytes\"")
+            .help(
+                "split the object into several smaller ones, or apply it with kubectl apply --server-side");
       }
     }
   }

@@ -40,9 +40,9 @@ public final class UnprotectedData implements LintRule {
                 object.keyLocationOf("metadata"),
                 "Argo CD or Flux can prune %s".formatted(object.displayName()))
             .consequence(
-                "if it is removed from Git by mistake, pruning deletes it with the brokers' data,"
-                    + " immediately and permanently")
-            .help("annotate it: " + String.join("; ", missing));
+                "if someone removes this object from Git by mistake, pruning immediately and permanently deletes it along with the brokers' data")
+            .help("protect the object from pruning by annotating it with "
+                + String.join("; ", missing));
       }
     }
   }

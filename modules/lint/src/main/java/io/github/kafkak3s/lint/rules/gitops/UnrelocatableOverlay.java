@@ -86,12 +86,12 @@ public final class UnrelocatableOverlay implements LintRule {
                 "%s moves Kafka to the namespace %s, but its host names end in .%s.svc"
                     .formatted(deployer.object().displayName(), target.textAt(), written.get()))
             .impact(node.voterList().size() > 1 ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)
-            .consequence("advertised listeners and voters keep the old namespace: the Kafka nodes"
-                + " cannot connect to each other, or connect to another cluster")
+            .consequence(
+                "the advertised listeners and the voter list keep the old namespace. The Kafka nodes cannot connect to each other, or they connect to another cluster")
             .help(
                 isGenerated
-                    ? "remove it, set metadata.namespace in kafka.yaml instead, and run generate"
-                    : "set it to %s, or change the namespace in the host names"
+                    ? "remove this namespace override. Instead, set metadata.namespace in kafka.yaml and run mvn kafka-k3s:generate"
+                    : "set the namespace to %s, or change the namespace in the host names"
                         .formatted(written.get()));
         return;
       }
@@ -153,10 +153,14 @@ public final class UnrelocatableOverlay implements LintRule {
   private static Reporter.FindingBuilder report(
       K8sObject object, SourceLocation location, String subject, String field, Reporter reporter) {
     return reporter
-        .at(object, location, "%s changes %s of a generated bundle".formatted(subject, field))
-        .consequence("Kustomize does not change advertised listeners, voters, node ids and the"
-            + " configuration checksum: the brokers cannot connect to each other, or connect"
-            + " to another cluster")
-        .help("set it in kafka.yaml instead, for example in an environment, and run generate");
+        .at(
+            object,
+            location,
+            "%s changes %s in manifests that are generated from kafka.yaml"
+                .formatted(subject, field))
+        .consequence(
+            "Kustomize does not update the advertised listeners, voters, node ids or configuration checksum to match. The brokers cannot connect to each other, or they connect to another cluster")
+        .help(
+            "make this change in kafka.yaml instead, for example under environments. Then run mvn kafka-k3s:generate");
   }
 }

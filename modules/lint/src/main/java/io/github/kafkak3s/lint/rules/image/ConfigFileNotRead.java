@@ -54,13 +54,15 @@ public final class ConfigFileNotRead implements LintRule {
     reporter
         .at(
             file.keyLocation(),
-            "%s is mounted at %s, but Kafka does not read it: its %s no effect"
+            "%s is mounted at %s, but Kafka does not read that file, so its %s no effect"
                 .formatted(
                     file.key(),
                     file.path(),
-                    dead.size() == 1 ? "option has" : dead.size() + " options have"))
+                    dead.size() == 1 ? "setting has" : dead.size() + " settings have"))
         .consequence(
-            instead.isEmpty() ? "Kafka runs with different settings" : "Kafka runs with " + instead)
+            instead.isEmpty()
+                ? "Kafka runs with other settings than those in the file"
+                : "Kafka runs with " + instead)
         .help(
             node.startMethod().configPath().isPresent()
                 ? "pass this file to kafka-server-start instead of "
@@ -82,7 +84,7 @@ public final class ConfigFileNotRead implements LintRule {
     return node.image().mountedPropertiesFiles().isEmpty()
         ? "pass this file to kafka-server-start in the command, or use environment variables"
         : "mount this file as " + node.image().mountedPropertiesFiles().get(0)
-            + ", where the image reads it, or use environment variables";
+            + ", where the image reads it. Alternatively, configure Kafka with environment variables";
   }
 
   /**
@@ -95,6 +97,6 @@ public final class ConfigFileNotRead implements LintRule {
         .flatMap(entry -> node.effectiveConfig().findOrDefault(name))
         .flatMap(NodeProperty::value)
         .filter(value -> !value.equals(written.value()))
-        .map(value -> name + "=" + value + " (in the file: " + written.value() + ")");
+        .map(value -> name + "=" + value + " (the file says " + written.value() + ")");
   }
 }

@@ -72,25 +72,25 @@ public final class ControllerListenerMissing implements LintRule {
             location,
             unnamed.isPresent()
                 ? node.podName() + " is a controller, but controller.listener.names is not set"
-                : "%s is a controller, but listens on %s only; controller.listener.names is %s"
+                : "%s is a controller, but it listens only on %s, and controller.listener.names is %s"
                     .formatted(
                         node.podName(),
                         bound.isEmpty() ? "nothing" : String.join(", ", bound),
                         names.map(each -> String.join(", ", each)).orElse("not set")))
         .consequence(
-            "Kafka exits at startup: controller.listener.names must contain at least one value"
-                + " appearing in the 'listeners' configuration")
+            "Kafka exits at startup with \"controller.listener.names must contain at least one value appearing in the 'listeners' configuration\"")
         .help(
             isCase
                 ? "write the names in upper case in controller.listener.names"
                 : unnamed
                     .map(name -> "set controller.listener.names=" + name)
-                    .orElse("add CONTROLLER://:9093 to listeners, and CONTROLLER to "
-                        + "controller.listener.names"));
+                    .orElse(
+                        "add CONTROLLER://:9093 to listeners, and add CONTROLLER to controller.listener.names"));
     node.declaredConfig()
         .findExplicit("controller.listener.names")
         .filter(option -> written.isEmpty())
-        .ifPresent(option -> report.related(option.keyLocation(), "set here, but not in effect"));
+        .ifPresent(option -> report.related(
+            option.keyLocation(), "the setting is here, but Kafka does not read it"));
   }
 
   /**

@@ -87,11 +87,12 @@ public final class EnvMapping implements TemplateRule {
     reporter
         .at(
             variable.location(),
-            "%s sets the option %s, not %s".formatted(variable.name(), option, intended))
-        .consequence("Kafka ignores the unknown option")
-        .help("rename it to "
+            "the image turns %s into the Kafka setting %s, not into %s"
+                .formatted(variable.name(), option, intended))
+        .consequence("Kafka ignores the unknown setting")
+        .help("rename the variable to "
             + node.image().variableForProperty(intended).orElse(intended)
-            + ": _ stands for a dot, __ for an underscore, ___ for a hyphen")
+            + ". In a variable name, _ stands for a dot, __ for an underscore and ___ for a hyphen")
         .movesDataIf(LogDirectory.isSetBy(intended))
         .about(option);
   }

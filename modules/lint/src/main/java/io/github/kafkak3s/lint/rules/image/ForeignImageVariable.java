@@ -83,17 +83,18 @@ public final class ForeignImageVariable implements TemplateRule {
     String image = node.container().image().shortRepository();
     String made = node.image()
         .propertyForVariable(variable.name())
-        .map(option -> "Kafka ignores the unknown option %s, and ".formatted(option))
+        .map(option -> "Kafka ignores the unknown setting %s, and ".formatted(option))
         .orElse("");
     reporter
         .at(
             variable.location(),
-            "%s is read by %s, not by %s".formatted(variable.name(), reader, image))
+            "the variable %s works only with %s, but this container runs %s"
+                .formatted(variable.name(), reader, image))
         .consequence(made + describeEffectiveValue(node, variable.name()))
         .help(equivalentVariable(node.image(), variable.name())
             .filter(name -> !isSet(node, name))
-            .map(name -> "rename it to %s".formatted(name))
-            .orElse("remove it"))
+            .map(name -> "rename the variable to %s".formatted(name))
+            .orElse("remove this variable"))
         .movesDataIf(imageWithOtherNamingScheme(node.image())
             .propertyForVariable(variable.name())
             .filter(LogDirectory::isSetBy)
@@ -128,14 +129,15 @@ public final class ForeignImageVariable implements TemplateRule {
   /** Describes the value that takes effect instead of the ignored variable. */
   private static String describeEffectiveValue(KafkaNode node, String name) {
     if (name.equals(CLUSTER_ID)) {
-      return "the disk is formatted with another cluster id, a random one if none is set";
+      return "the disk is formatted with a different cluster id, which is random if none is set";
     }
     Optional<String> option = imageWithOtherNamingScheme(node.image()).propertyForVariable(name);
     return option
         .flatMap(node.effectiveConfig()::findOrDefault)
         .flatMap(setting -> setting.isExplicit()
-            ? Optional.of("the value of %s that is set elsewhere applies".formatted(option.get()))
-            : setting.value().map(value -> "%s=%s applies".formatted(option.get(), value)))
+            ? Optional.of(
+                "Kafka uses the value of %s that is set elsewhere".formatted(option.get()))
+            : setting.value().map(value -> "Kafka runs with %s=%s".formatted(option.get(), value)))
         .or(() -> option.map(each -> each + " is not set"))
         .orElse("the variable has no effect");
   }

@@ -60,8 +60,9 @@ public final class FrozenImage implements LintRule {
       reporter
           .at(location, shown + (isChart ? " is" : " looks like") + " a Helm chart, not an image")
           .severity(isChart ? ERROR : WARNING)
-          .consequence("a chart has no program to run: the container never starts")
-          .help("use " + suggestedImage(image) + "; install a chart with helm");
+          .consequence(
+              "the container never starts, because a Helm chart contains no program to run")
+          .help("use " + suggestedImage(image) + ". To install a chart, use helm");
       return;
     }
     Optional<String> withdrawn = findWithdrawalReason(image);
@@ -73,13 +74,18 @@ public final class FrozenImage implements LintRule {
     }
     Reporter.FindingBuilder report = withdrawn.isPresent()
         ? reporter
-            .at(location, withdrawn.get() + ": " + shown)
-            .consequence("a pod on a node without the image in its cache stays in ImagePullBackOff")
+            .at(
+                location,
+                "the image %s can no longer be pulled, because %s"
+                    .formatted(shown, withdrawn.get()))
+            .consequence(
+                "the pod stays in ImagePullBackOff on any node that has not cached the image")
         : reporter
             .at(location, "the image " + shown + " is no longer updated")
             .severity(WARNING)
             .consequence("the image gets no security fixes and no newer Kafka release");
-    report.help("use " + suggestedImage(image) + ", or a copy of the image in your own registry");
+    report.help("use " + suggestedImage(image)
+        + ". Alternatively, use a copy of the image in your own registry");
   }
 
   private static String suggestedImage(ImageRef image) {

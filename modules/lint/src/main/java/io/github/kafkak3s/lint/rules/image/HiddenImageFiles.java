@@ -19,7 +19,7 @@ public final class HiddenImageFiles implements TemplateRule {
           .ifPresent(mount -> reporter
               .at(mount.location(), describeHiddenFile(mount, program))
               .consequence("the container exits before Kafka starts (no such file or directory)")
-              .help("mount it at a directory that the image does not have"));
+              .help("mount the volume at a directory that does not exist in the image"));
     }
     checkLoggingConfig(node, reporter);
   }
@@ -36,12 +36,14 @@ public final class HiddenImageFiles implements TemplateRule {
         .filter(mount -> staysHiddenAfterStartup(node, mount))
         .filter(mount ->
             node.files().stream().noneMatch(each -> each.path().startsWith(directory + "/log4j")))
-        .ifPresent(mount -> reporter
-            .at(mount.location(), describeHiddenFile(mount, file))
-            .consequence("Kafka starts without a logging configuration, and kubectl logs shows only"
-                + " errors")
-            .help("mount it at a directory that the image does not have, such as"
-                + " /etc/kafka-config, or add a logging configuration and KAFKA_LOG4J_OPTS"));
+        .ifPresent(
+            mount -> reporter
+                .at(mount.location(), describeHiddenFile(mount, file))
+                .consequence(
+                    "Kafka starts without a logging configuration, and kubectl logs shows only"
+                        + " errors")
+                .help(
+                    "mount the volume at a directory that does not exist in the image, such as /etc/kafka-config. Alternatively, add a logging configuration and point KAFKA_LOG4J_OPTS to it"));
   }
 
   /**

@@ -39,7 +39,7 @@ final class ImageUserCheck {
     reporter
         .at(
             user.get().location(),
-            "Kafka runs as user %s, who may not write to %s in the image %s"
+            "Kafka runs as user %s, which has no permission to write to %s in the image %s"
                 .formatted(
                     user.get().textAt(),
                     config.or(() -> logs).orElseThrow(),
@@ -52,7 +52,7 @@ final class ImageUserCheck {
         .help(
             node.image().isWritableByRootGroup(tag)
                 ? "add supplementalGroups: [0] to the securityContext of the pod"
-                : "run Kafka as user %s, with an fsGroup that lets it open its existing files"
+                : "run Kafka as user %s. Also set an fsGroup that gives this user access to Kafka's existing files"
                     .formatted(owner.orElseThrow()));
   }
 

@@ -29,11 +29,10 @@ public final class JmxPortInEnv implements TemplateRule {
         reporter
             .at(
                 port.location(),
-                "%s makes every JVM in %s open the JMX port of Kafka"
+                "%s applies to every JVM in %s, so Kafka's command-line tools try to open the same JMX port as Kafka"
                     .formatted(port.variable().name(), node.podName()))
             .consequence(
-                "kafka-topics.sh and other tools fail in the pod and in its probes: Port already"
-                    + " in use")
+                "kafka-topics.sh and other tools fail with \"Port already in use\" when they run in the pod or in its probes")
             .help(helpForLimitingPortToKafka(node, port))
             .about(port.variable().name());
       }
@@ -55,7 +54,7 @@ public final class JmxPortInEnv implements TemplateRule {
         reporter
             .at(
                 port.location(),
-                "the %s can never succeed: %s makes its %s open port %s of %s, which Kafka uses"
+                "the %s can never succeed. Because of %s, %s tries to open port %s, which Kafka already uses for %s"
                     .formatted(
                         field, name, tool.get(), port.number(), port.owner().displayName()))
             .related(probe.orElseThrow().location(), "the probe")
@@ -65,7 +64,7 @@ public final class JmxPortInEnv implements TemplateRule {
                 + (field.equals("readinessProbe")
                     ? "the pod never becomes ready"
                     : "the kubelet restarts Kafka again and again"))
-            .help(helpForLimitingPortToKafka(node, port) + "; or use a tcpSocket probe")
+            .help(helpForLimitingPortToKafka(node, port) + ". Alternatively, use a tcpSocket probe")
             .about(name);
         return true;
       }
@@ -90,10 +89,10 @@ public final class JmxPortInEnv implements TemplateRule {
 
   private static String helpForLimitingPortToKafka(KafkaNode node, JvmPort port) {
     if (port.isAgentPort()) {
-      return "move the option of %s to EXTRA_ARGS, which only kafka-server-start reads"
+      return "move the JVM option for %s to EXTRA_ARGS, which only kafka-server-start reads"
           .formatted(port.owner().displayName());
     }
-    return "set it only in the command that starts Kafka"
+    return "set the variable only in the command that starts Kafka"
         + (node.image().mapsAllKafkaVariables() ? ", or use KAFKA_JMX_PORT instead" : "");
   }
 }

@@ -24,9 +24,10 @@ public final class LegacyBrokerId implements TemplateRule {
         reporter
             .at(
                 variable.location(),
-                variable.name() + " is the old name of " + current + ", from ZooKeeper mode")
-            .consequence("Kafka uses it as node.id, and exits if both are set and differ")
-            .help("rename it to " + current);
+                variable.name() + " is the old ZooKeeper-mode name of " + current)
+            .consequence(
+                "Kafka uses the value as node.id. It exits if both variables are set to different values")
+            .help("rename the variable to " + current);
       }
     }
   }

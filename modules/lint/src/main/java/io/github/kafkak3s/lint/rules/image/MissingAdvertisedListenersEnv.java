@@ -21,14 +21,14 @@ public final class MissingAdvertisedListenersEnv implements TemplateRule {
             node.container().envLocation(),
             "KAFKA_ADVERTISED_LISTENERS is not set, but the image "
                 + node.container().image().text() + " requires it for a broker")
-        .consequence("the container exits before Kafka starts: environment variable"
-            + " KAFKA_ADVERTISED_LISTENERS is not set")
-        .help("set KAFKA_ADVERTISED_LISTENERS to the name of each pod, such as"
-            + " PLAINTEXT://$(POD_NAME).<service>.<namespace>.svc.cluster.local:9092");
+        .consequence(
+            "the container exits before Kafka starts, with the error \"environment variable KAFKA_ADVERTISED_LISTENERS is not set\"")
+        .help(
+            "set KAFKA_ADVERTISED_LISTENERS to the DNS name of each pod, such as PLAINTEXT://$(POD_NAME).<service>.<namespace>.svc.cluster.local:9092");
     node.declaredConfig()
         .findExplicit("advertised.listeners")
         .ifPresent(
-            option -> report.related(option.keyLocation(), "the image does not read this option"));
+            option -> report.related(option.keyLocation(), "the image does not read this setting"));
   }
 
   /**

@@ -19,8 +19,8 @@ public final class MissingClusterId implements TemplateRule {
               "CLUSTER_ID is not set, but the image " + node.container().image().text()
                   + " requires it")
           .consequence("the container exits before Kafka starts, and the disk stays unformatted")
-          .help("set CLUSTER_ID to the same value for all pods; generate it once with"
-              + " kafka-storage random-uuid");
+          .help(
+              "set CLUSTER_ID to the same value for all pods. Generate the value once with kafka-storage random-uuid");
       node.declaredConfig()
           .findExplicit(ConfluentEntrypoint.ZOOKEEPER_CONNECT_PROPERTY)
           .ifPresent(option -> report.causedBy("KK3019"));

@@ -26,14 +26,14 @@ public final class MissingProcessRolesEnv implements TemplateRule {
             isOld
                 ? "the container starts in ZooKeeper mode and exits with"
                     + " \"KAFKA_ZOOKEEPER_CONNECT is required\""
-                : "the container exits before Kafka starts: environment variable"
-                    + " KAFKA_PROCESS_ROLES is not set")
+                : "the container exits before Kafka starts, with the error \"environment variable KAFKA_PROCESS_ROLES is not set\"")
         .causedBy(ForeignImageVariable.findCausingRuleId(node, "process.roles"))
-        .help("set KAFKA_PROCESS_ROLES: broker,controller, or only the role of these pods");
+        .help(
+            "set KAFKA_PROCESS_ROLES: broker,controller. If these pods have only one role, list only that role");
     node.declaredConfig()
         .findExplicit("process.roles")
         .ifPresent(option -> report
-            .related(option.keyLocation(), "the image does not read this option")
+            .related(option.keyLocation(), "the image does not read this setting")
             .causedBy("KK4005"));
     node.declaredConfig()
         .findExplicit(ConfluentEntrypoint.ZOOKEEPER_CONNECT_PROPERTY)

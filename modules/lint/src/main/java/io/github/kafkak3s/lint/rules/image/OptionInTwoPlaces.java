@@ -52,10 +52,10 @@ public final class OptionInTwoPlaces implements TemplateRule {
     reporter
         .at(
             variable.location(),
-            "%s is set by %s and in a properties file, but only %s takes effect"
+            "%s is set both by %s and in a properties file, but only %s takes effect"
                 .formatted(entry.name(), variable.name(), isFile ? "the file" : "the variable"))
         .consequence("editing the overridden value has no effect")
         .help(isFile ? "remove " + variable.name() : "remove the line from the file")
-        .related(entry.location(), isFile ? "the one that takes effect" : "the overridden value");
+        .related(entry.location(), isFile ? "the value that takes effect" : "the overridden value");
   }
 }

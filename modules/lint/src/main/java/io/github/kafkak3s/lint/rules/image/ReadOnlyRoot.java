@@ -36,12 +36,11 @@ public final class ReadOnlyRoot implements TemplateRule {
       reporter
           .at(
               node.container().node().keyLocationOf("securityContext", READ_ONLY_ROOT_FIELD),
-              ("the root filesystem of %s is read-only, but the image writes to %s, which "
-                      + "is not on a writable volume")
+              ("the root filesystem of container %s is read-only, but the image writes to %s, which is not on a writable volume")
                   .formatted(node.container().name(), String.join(", ", paths)))
           .consequence("the container exits before Kafka starts (read-only file system)")
           .help(findHelpForDataPath(node, paths)
-              .orElse("mount an emptyDir at each path"
+              .orElse("mount an emptyDir at each path that the image writes to"
                   + (node.startMethod().mechanism() == KafkaStartMethod.Mechanism.COMMAND
                       ? ", or set LOG_DIR to a writable volume"
                       : "")));
@@ -75,11 +74,12 @@ public final class ReadOnlyRoot implements TemplateRule {
       reporter
           .at(
               node.container().node().keyLocationOf("securityContext", READ_ONLY_ROOT_FIELD),
-              "the root filesystem of %s is read-only, and %s is not on a writable volume: Kafka cannot unpack its compression libraries"
+              "Kafka cannot unpack its compression libraries, because the root filesystem of container %s is read-only and %s is not on a writable volume"
                   .formatted(node.container().name(), path))
           .severity(isRecompressed ? Severity.ERROR : Severity.WARNING)
           .impact(Impact.CANNOT_SERVE)
-          .consequence("the pod is ready, but rejects every batch with snappy or zstd compression")
+          .consequence(
+              "the pod becomes ready, but the broker rejects every batch that is compressed with snappy or zstd")
           .help(findHelpForDataPath(node, List.of(path)).orElse("mount an emptyDir at " + path));
     }
   }

@@ -91,7 +91,7 @@ public final class ServiceLinkEnv implements LintRule {
           .at(
               workload.object(),
               workload.locationOfPodSpecField(SERVICE_LINKS_FIELD),
-              "the Service %s sets %s in the pods of %s, which the image rejects"
+              "because of the Service %s, Kubernetes injects %s into the pods of %s, and the image rejects that variable"
                   .formatted(service.name(), variable, workload.object().displayName()))
           .consequence(
               image.equals(WURSTMEISTER)
@@ -99,7 +99,7 @@ public final class ServiceLinkEnv implements LintRule {
                   : "the container exits with \"PORT is deprecated\"")
           .affectsKafka()
           .help("set enableServiceLinks: false in the pod template")
-          .related(service.object().location(), "this Service");
+          .related(service.object().location(), "the Service that causes the variable");
     }
   }
 
@@ -172,20 +172,18 @@ public final class ServiceLinkEnv implements LintRule {
         .at(
             node.workload().object(),
             node.workload().locationOfPodSpecField(SERVICE_LINKS_FIELD),
-            "the Service %s sets %s in the pods of %s, which the image turns into options"
+            "because of the Service %s, Kubernetes injects %s into the pods of %s. The image turns such variables into Kafka settings"
                 .formatted(service.name(), names, node.workload().object().displayName()))
         .severity(stops ? ERROR : WARNING)
         .impact(stops ? Impact.CANNOT_RUN : Impact.IN_PRODUCTION)
         .consequence(
             !stops
-                ? "Kafka's configuration contains unknown options such as service.host, which it"
-                    + " ignores"
+                ? "Kafka's configuration contains unknown settings such as service.host, which Kafka ignores"
                 : node.image().isConfluent()
                     ? "the container exits with \"port is deprecated\""
-                    : "these options replace the image's default configuration, and Kafka does not"
-                        + " start")
+                    : "these settings replace the image's default configuration, and Kafka does not start")
         .help("set enableServiceLinks: false in the pod template")
-        .related(service.object().location(), "this Service");
+        .related(service.object().location(), "the Service that causes the variables");
   }
 
   /**

@@ -37,15 +37,14 @@ public final class WrongArchitecture implements LintRule {
             .at(
                 workload.object(),
                 container.node().at("image").location(),
-                "the image %s does not exist for %s, but a pod of %s can be scheduled on such a node; it exists for %s"
+                "the image %1$s is available only for %4$s, but a pod of %3$s can be scheduled on a node with the architecture %2$s"
                     .formatted(
                         container.image().text(),
                         one,
                         workload.displayName(),
                         String.join(", ", new TreeSet<>(there))))
             .consequence(
-                "the pod does not start on that node: no match for platform in manifest, or exec"
-                    + " format error")
+                "on such a node, the pod fails with \"no match for platform in manifest\" or \"exec format error\"")
             .help(
                 "use an image for that architecture, or set a nodeSelector for kubernetes.io/arch");
         if (!Collections.disjoint(there, architectures)) {

@@ -42,7 +42,7 @@ public final class CertificateNames implements LintRule {
               .at(
                   certificates.get(0),
                   certificates.get(0).keyLocationOf("spec", "dnsNames"),
-                  "%s does not contain %s, the advertised host of %s"
+                  "%s is not valid for %s, which is the advertised host of %s"
                       .formatted(certificates.get(0).displayName(), host, node.podName()))
               .impact(
                   isVerifiedByPeers(bundle, node, host)

@@ -44,7 +44,8 @@ public final class ControllerOpen implements TemplateRule {
                 findPortLocation(reporter.bundle(), node, port),
                 "every pod of the Kubernetes cluster can connect to the controller port %s of %s"
                     .formatted(port, node.workload().displayName()))
-            .consequence("any pod can change topics, configuration and the quorum")
+            .consequence(
+                "any pod can change topics, the cluster configuration and the controller quorum")
             .help("add a NetworkPolicy that allows only Kafka's pods on this port")
             .about(listener.name());
       }

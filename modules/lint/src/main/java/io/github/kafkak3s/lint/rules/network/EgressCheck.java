@@ -57,7 +57,8 @@ record EgressCheck(NetworkPolicyEvaluator policies, Reporter reporter) {
         .affectsKafka()
         .impact(destination == Destination.OAUTH_PROVIDER ? Impact.CANNOT_RUN : Impact.OTHER)
         .consequence(destination.consequence())
-        .help("add an %s rule for this connection, as in docs/network-policies.md"
-            .formatted(denial.direction()));
+        .help(
+            "add an %s rule for this connection. For examples, run mvn kafka-k3s:explain -Dpage=network-policies"
+                .formatted(denial.direction()));
   }
 }

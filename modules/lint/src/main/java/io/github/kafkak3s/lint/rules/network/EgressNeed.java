@@ -23,7 +23,7 @@ record EgressNeed(Workload source, Destination destination, String host, int por
   /** The services that a Kafka cluster depends on. */
   enum Destination {
     BACKUP_REPOSITORY("the backup repository", "every backup and restore fails"),
-    API_SERVER("the Kubernetes API server", "no pod gets a change that needs a restart"),
+    API_SERVER("the Kubernetes API server", "changes that need a restart never reach the pods"),
     OAUTH_PROVIDER(
         "the OAuth provider", "the brokers cannot load the signing keys, and exit at startup"),
     TIERED_STORAGE("the tiered storage", "the brokers upload no segments, so their disks fill up");

@@ -32,7 +32,7 @@ public final class ExternalAccessMismatch implements LintRule {
   static final String ROUTE_UNUSABLE_CONSEQUENCE = "no Kafka client can connect through this route";
 
   private static final String CLIENTS_CONNECT_CONSEQUENCE =
-      "external clients connect to that address after the bootstrap request";
+      "after the bootstrap request, external clients try to connect to the advertised address";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -127,10 +127,10 @@ public final class ExternalAccessMismatch implements LintRule {
     reporter
         .at(
             forwarded.firstBroker.advertisedListenersLocation(),
-            "the listener %s is advertised as localhost, so clients can connect only from a computer that forwards %s"
+            "the listener %s is advertised as localhost, so clients can connect only from a computer that forwards these ports: %s"
                 .formatted(listener, formatPorts(forwarded.ports)))
         .severity(INFO)
-        .help("for other computers, " + advertiseHelp(bundle, listener))
+        .help("to let other computers connect, " + advertiseHelp(bundle, listener))
         .about(listener);
   }
 
@@ -190,8 +190,7 @@ public final class ExternalAccessMismatch implements LintRule {
                     node.workload().displayName()))
         .consequence("no Kafka client can connect, because the proxy accepts only HTTP")
         .help(
-            "use a Service of type NodePort or LoadBalancer, an IngressRouteTCP or a TLSRoute for external "
-                + "clients");
+            "expose Kafka with a NodePort or LoadBalancer Service, an IngressRouteTCP or a TLSRoute instead");
   }
 
   /**
@@ -216,7 +215,7 @@ public final class ExternalAccessMismatch implements LintRule {
     if (listener.protocol().isPresent()
         && (isByHost || (listener.isEncrypted() ? isTerminated : isPassedOn))) {
       String fault = isByHost
-          ? "matches a host name, but has no tls"
+          ? "matches on a host name, but the route has no tls section"
           : (isTerminated ? "terminates TLS" : "passes TLS through") + ", but the listener uses "
               + listener.protocol().get();
       reporter
@@ -229,7 +228,7 @@ public final class ExternalAccessMismatch implements LintRule {
           .help(
               listener.isEncrypted()
                   ? "set tls: {passthrough: true} in the route"
-                  : "enable TLS on the listener, and set tls: {passthrough: true} in the route. Without TLS, match HostSNI(`*`) and give each broker its own entry point");
+                  : "enable TLS on the listener, and set tls: {passthrough: true} in the route. If you do not want TLS, match HostSNI(`*`) and give each broker its own Traefik entry point");
     }
   }
 
@@ -267,9 +266,10 @@ public final class ExternalAccessMismatch implements LintRule {
                 node.advertisedListenersLocation(),
                 "the listener %s of %s is advertised as %s, but no route matches that host name"
                     .formatted(listener.name(), node.podName(), address.host()))
-            .consequence(CLIENTS_CONNECT_CONSEQUENCE + ", and reach no broker")
-            .help("route that name to this broker, or advertise the host name of its route")
-            .related(access.location(), "the external access")
+            .consequence(CLIENTS_CONNECT_CONSEQUENCE + ", which leads to no broker")
+            .help(
+                "add a route from that host name to this broker, or advertise the host name of the broker's existing route")
+            .related(access.location(), "the listener is exposed here")
             .about(listener.name());
       }
       return;
@@ -292,13 +292,13 @@ public final class ExternalAccessMismatch implements LintRule {
                     access.port()))
         .severity(isChosen ? WARNING : ERROR)
         .consequence(
-            "external clients connect to the advertised port after the bootstrap request, and reach no broker")
+            "after the bootstrap request, external clients try to connect to the advertised port, which leads to no broker")
         .help("advertise " + (address.host().isEmpty() ? "port " : address.host() + ":")
             + access.port()
             + (UnresolvableAdvertisedHost.hasPeers(bundle, node)
-                ? ", and open a port or host name for each other broker"
+                ? ". Also expose a separate port or host name for each of the other brokers"
                 : ""))
-        .related(access.location(), "the external access")
+        .related(access.location(), "the listener is exposed here")
         .about(listener.name());
   }
 
@@ -407,13 +407,13 @@ public final class ExternalAccessMismatch implements LintRule {
     String consequence = mayWork
         ? CLIENTS_CONNECT_CONSEQUENCE
             + ". This works only if their own computer forwards the port, as k3d and kind can"
-        : CLIENTS_CONNECT_CONSEQUENCE + ", and cannot resolve it";
+        : CLIENTS_CONNECT_CONSEQUENCE + ", which they cannot resolve";
     if (isUnadvertised(node, listener)) {
       fault = "not in advertised.listeners";
-      consequence = "the metadata that external clients get lists no broker";
+      consequence = "external clients receive metadata that lists no brokers";
     } else if (isPodIp(node, listener)) {
-      fault = "advertised by the IP address of the pod";
-      consequence = CLIENTS_CONNECT_CONSEQUENCE + ", and reach no broker";
+      fault = "advertised as the IP address of the pod";
+      consequence = CLIENTS_CONNECT_CONSEQUENCE + ", which leads to no broker";
       // The address may still work, because some clouds make pod IP addresses reachable from
       // outside the cluster.
       mayWork = address.port() == listener.bindAddress().port()
@@ -424,7 +424,7 @@ public final class ExternalAccessMismatch implements LintRule {
         .at(
             access.object(),
             node.advertisedListenersLocation(),
-            "%s exposes the listener %s of %s, which is %s"
+            "%s exposes the listener %s of %s to external clients, but that listener is %s"
                 .formatted(access.object().displayName(), listener.name(), node.podName(), fault))
         .severity(mayWork ? WARNING : ERROR)
         .consequence(consequence)
@@ -433,9 +433,8 @@ public final class ExternalAccessMismatch implements LintRule {
                 ? advertiseHelp(bundle, listener.name())
                 : bundle.context().isGenerated()
                     ? "remove the Service or route, and set expose on a listener in kafka.yaml instead"
-                    : "add a listener for external clients, advertise it by an address and port that"
-                        + " they can connect to, and point the Service to it")
-        .related(access.location(), "the external access")
+                    : "add a listener for external clients, and point the Service to it. Advertise that listener with an address and port that external clients can reach")
+        .related(access.location(), "the listener is exposed here")
         .about(listener.name());
   }
 }

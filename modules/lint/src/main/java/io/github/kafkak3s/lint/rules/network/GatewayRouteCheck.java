@@ -36,7 +36,7 @@ record GatewayRouteCheck(Route route, NodeListener kafkaListener, Reporter repor
           parent.reference().location(),
           "%s refers to a listener that %s does not have"
               .formatted(route.object().displayName(), gateway.displayName()),
-          "set sectionName and port to those of a listener of the Gateway");
+          "set sectionName and port in the route to match a listener of the Gateway");
       return;
     }
     List<YamlNode> accepting = listeners.stream()
@@ -151,7 +151,7 @@ record GatewayRouteCheck(Route route, NodeListener kafkaListener, Reporter repor
           target.location(),
           "%s forwards to a Service in the namespace %s, but no ReferenceGrant allows that"
               .formatted(object.displayName(), target.namespace()),
-          "move the route to the namespace %s, or add a ReferenceGrant there"
+          "move the route to the namespace %s, or add a ReferenceGrant to that namespace"
               .formatted(target.namespace()));
     }
   }

@@ -46,7 +46,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
           report(
               locationOfProperty(LISTENERS),
               "two listeners are named " + listener.name(),
-              "give them different names");
+              "give the two listeners different names");
         } else if (haveConflictingPorts(other.bindAddress(), listener.bindAddress())) {
           report(
               locationOfProperty(LISTENERS),
@@ -103,7 +103,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
       if (listener.isController() && !node.isController()) {
         report(
             locationOfProperty(LISTENERS),
-            "%s is only a broker, but listens on %s, which is in %s"
+            "%s has only the broker role, but it opens the listener %s, which %s reserves for controllers"
                 .formatted(node.podName(), listener.name(), CONTROLLER_LISTENER_NAMES),
             "remove the listener, or add controller to process.roles");
       } else if (!listener.isController()
@@ -112,7 +112,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
           && node.declaredConfig().listValue(CONTROLLER_LISTENER_NAMES).isPresent()) {
         report(
             locationOfProperty(LISTENERS),
-            "%s is only a controller, but listens on %s, which is not in %s"
+            "%s has only the controller role, but it opens the listener %s, which is not in %s"
                 .formatted(node.podName(), listener.name(), CONTROLLER_LISTENER_NAMES),
             "remove the listener, or add it to controller.listener.names");
       }
@@ -171,7 +171,8 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
               ? "%s has no protocol for the listener %s".formatted(PROTOCOL_MAP, name)
               : "the listener name %s is not a security protocol, and %s is not set"
                   .formatted(name, PROTOCOL_MAP),
-          "add %s:PLAINTEXT, or another protocol, to %s".formatted(name, PROTOCOL_MAP));
+          "add %s:PLAINTEXT to %s. Replace PLAINTEXT if the listener uses another protocol"
+              .formatted(name, PROTOCOL_MAP));
     }
   }
 
@@ -225,7 +226,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     if (controllerListenerNames().contains(name)) {
       report(
           location,
-          "%s, which is the controllers' listener".formatted(setting),
+          "%s, but that listener is reserved for controllers".formatted(setting),
           "set %s to a listener of the brokers".formatted(INTER_BROKER_LISTENER_NAME));
     } else if (!usable.contains(name)) {
       report(

@@ -78,10 +78,8 @@ public final class LiteralAddress implements LintRule {
     reporter
         .at(location, message)
         .consequence(
-            "when that pod or node gets another address, clients and peers cannot connect until "
-                + "every configuration and certificate has changed")
+            "when that pod or node gets a new IP address, clients and other Kafka nodes cannot connect until you update every configuration and certificate")
         .help(
-            "use a DNS name, such as <pod>.<service>.<namespace>.svc.cluster.local for pods, or a public "
-                + "name for external clients");
+            "use a DNS name instead. For pods, use <pod>.<service>.<namespace>.svc.cluster.local. For external clients, use a public name");
   }
 }

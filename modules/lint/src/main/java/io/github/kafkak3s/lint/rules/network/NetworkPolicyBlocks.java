@@ -144,8 +144,8 @@ public final class NetworkPolicyBlocks implements LintRule {
                       closed.name(),
                       node.workload().displayName(),
                       closed.bindAddress().port()))
-          .consequence("clients get \"connection refused\", while every probe passes")
-          .help("add an ingress rule for this port, from the clients' namespaces");
+          .consequence("clients get \"connection refused\", although every probe passes")
+          .help("add an ingress rule that allows this port from the clients' namespaces");
     }
   }
 

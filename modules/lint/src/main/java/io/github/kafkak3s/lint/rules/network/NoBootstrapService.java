@@ -29,9 +29,8 @@ public final class NoBootstrapService implements ClusterRule {
               first.object().location(),
               "the only Service for clients is the headless Service " + first.name())
           .consequence(
-              "this Service must publish unready pods for the quorum, so clients also bootstrap from "
-                  + "brokers that are still starting")
-          .help("add a Service with a cluster IP for clients");
+              "the headless Service must also publish unready pods so that the quorum can form. Clients may therefore bootstrap from a broker that is still starting")
+          .help("add a separate ClusterIP Service that clients use as their bootstrap address");
     }
   }
 }

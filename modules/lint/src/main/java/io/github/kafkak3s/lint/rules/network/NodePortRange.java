@@ -103,8 +103,7 @@ public final class NodePortRange implements LintRule {
                     access.port()))
         .impact(Impact.NO_EXTERNAL_ACCESS)
         .consequence(
-            "external clients connect to the advertised port after the bootstrap request, and "
-                + "reach another broker or none")
+            "after the bootstrap request, external clients try to connect to the advertised port, which leads to the wrong broker or to none")
         .help("advertise the node port of the Service for this broker")
         .related(access.location(), "the open port")
         .about(access.listener().name());
@@ -129,7 +128,8 @@ public final class NodePortRange implements LintRule {
                   .formatted(number, portUse.service().object().displayName(), MIN_PORT, MAX_PORT))
           .consequence("the API server rejects the Service")
           .affectsKafka()
-          .help("set nodePort to a port in that range, and advertise it");
+          .help(
+              "set nodePort to a port in that range, and use the same port in advertised.listeners");
     } else if (first != null) {
       reporter
           .at(

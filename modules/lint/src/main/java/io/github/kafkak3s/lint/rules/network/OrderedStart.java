@@ -37,12 +37,10 @@ public final class OrderedStart implements TemplateRule {
       reporter
           .at(
               object.keyLocationOf("spec", POD_MANAGEMENT_POLICY_FIELD),
-              ("podManagementPolicy of %s is OrderedReady, but its first pod becomes ready only with a quorum of "
-                      + "%s of %s voters")
+              ("%s has podManagementPolicy: OrderedReady, but its first pod becomes ready only when %s of the %s controllers are running")
                   .formatted(object.displayName(), majority, voters))
           .consequence(
-              "the cluster never starts. The first pod waits for a majority, but the second "
-                  + "pod is created only when the first is ready")
+              "the cluster never starts. The first pod waits for the other controllers, but Kubernetes creates the second pod only when the first is ready")
           .help(
               "set podManagementPolicy: Parallel. In a running cluster, first delete the StatefulSet "
                   + "with --cascade=orphan, because the field is immutable")

@@ -23,7 +23,7 @@ public final class PeersNotPublished implements TemplateRule {
         .at(
             service.object(),
             service.object().keyLocationOf("spec"),
-            "Service %s publishes only ready pods, but the %s of %s %s this Service to become ready"
+            "Service %s routes only to ready pods, but the %s of %s %s this Service in order to become ready"
                 .formatted(
                     service.name(),
                     isAlone ? "pod" : "pods",
@@ -32,12 +32,12 @@ public final class PeersNotPublished implements TemplateRule {
         .related(node.voters().orElseThrow().property().definitionLocation(), "the voters")
         .consequence(
             isAlone
-                ? "the broker connects to its controller by the address in the voter list, which "
+                ? "the broker connects to its controller at the address in controller.quorum.voters. That address "
                     + (service.isHeadless() ? "does not resolve" : "refuses connections")
                     + " until the pod is ready. The pod therefore never becomes ready"
                 : "the pods cannot resolve each other's names, so no quorum forms and no pod "
                     + "becomes ready")
         .help("set publishNotReadyAddresses: true"
-            + (isAlone ? ", or write localhost for the voter's host" : ""));
+            + (isAlone ? ", or use localhost as the host in controller.quorum.voters" : ""));
   }
 }

@@ -42,7 +42,7 @@ public final class PrivateKeyForm implements LintRule {
               .help(
                   "set spec.privateKey.encoding: PKCS8. Then delete the certificate's Secret to get a new key, unless "
                       + "rotationPolicy is Always")
-              .related(key.get().keyLocation(), "the option that reads it");
+              .related(key.get().keyLocation(), "the setting that reads the key");
         }
       }
     }

@@ -34,8 +34,10 @@ final class RootCaRenewalCheck {
           .at(
               root,
               root.keyLocationOf("spec", "privateKey", "rotationPolicy"),
-              "cert-manager gives the CA of %s a new key at each renewal%s"
-                  .formatted(root.displayName(), duration.isEmpty() ? ", every 60 days" : ""))
+              "cert-manager generates a new key for the CA in %s at each renewal%s"
+                  .formatted(
+                      root.displayName(),
+                      duration.isEmpty() ? ", which happens every 60 days" : ""))
           .impact(Impact.CANNOT_SERVE)
           .consequence("at the next renewal of Kafka's certificate, clients that trust the old CA"
               + " can no longer connect")
@@ -47,12 +49,11 @@ final class RootCaRenewalCheck {
           .at(
               root,
               root.keyLocationOf("spec", "duration"),
-              "the CA certificate of %s is valid for less than a year"
+              "the CA certificate that %s defines is valid for less than a year"
                   .formatted(root.displayName()))
           .impact(Impact.CANNOT_SERVE)
           .consequence(
-              "the clients' copies of the CA certificate expire, and clients that use OpenSSL or Go can"
-                  + " then no longer connect")
+              "the copies of the CA certificate that clients hold expire. Clients that use OpenSSL or Go can then no longer connect")
           .help(help);
     }
   }

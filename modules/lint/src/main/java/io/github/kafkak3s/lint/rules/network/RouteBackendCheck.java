@@ -56,7 +56,7 @@ record RouteBackendCheck(ManifestModel bundle, List<Route> routes, Reporter repo
                 "port %s of Service %s, but the Service has no such port"
                     .formatted(target.port(), service.name()))
             .consequence(ExternalAccessMismatch.ROUTE_UNUSABLE_CONSEQUENCE)
-            .help("use a port of the Service: "
+            .help("change the route to use a port that the Service has: "
                 + service.ports().stream()
                     .map(port -> String.valueOf(port.port()))
                     .collect(Collectors.joining(" or "))));
@@ -92,7 +92,7 @@ record RouteBackendCheck(ManifestModel bundle, List<Route> routes, Reporter repo
     Backend backend = matching.get(0);
     report(
             backend,
-            "%s, although %s:%s is the address of %s"
+            "%s. Connections to %s:%s therefore do not reliably reach the broker %s"
                 .formatted(
                     findError(cluster, broker, listener, backend).orElseThrow(),
                     address.host(),

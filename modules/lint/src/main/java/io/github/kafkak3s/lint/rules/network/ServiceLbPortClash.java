@@ -68,10 +68,10 @@ public final class ServiceLbPortClash implements LintRule {
                           service.object().displayName(),
                           port.port()))
               .consequence(
-                  "ServiceLB can open a port only once on each node, so the svclb pods of the second "
-                      + "Service stay Pending, and the Service gets no address")
+                  "K3s ServiceLB can open a port only once on each node. The svclb pods of the second Service stay Pending, and that Service gets no address")
               .severity(isServiceLbConfirmed(bundle) ? ERROR : WARNING)
-              .help("set a different port for each Service and advertise it, or use type NodePort")
+              .help(
+                  "give each Service a different port, and advertise that port. Alternatively, use type: NodePort")
               .related(other.object().location(), "the first Service");
           // Either Service may lose the port, depending on which starts first, so the conflict also
           // affects Kafka if the other Service is Kafka's.
@@ -88,7 +88,8 @@ public final class ServiceLbPortClash implements LintRule {
               .consequence(
                   "the svclb pods stay Pending, or receive the connections meant for " + user)
               .severity(isServiceLbConfirmed(bundle) ? ERROR : WARNING)
-              .help("set another port, and advertise it");
+              .help(
+                  "choose another port for the Service, and use that port in advertised.listeners");
         }
       }
     }

@@ -28,16 +28,16 @@ public final class ServiceLinks implements TemplateRule {
         reporter
             .at(
                 node.workload().podSpecLocation(),
-                "enableServiceLinks is on for %s, and a Service is named %s"
+                "%s has enableServiceLinks turned on, so Kubernetes can inject environment variables for the Service %s"
                     .formatted(node.workload().object().displayName(), service.name()))
             .related(service.object().location(), "the Service")
             .severity(
                 node.image().isConfluent() && service.name().equals("kafka")
                     ? Severity.WARNING
                     : Severity.INFO)
-            .consequence("if the Service is created again with a cluster IP, Kubernetes injects "
+            .consequence("if the Service is ever recreated with a cluster IP, Kubernetes injects "
                 + service.name().replace('-', '_').toUpperCase(Locale.ROOT)
-                + "_PORT and others, which the image converts to Kafka options")
+                + "_PORT and similar variables. The image turns them into Kafka settings")
             .help("set enableServiceLinks: false");
         break;
       }

@@ -45,10 +45,10 @@ public final class ServiceNameMismatch implements LintRule {
               .at(
                   workload.object(),
                   workload.object().keyLocationOf("spec", SERVICE_NAME_FIELD),
-                  workload.displayName() + " has no serviceName, and no Service for each pod")
+                  workload.displayName() + " has neither a serviceName nor a Service for each pod")
               .severity(WARNING)
-              .consequence("the pods have no DNS names by which brokers and controllers could find"
-                  + " each other")
+              .consequence(
+                  "the pods have no DNS names, so brokers and controllers cannot find each other")
               .help(SET_SERVICE_NAME_HELP);
         }
       }
@@ -69,14 +69,16 @@ public final class ServiceNameMismatch implements LintRule {
     }
     boolean isRight = service.filter(each -> each.selects(workload)).isPresent();
     String shown = workload.displayName();
-    String used = ", but " + host.host() + " is used";
+    String used = ", but the configuration uses the host " + host.host();
     String fault = name.isEmpty() || !resolves && isRight
         ? used
         : service.isEmpty()
             ? ", but there is no such Service"
             : resolves
-                ? ", which is not headless" + used
-                : service.get().selector().isEmpty() ? used : ", which does not select its pods";
+                ? ", which is not a headless Service" + used
+                : service.get().selector().isEmpty()
+                    ? used
+                    : ", but that Service does not select the StatefulSet's pods";
     Reporter.FindingBuilder report = reporter
         .at(
             workload.object(),
@@ -95,10 +97,9 @@ public final class ServiceNameMismatch implements LintRule {
         .help(
             resolves
                 ? "set clusterIP: None in the Service " + name
-                    + ", and add another one for clients. If the Service exists, delete it first, because the"
-                    + " field is immutable"
+                    + ", and add another Service for clients. If the Service already exists, delete it first, because clusterIP cannot be changed"
                 : isRight && host.service().isEmpty()
-                    ? "use a pod name below serviceName instead, such as %s.%s"
+                    ? "use a host name of the form <pod>.<serviceName> instead, such as %s.%s"
                         .formatted(host.host().split("\\.")[0], name)
                     : SET_SERVICE_NAME_HELP);
     if (resolves) {

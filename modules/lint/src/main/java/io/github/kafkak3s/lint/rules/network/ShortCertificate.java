@@ -72,8 +72,7 @@ public final class ShortCertificate implements LintRule {
         .at(
             certificate,
             certificate.keyLocationOf("spec", "duration"),
-            ("the old certificate of %s expires %3$s after its renewal, but nothing restarts the "
-                    + "pods of %2$s")
+            ("the old certificate of %s expires %3$s after cert-manager renews it, but nothing restarts the pods of %2$s to load the new one")
                 .formatted(
                     certificate.displayName(),
                     node.workload().displayName(),
@@ -81,10 +80,8 @@ public final class ShortCertificate implements LintRule {
                         ? remainingSeconds / 3600 + " hours"
                         : remainingSeconds / SECONDS_PER_DAY + " days"))
         .consequence(
-            "Kafka uses the certificate that it read at startup. Once it has expired, brokers "
-                + "and controllers reject each other's connections, and no leader election "
-                + "succeeds")
-        .help("set duration: 87600h0m0s and renewBefore: 43800h0m0s, or let a controller such as "
-            + "Reloader restart the pods");
+            "Kafka keeps using the certificate that it read at startup. When that certificate expires, brokers and controllers reject each other's connections, and leader elections fail")
+        .help(
+            "set duration: 87600h0m0s and renewBefore: 43800h0m0s. Alternatively, let a controller such as Reloader restart the pods after each renewal");
   }
 }

@@ -48,7 +48,7 @@ final class TraefikHostCheck {
         .ifPresent(host -> reporter
             .at(
                 route.keyLocationOf("spec", field),
-                "Java clients send no server name (SNI) for the host %s, because it has no dot"
+                "Java clients send no TLS server name (SNI) for the host %s, because that name contains no dot"
                     .formatted(host))
             .severity(Severity.WARNING)
             .consequence("the proxy finds no route, and the client's TLS handshake fails")
@@ -70,7 +70,7 @@ final class TraefikHostCheck {
           .ifPresent(host -> reporter
               .at(
                   object.keyLocationOf("spec", "routes"),
-                  "%s for %s takes precedence over the route for %s%s"
+                  "%s matches the host %s, so Traefik prefers it to Kafka's route for %s%s"
                       .formatted(
                           ingress.displayName(),
                           pattern,

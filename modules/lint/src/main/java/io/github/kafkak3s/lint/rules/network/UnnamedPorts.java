@@ -19,8 +19,9 @@ public final class UnnamedPorts implements TemplateRule {
                 node.container().node().keyLocationOf("ports"),
                 "port %s of container %s has no name"
                     .formatted(port.textAt("containerPort"), node.container().name()))
-            .consequence("Services and probes have to repeat the number")
-            .help("set name for the port, and use it in Services and probes");
+            .consequence(
+                "Services and probes have to repeat the port number instead of referring to a name")
+            .help("give the port a name, and use that name in Services and probes");
         break;
       }
     }

@@ -30,7 +30,7 @@ import java.util.Optional;
 public final class UnresolvableAdvertisedHost implements LintRule {
   private static final String WILDCARD_ADDRESS = "0.0.0.0";
   private static final String EXIT_CONSEQUENCE =
-      "Kafka exits: advertised.listeners cannot use the nonroutable meta-address "
+      "Kafka exits at startup, because advertised.listeners cannot use the nonroutable meta-address "
           + WILDCARD_ADDRESS;
 
   /**
@@ -70,7 +70,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
               .impact(Impact.CANNOT_RUN)
               .consequence(
                   bundle.nodes().size() > 1
-                      ? "the pods cannot resolve each other's names: no quorum forms"
+                      ? "the pods cannot resolve each other's names, so no quorum forms"
                       : "the broker cannot resolve its own controller's name, and exits after a "
                           + "minute")
               .help(
@@ -89,7 +89,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
               .at(
                   problem.get().workload(),
                   node.advertisedListenersLocation(),
-                  "listener %s of %s is advertised as \"%s\", %s"
+                  "the listener %s of %s is advertised as \"%s\", %s"
                       .formatted(
                           listener.name(), node.podName(), host, problem.get().text()))
               .host(host)
@@ -102,8 +102,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
                   host.equals(WILDCARD_ADDRESS)
                       ? EXIT_CONSEQUENCE
                       : hasPeers(bundle, node) && node.mayBeInterNodeListener(listener)
-                          ? "every probe passes, but other brokers and clients cannot connect: the "
-                              + "ISR shrinks to one, and acks=all fails"
+                          ? "every probe passes, but other brokers and clients cannot connect. The ISR shrinks to one replica, and writes with acks=all fail"
                           : "every probe passes, but clients cannot connect after the bootstrap "
                               + "request")
               .help(helpText(bundle, node, listener));
@@ -116,15 +115,19 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       ManifestModel bundle, KafkaNode node, NodeListener listener, Reporter reporter) {
     if (isUnreachableFromOtherPods(node, listener)) {
       reportBindAddress(node, listener, " only", reporter)
-          .consequence("other pods and the kubelet's probes cannot connect to it")
+          .consequence("other pods and the kubelet's probes cannot connect to this listener")
           .impact(listener.isController() ? Impact.CANNOT_RUN : impactOf(bundle, node, listener));
     } else if (isServiceAddress(bundle, node, listener.bindAddress().host())) {
       reportBindAddress(node, listener, ", but that is the address of the Service", reporter)
-          .consequence("Kafka exits: a pod cannot listen on it (Cannot assign requested address)")
+          .consequence(
+              "Kafka exits with \"Cannot assign requested address\", because a pod cannot listen on the address of a Service")
           .impact(Impact.CANNOT_RUN);
     } else if (isRejectedWildcard(node, listener)) {
       reportBindAddress(
-              node, listener, ", which Kafka 3.9.0 also advertises (fixed in 3.9.1)", reporter)
+              node,
+              listener,
+              ", and Kafka 3.9.0 also advertises that address (a bug that is fixed in 3.9.1)",
+              reporter)
           .consequence(EXIT_CONSEQUENCE)
           .impact(Impact.CANNOT_RUN);
     }
@@ -190,7 +193,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     reporter
         .at(
             node.advertisedListenersLocation(),
-            "advertised.listeners %s, so %s is advertised as %s"
+            "advertised.listeners %s, so the listener %s is advertised as %s"
                 .formatted(
                     isUnset ? "is not set" : "has no host",
                     listener.name(),
@@ -199,8 +202,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         .consequence(
             isAny
                 ? EXIT_CONSEQUENCE
-                : "clients cannot connect after the bootstrap request (UnknownHostException): only"
-                    + " pods of a StatefulSet have DNS names")
+                : "clients fail with UnknownHostException after the bootstrap request, because only pods of a StatefulSet have DNS names")
         .help(helpText(bundle, node, listener));
   }
 
@@ -251,9 +253,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     return bundle.nodes().size() == 1 || !hasNames
         ? "advertise the name and port of a Service that selects the pod"
             + serviceAddress(bundle, node, listener)
-                .map(address -> ": " + address)
+                .map(address -> ", such as " + address)
                 .orElse("")
-        : "advertise the pod's full DNS name and the listener's port: "
+        : "advertise the pod's full DNS name and the listener's port, as in "
             + bundle.dns().fullName(node.pod()) + ":" + listener.bindAddress().port();
   }
 
@@ -274,7 +276,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
             "the listener %s of %s binds to %s%s"
                 .formatted(
                     listener.name(), node.podName(), listener.bindAddress().host(), problem))
-        .help("remove the host: %s://:%s"
+        .help("remove the host from the listener, as in %s://:%s"
             .formatted(listener.name(), listener.bindAddress().port()));
   }
 
@@ -310,7 +312,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         isOwn
                 && isAdvertisedPortClosed(node, listener)
                 && !isExposedExternally(bundle, node, listener)
-            ? Problem.error("but listens on port %s and not on %s"
+            ? Problem.error("but it listens on port %s instead of the advertised port %s"
                 .formatted(listener.bindAddress().port(), port))
             : Optional.empty();
       case BARE_POD -> Problem.error("which resolves only inside that pod");
@@ -320,8 +322,8 @@ public final class UnresolvableAdvertisedHost implements LintRule {
             ? Problem.error("but there is no Service " + host.split("\\.")[0])
             : !isOwn || node.workload().subdomain().isEmpty()
                 ? Optional.empty()
-                : Problem.error(
-                    "which does not resolve: serviceName is " + node.workload().subdomain());
+                : Problem.error("which does not resolve, because the pod's serviceName is "
+                    + node.workload().subdomain());
       case NO_SUCH_POD ->
         Optional.of(new Problem(
             ERROR,
@@ -370,17 +372,18 @@ public final class UnresolvableAdvertisedHost implements LintRule {
             .flatMap(other -> other.listeners().stream())
             .anyMatch(other -> other.advertisedAddress().equals(listener.advertisedAddress()));
     if (hasPeers(bundle, node) && node.mayBeInterNodeListener(listener) || isShared && isServed) {
-      return Problem.error("which each client resolves to itself");
+      return Problem.error("so each client connects to itself instead of the broker");
     }
     Optional<Workload> client = findClientWorkload(bundle, node, listener);
     if (client.isPresent()) {
-      return Problem.error("which %s resolves to itself".formatted(client.get().displayName()));
+      return Problem.error("so %s connects to itself instead of the broker"
+          .formatted(client.get().displayName()));
     }
     if (isShared) {
-      return Problem.warning("to which only clients in the pod can connect");
+      return Problem.warning("so only clients in the same pod can connect");
     }
     return isServed && !isExposedExternally(bundle, node, listener)
-        ? Problem.warning("to which only clients behind kubectl port-forward can connect")
+        ? Problem.warning("so only clients that use kubectl port-forward can connect")
         : Optional.empty();
   }
 
@@ -399,7 +402,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       return !service.isEmpty()
               && host.startsWith(node.podName() + ".")
               && host.indexOf('.') == host.lastIndexOf('.')
-          ? Problem.error("which does not resolve: serviceName is " + service)
+          ? Problem.error("which does not resolve, because the pod's serviceName is " + service)
           : Optional.empty();
     }
     Optional<Workload> client = findClientWorkload(bundle, node, listener)

@@ -21,8 +21,7 @@ enum UnsuitableIssuer {
   /** A self-signed issuer, which provides no common CA that all Kafka nodes could trust. */
   SELF_SIGNED(
       "selfSigned",
-      "each certificate is its own CA, so after a renewal the first pod that restarts"
-          + " cannot connect to the others");
+      "it makes each certificate its own CA. After a renewal, the first pod that restarts cannot connect to the others");
 
   private final String type;
   private final String reason;
@@ -46,7 +45,7 @@ enum UnsuitableIssuer {
             .at(
                 certificate,
                 certificate.keyLocationOf("spec", "issuerRef"),
-                "%s cannot sign %s, because %s"
+                "%s is not a suitable issuer for %s, because %s"
                     .formatted(issuer.get().displayName(), certificate.displayName(), each.reason))
             .severity(each == ACME || usesTlsBetweenNodes(node) ? Severity.ERROR : Severity.WARNING)
             .impact(each == ACME ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)

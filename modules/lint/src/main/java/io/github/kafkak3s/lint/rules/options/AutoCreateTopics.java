@@ -32,12 +32,11 @@ public final class AutoCreateTopics implements ClusterRule {
             "auto.create.topics.enable is true"
                 + (options.findExplicit(AUTO_CREATE_PROPERTY).isPresent() ? "" : " (the default)")
                 + (isDeclared
-                    ? ", although the bundle declares its topics"
-                    : ", and new topics have one replica"))
+                    ? ", although the manifests declare the topics explicitly"
+                    : ", and automatically created topics have only one replica"))
         .consequence(
             isDeclared
-                ? "the first client, or a misspelled name, creates a topic with default partitions"
-                    + " and replicas, and the declared settings are not applied"
+                ? "a client that connects early or misspells a name creates a topic with the default partitions and replicas. That topic does not get the declared settings"
                 : "the partitions of a new topic are offline whenever their broker restarts")
         .help("set auto.create.topics.enable=false");
   }

@@ -73,8 +73,8 @@ public final class DuplicateOption implements NodeRule {
             .at(entry.location(), entry.name() + " is set twice in the file")
             .about(entry.name())
             .related(before.location(), "also set here")
-            .consequence("Kafka uses the last line; editing the first one changes nothing")
-            .help("remove one of them");
+            .consequence("Kafka uses the last line, so editing the first one changes nothing")
+            .help("remove one of the two lines");
       }
     }
   }
@@ -94,11 +94,11 @@ public final class DuplicateOption implements NodeRule {
           .ifPresent(winner -> reporter
               .at(
                   winner.location(),
-                  "%s overrides %s, which has another value"
+                  "%s overrides %s, which has a different value"
                       .formatted(winner.name(), variable.name()))
               .related(variable.location(), "the overridden variable")
               .consequence("editing " + variable.name() + " changes nothing")
-              .help("remove one of them"));
+              .help("remove one of the two variables"));
     }
   }
 
@@ -117,7 +117,9 @@ public final class DuplicateOption implements NodeRule {
             each.declaredConfig().findExplicit(effectiveName),
             each.declaredConfig().findExplicit(alias)));
     reporter
-        .at(other.get().keyLocation(), alias + " is set as well as " + effectiveName)
+        .at(
+            other.get().keyLocation(),
+            alias + " is set, but so is the equivalent setting " + effectiveName)
         .about(alias)
         .severity(isId && differs ? ERROR : WARNING)
         .impact(isId && differs ? Impact.CANNOT_RUN : Impact.OTHER)
@@ -127,7 +129,7 @@ public final class DuplicateOption implements NodeRule {
                 ? "Kafka reads " + effectiveName + " and ignores " + alias
                 : differs
                     ? "Kafka exits with \"You must set node.id to the same value as broker.id\""
-                    : "Kafka fails to start as soon as only one of them is changed")
+                    : "Kafka fails to start as soon as someone changes only one of the two settings")
         .help("remove " + alias);
   }
 

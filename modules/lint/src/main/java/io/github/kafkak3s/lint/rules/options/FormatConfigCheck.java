@@ -42,7 +42,7 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
     }
     reportIfMissing("process.roles", "process.roles=broker,controller");
     if (options.findExplicit("broker.id").isEmpty()) {
-      reportIfMissing("node.id", "the id that Kafka starts with");
+      reportIfMissing("node.id", "node.id with the same value that Kafka starts with");
     }
     List<String> roles = options.listValue("process.roles").orElse(List.of());
     checkWildcardAddress(roles.contains("broker"), node.rejectsWildcardControllerListener());
@@ -84,7 +84,7 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
           report(
               setting.get().keyLocation(),
               "%s is advertised, to which no client can connect".formatted(address),
-              "set advertised.listeners, or remove the host: %s://:%s"
+              "set advertised.listeners, or remove the host from the listener, as in %s://:%s"
                   .formatted(address.name(), address.port()));
           return;
         }
@@ -107,7 +107,7 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
       report(
           listeners.orElseThrow().keyLocation(),
           "listeners contains no listener from " + CONTROLLER_LISTENER_NAMES,
-          "add the controller listener");
+          "add the controller listener to listeners");
     }
     Optional<List<Voter>> voters =
         options.findExplicit(VOTERS).flatMap(NodeProperty::value).flatMap(Voter::parseAll);
@@ -118,7 +118,7 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
       report(
           options.findExplicit(VOTERS).orElseThrow().keyLocation(),
           "the controller %s is not among the voters".formatted(id.get()),
-          "add it to " + VOTERS);
+          "add this controller to " + VOTERS);
     }
   }
 
@@ -131,7 +131,7 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
   /** Reports a problem. Its text is part of the fingerprint. */
   private Reporter.FindingBuilder report(SourceLocation location, String problem, String help) {
     return reporter
-        .at(location, "invalid configuration for kafka-storage format: " + problem)
+        .at(location, "the properties file that kafka-storage format reads is invalid: " + problem)
         .consequence(
             "kafka-storage format fails, the disk stays unformatted, and Kafka never starts")
         .help(help)

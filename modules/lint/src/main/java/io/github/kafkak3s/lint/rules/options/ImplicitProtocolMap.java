@@ -24,10 +24,10 @@ public final class ImplicitProtocolMap implements NodeRule {
     if (isDerived) {
       reporter
           .at(options.locationOf("listeners"), "listener.security.protocol.map is not set")
-          .consequence("Kafka uses PLAINTEXT for the controller listener only as long as no other"
-              + " listener needs the map")
-          .help("set listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT, "
-              + "with a pair for each listener");
+          .consequence(
+              "Kafka assumes PLAINTEXT for the controller listener, but only as long as no other listener needs this map")
+          .help(
+              "set listener.security.protocol.map with one entry for each listener, such as CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT");
     }
   }
 }

@@ -48,9 +48,11 @@ public final class InvalidOptionValue implements LintRule {
         // each pod.
         if (problem.isPresent() && reported.add(setting.name() + setting.valueLocation())) {
           reporter
-              .at(setting.valueLocation(), setting.name() + ": " + problem.get())
+              .at(
+                  setting.valueLocation(),
+                  setting.name() + " has an invalid value: " + problem.get())
               .about(setting.name())
-              .consequence("Kafka exits at startup")
+              .consequence("Kafka rejects the value and exits at startup")
               .help(helpText(setting, node));
         }
       }
@@ -64,7 +66,9 @@ public final class InvalidOptionValue implements LintRule {
     }
     boolean isRandom = setting.text().raw().contains(PodIdentity.SAMPLE_RANDOM_SUFFIX);
     return setting.name().equals("node.id")
-        ? (isRandom ? "the pod's name ends with random letters; " : "")
+        ? (isRandom
+                ? "do not derive the id from the pod's name, which ends with random letters. Instead, "
+                : "")
             + DuplicateNodeId.helpText(node)
         : node.declaredConfig()
             .catalogue()

@@ -53,10 +53,10 @@ record JaasCheck(KafkaNode node, Reporter reporter) {
       reporter
           .at(
               text.lineLocations().apply(fault.get().line()),
-              "%s of %s is not a valid JAAS configuration: %s is missing"
+              "%s of %s is not a valid JAAS configuration, because %s is missing"
                   .formatted(text.sourceName(), node.podName(), fault.get().expected()))
           .consequence("Kafka cannot parse the JAAS configuration and exits at startup")
-          .help("write: <class> required <option>=\"<value>\" … <option>=\"<value>\";")
+          .help("use the syntax <class> required <option>=\"<value>\" … <option>=\"<value>\";")
           .about(text.sourceName());
     } else if (text.modules(listener).isEmpty()) {
       reporter
@@ -70,7 +70,7 @@ record JaasCheck(KafkaNode node, Reporter reporter) {
                       listener.name()))
           .consequence(
               "Kafka exits with \"Could not find a 'KafkaServer' entry in the JAAS configuration\"")
-          .help("name the brokers' section " + JaasSource.DEFAULT_SECTION)
+          .help("rename the brokers' section in the JAAS file to " + JaasSource.DEFAULT_SECTION)
           .about(text.sourceName());
     }
     return fault.isPresent() || text.modules(listener).isEmpty();
@@ -86,13 +86,13 @@ record JaasCheck(KafkaNode node, Reporter reporter) {
     reporter
         .at(
             location,
-            "the listener %s of %s uses %s, but %s is not set%s, and KAFKA_OPTS has no %s"
+            "the listener %s of %s uses %s, but has no JAAS configuration. The setting %s is missing%s, and KAFKA_OPTS has no %s"
                 .formatted(
                     listener.name(),
                     node.podName(),
                     mechanism,
                     needed,
-                    other.map(option -> ", only " + option.name()).orElse(""),
+                    other.map(option -> " (only " + option.name() + " is set)").orElse(""),
                     JAAS_FILE_PROPERTY))
         .consequence(
             "Kafka exits with \"Could not find a 'KafkaServer' entry in the JAAS configuration\"")

@@ -81,9 +81,10 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
               location.definitionLocation(),
               "the key store of the listener %s is tls.crt, which contains no private key"
                   .formatted(listener.name()))
-          .consequence("Kafka exits at startup: No matching PRIVATE KEY entries in PEM file")
-          .help("use tls-combined.pem, which the Certificate provides with "
-              + "additionalOutputFormats: [{type: CombinedPEM}]")
+          .consequence(
+              "Kafka exits at startup with \"No matching PRIVATE KEY entries in PEM file\"")
+          .help(
+              "use tls-combined.pem as the key store. To get that file, set additionalOutputFormats: [{type: CombinedPEM}] in the Certificate")
           .about(LOCATION);
     }
     return isOfCertificate;

@@ -143,15 +143,14 @@ public final class LiteralPlaceholder implements NodeRule {
         .at(location, reference.text() + " is not expanded in " + option)
         .about(option)
         .severity(isCertain ? ERROR : WARNING)
-        .consequence((isCertain ? "" : "unless a tool fills it in before kubectl apply, ")
-            + describeConsequence(option, node))
+        .consequence(
+            (isCertain ? "" : "unless a tool replaces the placeholder before kubectl apply, ")
+                + describeConsequence(option, node))
         .help(
             reference.provider().isEmpty()
-                ? "write ${env:" + name + "}, and add config.providers=env and"
-                    + " config.providers.env.class=org.apache.kafka.common.config.provider"
-                    + ".EnvVarConfigProvider"
-                : "add the provider to config.providers, and the variable or file that it reads to"
-                    + " the pod");
+                ? "write ${env:" + name
+                    + "} instead. Also add config.providers=env and config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider"
+                : "add the provider to config.providers. Also give the pod the variable or file that the provider reads");
   }
 
   private static void reportPlaceholderInVariable(
@@ -165,15 +164,15 @@ public final class LiteralPlaceholder implements NodeRule {
         .about(setting.name())
         .severity(isCertain ? ERROR : WARNING)
         .consequence(
-            "Kubernetes expands only $(NAME) of variables that are declared earlier, and no shell"
-                + " evaluates the value")
-        .help("use $(NAME) and declare NAME first, or set the variable in a start script");
+            "Kafka gets the placeholder as literal text. Kubernetes expands only $(NAME), and only if NAME is declared earlier. No shell evaluates the value")
+        .help(
+            "use $(NAME), and declare NAME earlier in env. Alternatively, set the variable in a start script");
   }
 
   private static String describeConsequence(String option, KafkaNode node) {
     return switch (option) {
       case "controller.quorum.voters" ->
-        "Kafka exits with \"Each entry should be in the form {id}@{host}:{port}\", or before 4.0 may read a wrong host name";
+        "Kafka exits with \"Each entry should be in the form {id}@{host}:{port}\". Releases before 4.0 may read a wrong host name instead";
       case "listeners", "advertised.listeners" ->
         "Kafka exits with \"Unable to parse … to a broker endpoint\"";
       default ->

@@ -36,7 +36,7 @@ public final class MissingNodeId implements NodeRule {
               node.image().isApache()
                       && node.declaredConfig().isDefinitelyUnset("process.roles")
                       && node.isStartedByImageEntrypoint()
-                  ? "set node.id, process.roles, controller.quorum.voters, controller.listener.names and the listeners: the image uses its defaults only if you set no option at all"
+                  ? "set node.id, process.roles, controller.quorum.voters, controller.listener.names and the listeners. The image uses its defaults only if you set no Kafka setting at all"
                   : DuplicateNodeId.helpText(node));
     }
     Stream.concat(node.propertiesFileInUse().stream(), node.intendedConfigFiles().stream())
@@ -46,7 +46,7 @@ public final class MissingNodeId implements NodeRule {
         .forEach(entry -> reporter
             .at(entry.location(), "broker.id is set instead of node.id")
             .consequence(
-                "Kafka still accepts the deprecated name, but exits if node.id has another value")
-            .help("rename it to node.id"));
+                "Kafka still accepts the deprecated name, but exits if node.id is set to a different value")
+            .help("rename the setting to node.id"));
   }
 }

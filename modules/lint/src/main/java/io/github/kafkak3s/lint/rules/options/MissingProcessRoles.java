@@ -23,17 +23,19 @@ public final class MissingProcessRoles implements NodeRule {
     if (isMissing) {
       options
           .findFirstExplicit(KRAFT_PROPERTIES)
-          .ifPresent(option -> reporter
-              .at(
-                  options.locationForMissingProperty(),
-                  option.name() + " is set, but process.roles is not")
-              .related(option.keyLocation(), option.name() + " is set here")
-              .consequence(
-                  node.release().isAtLeast(Threshold.KRAFT_ONLY)
-                      ? "Kafka exits with \"Missing required configuration process.roles\""
-                      : "Kafka starts as a broker of a ZooKeeper cluster and exits with \"No "
-                          + "security protocol defined for listener CONTROLLER\"")
-              .help("set process.roles=broker,controller, or only the role that the node has"));
+          .ifPresent(
+              option -> reporter
+                  .at(
+                      options.locationForMissingProperty(),
+                      option.name() + " is set, but process.roles is not")
+                  .related(option.keyLocation(), option.name() + " is set here")
+                  .consequence(
+                      node.release().isAtLeast(Threshold.KRAFT_ONLY)
+                          ? "Kafka exits with \"Missing required configuration process.roles\""
+                          : "Kafka starts as a broker of a ZooKeeper cluster and exits with \"No "
+                              + "security protocol defined for listener CONTROLLER\"")
+                  .help(
+                      "set process.roles=broker,controller. If the node has only one role, list only that role"));
     }
   }
 }

@@ -26,6 +26,7 @@ public final class NoTopics implements ClusterRule {
             .consequence(
                 "clients fail with UnknownTopicOrPartitionException until the topics are created"
                     + " by hand")
-            .help("create the topics with a Job in the bundle, or as resources of an operator"));
+            .help(
+                "add a Job that creates the topics, or declare them as resources of an operator"));
   }
 }

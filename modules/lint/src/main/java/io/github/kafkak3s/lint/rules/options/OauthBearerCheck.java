@@ -81,13 +81,13 @@ record OauthBearerCheck(KafkaNode node, Reporter reporter) {
         .at(
             option.definitionLocation(),
             allowed.get().isEmpty()
-                ? "%s is %s, but the JVM of %s has no -D%s"
+                ? "%s is %s, but the JVM of %s does not allow that URL, because -D%s is not set"
                     .formatted(option.name(), url, node.podName(), ALLOWED_URLS_PROPERTY)
                 : "%s is %s, but -D%s of %s allows only %s"
                     .formatted(
                         option.name(), url, ALLOWED_URLS_PROPERTY, node.podName(), allowed.get()))
         .consequence(
-            "since Kafka 4.0 it exits at startup: \"The URL cannot be accessed due to restrictions\"")
+            "Kafka 4.0 and later exit at startup with \"The URL cannot be accessed due to restrictions\"")
         .help("add -D%s=%s to KAFKA_OPTS, with exactly the same URL"
             .formatted(ALLOWED_URLS_PROPERTY, url))
         .about(option.name());
@@ -133,8 +133,8 @@ record OauthBearerCheck(KafkaNode node, Reporter reporter) {
               .at(
                   keys.definitionLocation(),
                   "%s of %s is not set".formatted(option, node.podName()))
-              .consequence("since Kafka 4.4 it exits at startup")
-              .help("set %s to the claim %s of your tokens".formatted(option, claim))
+              .consequence("Kafka 4.4 and later exit at startup")
+              .help("set %s to the value of the %s claim in your tokens".formatted(option, claim))
               .about(option));
     }
   }

@@ -19,7 +19,7 @@ public final class OptionOutOfPlace implements LintRule {
       boolean isConfluents = option.setting().name().startsWith("confluent.")
           && CONFLUENT_SERVER_IMAGES.contains(option.node().container().image().shortRepository());
       if (option.status().status() == Status.MISPLACED && !isConfluents) {
-        option.report(reporter).consequence("Kafka ignores it");
+        option.report(reporter).consequence("Kafka ignores the setting");
       }
     }
   }

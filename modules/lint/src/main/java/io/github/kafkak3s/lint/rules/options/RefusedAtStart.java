@@ -35,7 +35,7 @@ public final class RefusedAtStart implements TemplateRule {
             rejection.options().stream()
                 .map(option -> option + " is " + options.value(option).orElse("not set"))
                 .collect(Collectors.joining(", and ")))
-        .consequence("Kafka exits at startup (ConfigException)")
+        .consequence("Kafka rejects this configuration and exits at startup (ConfigException)")
         .help(rejection.help())
         .about(setting.name());
   }

@@ -22,9 +22,10 @@ public final class RemovedOption implements LintRule {
         if (option.setting().isFromVariable() && option.setting().name().equals("port")) {
           // Do not advise only removing KAFKA_PORT, because Kubernetes would then inject the
           // variable for a Service named "kafka".
-          report.help("use listeners, and set enableServiceLinks: false in the pod template");
+          report.help(
+              "configure the port in listeners, and set enableServiceLinks: false in the pod template");
         }
-        (isLost ? report.markLatent() : report).consequence("Kafka ignores it");
+        (isLost ? report.markLatent() : report).consequence("Kafka ignores the setting");
       }
     }
   }

@@ -23,8 +23,8 @@ public final class SizeChain implements NodeRule {
     if (isBelowMaxMessageSize("socket.request.max.bytes", options)) {
       report(reporter, options, "socket.request.max.bytes")
           .markLatent()
-          .consequence("the broker closes the connection of a producer that sends such a message"
-              + " (InvalidReceiveException)")
+          .consequence(
+              "if a producer sends a message that is larger than socket.request.max.bytes, the broker closes the connection (InvalidReceiveException)")
           .help("lower message.max.bytes, or raise socket.request.max.bytes above it");
     } else if (isBelowMaxMessageSize("replica.fetch.max.bytes", options)) {
       markAsSlowFetch(report(reporter, options, "replica.fetch.max.bytes"));

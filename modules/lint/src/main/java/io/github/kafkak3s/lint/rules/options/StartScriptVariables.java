@@ -79,9 +79,9 @@ final class StartScriptVariables {
     }
     Optional<String> near = NearestName.findAmong(variable, names);
     return near.isEmpty()
-        ? "remove it"
+        ? "remove this variable"
         : node.environment().get(near.get()).isPresent()
-            ? "remove it: " + near.get() + " is set too"
+            ? "remove this variable, because " + near.get() + " is already set"
             : "did you mean \"" + near.get() + "\"?";
   }
 }

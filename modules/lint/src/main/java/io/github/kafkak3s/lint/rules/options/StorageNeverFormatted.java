@@ -29,7 +29,11 @@ public final class StorageNeverFormatted implements NodeRule {
     }
     FormatCommand format = node.formatCommand();
     if (format.formatter() == Formatter.NOTHING) {
-      report(node, "no command formats the log directories", UNFORMATTED_CONSEQUENCE, reporter);
+      report(
+          node,
+          "nothing runs kafka-storage format on the log directories before Kafka starts",
+          UNFORMATTED_CONSEQUENCE,
+          reporter);
     } else if (lacksClusterId(format)) {
       report(
           node,
@@ -54,7 +58,7 @@ public final class StorageNeverFormatted implements NodeRule {
       LogDirectory formatted = target.directories().get(0);
       report(
           node,
-          "kafka-storage format formats %s in container %s, which is not a log directory of Kafka"
+          "in container %2$s, kafka-storage format formats %1$s, which is not one of Kafka's log directories"
               .formatted(formatted.path(), target.container().name()),
           UNFORMATTED_CONSEQUENCE,
           reporter);
@@ -71,8 +75,8 @@ public final class StorageNeverFormatted implements NodeRule {
               "the disk of %s is formatted with node.id %s from %s, but Kafka starts with node.id %s"
                   .formatted(node.podName(), stored, target.file(), own.get()))
           .consequence("Kafka exits with \"Stored node id %s doesn't match\"".formatted(stored))
-          .help("write each pod's node.id into the file that kafka-storage format reads; a disk on"
-              + " which Kafka has never started must then be formatted again");
+          .help(
+              "write each pod's node.id into the file that kafka-storage format reads. If Kafka has never started on a disk, format that disk again");
     }
   }
 
@@ -85,8 +89,8 @@ public final class StorageNeverFormatted implements NodeRule {
     reporter
         .at(location, problem)
         .consequence(consequence)
-        .help("run kafka-storage format --ignore-formatted --cluster-id <id> --config "
-            + "<file> before Kafka, with the same id for all pods");
+        .help(
+            "run kafka-storage format --ignore-formatted --cluster-id <id> --config <file> before Kafka starts. Use the same cluster id for all pods");
   }
 
   private static boolean lacksClusterId(FormatCommand format) {

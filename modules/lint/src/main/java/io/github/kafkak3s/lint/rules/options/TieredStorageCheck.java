@@ -43,9 +43,9 @@ final class TieredStorageCheck {
     if (options.isDefinitelyUnset(STORAGE_MANAGER_CLASS)) {
       reportMissingOption(enable.get(), STORAGE_MANAGER_CLASS, reporter)
           .consequence("the broker has no RemoteStorageManager and exits at startup")
-          .help("set the RemoteStorageManager class of your storage and add its jar to the image"
-              + " (Kafka contains none); or remove "
-              + ENABLE_PROPERTY);
+          .help(
+              "set the RemoteStorageManager class for your storage, and add its jar to the image, because Kafka includes none. If you do not need tiered storage, remove "
+                  + ENABLE_PROPERTY);
     }
     if (options.isDefinitelyUnset(METADATA_LISTENER_NAME)
         && usesTopicBasedManager(options)
@@ -54,7 +54,7 @@ final class TieredStorageCheck {
           .consequence(
               "the broker cannot connect to the topic __remote_log_metadata, and stops soon after"
                   + " startup")
-          .help("set it to a listener of the brokers"
+          .help("set remote.log.metadata.manager.listener.name to a broker listener"
               + options.interBrokerListener().map(name -> ", such as " + name).orElse(""));
     }
   }
@@ -82,7 +82,7 @@ final class TieredStorageCheck {
                           written.isEmpty() ? " by default" : "",
                           brokers == 1 ? "is one broker" : "are " + brokers + " brokers"))
               .consequence(
-                  "Kafka cannot create it; after two minutes the brokers stop, and may hang")
+                  "Kafka cannot create the topic. After two minutes the brokers shut down, and they may hang while doing so")
               .help("set %s%s to %s, or add brokers"
                   .formatted(
                       options.value("remote.log.metadata.manager.impl.prefix").orElse(""),
@@ -154,7 +154,7 @@ final class TieredStorageCheck {
               "%s is %s, which is not a broker listener"
                   .formatted(METADATA_LISTENER_NAME, name.get()))
           .consequence("the broker exits at startup (ConfigException)")
-          .help("set it to "
+          .help("change this setting to "
               + listeners.stream().map(NodeListener::name).collect(Collectors.joining(" or ")))
           .about(METADATA_LISTENER_NAME);
       return;
@@ -170,14 +170,15 @@ final class TieredStorageCheck {
       reporter
           .at(
               option.keyLocation(),
-              "the listener %s has TLS, but no %sssl.* is set"
+              "the listener %s uses TLS, but none of the settings %sssl.* is set"
                   .formatted(name.get(), METADATA_CLIENT_PREFIX))
           .consequence("the broker does not trust its own certificate when it connects to the topic"
               + " __remote_log_metadata, and stops soon after startup")
-          .help("set %s%sssl.truststore.* and ssl.keystore.* to the brokers' own values"
-              .formatted(
-                  options.value("remote.log.metadata.manager.impl.prefix").orElse(""),
-                  METADATA_CLIENT_PREFIX))
+          .help(
+              "set %s%sssl.truststore.* and the matching ssl.keystore.* settings to the values that the brokers use"
+                  .formatted(
+                      options.value("remote.log.metadata.manager.impl.prefix").orElse(""),
+                      METADATA_CLIENT_PREFIX))
           .about(METADATA_LISTENER_NAME);
     }
   }

@@ -37,14 +37,15 @@ public final class TimeoutChain implements ClusterRule {
       if (exceedsUpperBound(REPLICA_FETCH_WAIT_MAX, REPLICA_LAG_TIME_MAX, options)) {
         reportConflictingProperties(
                 reporter, options, REPLICA_FETCH_WAIT_MAX, options, REPLICA_LAG_TIME_MAX)
-            .consequence("Kafka exits at startup: a follower would leave the ISR while it waits")
+            .consequence(
+                "Kafka exits at startup, because a follower would drop out of the ISR while it waits for a fetch")
             .help("set replica.fetch.wait.max.ms well below replica.lag.time.max.ms");
       }
       if (exceedsUpperBound(GROUP_MIN_SESSION_TIMEOUT, GROUP_MAX_SESSION_TIMEOUT, options)) {
         reportConflictingProperties(
                 reporter, options, GROUP_MIN_SESSION_TIMEOUT, options, GROUP_MAX_SESSION_TIMEOUT)
             .consequence(
-                "no session timeout is valid: consumers fail with InvalidSessionTimeoutException")
+                "no session timeout is valid, so consumers fail with InvalidSessionTimeoutException")
             .help("set group.min.session.timeout.ms below group.max.session.timeout.ms");
       }
     }
@@ -66,9 +67,8 @@ public final class TimeoutChain implements ClusterRule {
           .severity(isLost ? ERROR : WARNING)
           .consequence(
               isLost
-                  ? "the controller fences each broker before its next heartbeat, and partition"
-                      + " leaders keep moving"
-                  : "a single late heartbeat fences the broker, and its partition leaders move")
+                  ? "the controller fences each broker before its next heartbeat arrives, so partition leadership keeps moving"
+                  : "a single late heartbeat makes the controller fence the broker and move its partition leadership")
           .help("set broker.session.timeout.ms to at least three times the heartbeat interval");
     }
   }

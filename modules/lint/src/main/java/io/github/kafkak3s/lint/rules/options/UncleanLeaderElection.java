@@ -20,13 +20,14 @@ public final class UncleanLeaderElection implements ClusterRule {
         node.declaredConfig()
             .findExplicit(UNCLEAN_ELECTION_PROPERTY)
             .ifPresent(option -> reporter
-                .at(option.keyLocation(), "a replica that is out of sync may become leader")
+                .at(
+                    option.keyLocation(),
+                    "unclean leader election is enabled, so an out-of-sync replica can become the leader")
                 .markLatent()
                 .consequence(
                     "when all in-sync replicas are down, acknowledged records are permanently lost")
                 .help(
-                    "set unclean.leader.election.enable to false, the default. The partition then stays offline until an in-sync"
-                        + " replica is back")
+                    "set unclean.leader.election.enable to false, which is the default. A partition then stays offline until an in-sync replica is back")
                 .fix(new Fix.Replace(UNCLEAN_ELECTION_PROPERTY, "false")));
       }
     }

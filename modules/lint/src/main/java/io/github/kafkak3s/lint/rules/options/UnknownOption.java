@@ -17,7 +17,8 @@ import java.util.Set;
 
 /** KK3008: reports an unknown property, which Kafka ignores. */
 public final class UnknownOption implements LintRule {
-  private static final String CONSEQUENCE = "Kafka ignores it, and since 4.4 logs no warning";
+  private static final String CONSEQUENCE =
+      "Kafka ignores the setting. Kafka 4.4 and later do not even log a warning";
 
   /**
    * Variables that look like properties but are read by Kafka's start scripts. LOG_DIR is the
@@ -73,13 +74,13 @@ public final class UnknownOption implements LintRule {
           reporter
               .at(
                   variable.location(),
-                  "the image %s ignores %s: the variable lacks the prefix"
+                  "the image %s ignores the variable %s, because its name lacks the required prefix"
                       .formatted(node.container().image().shortRepository(), variable.name()))
               .consequence("%s keeps its current value".formatted(option))
               .help(
                   node.environment().get(name).isPresent()
-                      ? "remove it: " + name + " is set too"
-                      : "rename it to " + name)
+                      ? "remove this variable, because " + name + " is already set"
+                      : "rename the variable to " + name)
               .movesDataIf(LogDirectory.isSetBy(option))
               .about(option);
         }
@@ -97,7 +98,7 @@ public final class UnknownOption implements LintRule {
             option.node().declaredConfig().catalogue().names(OptionScope.BROKER))
         .filter(near -> option.status().status() == Status.UNKNOWN)
         .filter(near -> option.node().declaredConfig().findExplicit(near).isPresent())
-        .map(near -> "remove it: " + near + " is set too")
+        .map(near -> "remove this setting, because " + near + " is already set")
         .orElse(option.status().help());
   }
 

@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.options;
 
 import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -38,7 +39,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
       TRANSACTION_LOG_REPLICATION_FACTOR,
       "transactional producers time out",
       SHARE_STATE_REPLICATION_FACTOR,
-      "share consumers get no records");
+      "share consumers receive no records");
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
@@ -107,7 +108,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
     }
     String factors = tooMany.values().stream()
         .map(ReplicaCounts::describeSetting)
-        .collect(Collectors.joining(", "));
+        .collect(Collectors.collectingAndThen(Collectors.toList(), Texts::joinWithAnd));
     boolean isOnDemand =
         CONSEQUENCE_BY_OPTIONAL_TOPIC_PROPERTY.keySet().containsAll(tooMany.keySet());
     Reporter.FindingBuilder report = reporter
@@ -118,12 +119,12 @@ public final class UnsatisfiableReplication implements ClusterRule {
             isOnDemand
                 ? tooMany.keySet().stream()
                     .map(CONSEQUENCE_BY_OPTIONAL_TOPIC_PROPERTY::get)
-                    .collect(Collectors.joining(", "))
-                : "topics with this factor cannot be created (InvalidReplicationFactorException)"
+                    .collect(Collectors.joining(", and "))
+                : "Kafka cannot create topics with this replication factor (InvalidReplicationFactorException)"
                     + (tooMany.containsKey(OFFSETS_REPLICATION_FACTOR)
-                        ? "; without the offsets topic, consumers get no records and no error"
+                        ? ". Without the offsets topic, consumers receive no records and see no error"
                         : ""))
-        .help("set %s to %s, or add brokers, each with its own node id"
+        .help("set %s to %s, or add brokers that each have their own node id"
             .formatted(String.join(" and ", tooMany.keySet()), brokers));
     for (NodeProperty option : tooMany.values()) {
       if (option.isExplicit()) {

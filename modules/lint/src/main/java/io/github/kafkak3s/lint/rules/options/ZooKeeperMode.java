@@ -44,13 +44,15 @@ public final class ZooKeeperMode implements ClusterRule {
                   : "the container exits with \"Formatting is only supported for clusters in KRaft"
                       + " mode\"")
           .help(
-              "for a new cluster, set process.roles, node.id and controller.quorum.voters instead; keep an existing cluster on confluentinc/cp-kafka:7.9.2 until it is migrated");
+              "set process.roles, node.id and controller.quorum.voters instead if this is a new cluster. Keep an existing cluster on confluentinc/cp-kafka:7.9.2 until you have migrated it to KRaft");
       return;
     }
     reporter
-        .at(connect.keyLocation(), "the cluster runs in ZooKeeper mode, which ended with Kafka 3.9")
+        .at(
+            connect.keyLocation(),
+            "the cluster runs in ZooKeeper mode, which Kafka supports only up to 3.9")
         .consequence("Kafka 4 does not start with this configuration")
-        .help("migrate to KRaft with Kafka 3.9 (KIP-866) before you upgrade, or create a KRaft"
-            + " cluster and mirror the topics");
+        .help(
+            "migrate to KRaft on Kafka 3.9 (KIP-866) before you upgrade. Alternatively, create a new KRaft cluster and mirror the topics to it");
   }
 }

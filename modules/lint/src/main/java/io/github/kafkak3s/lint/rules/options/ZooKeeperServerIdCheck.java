@@ -29,14 +29,16 @@ final class ZooKeeperServerIdCheck {
           container.env().stream()
               .filter(entry ->
                   SERVER_ID_VARIABLES.contains(entry.name()) && holdsPodName(entry, container))
-              .forEach(entry -> reporter
-                  .at(
-                      workload.object(),
-                      entry.location(),
-                      "%s of %s is the name of the pod, not a number"
-                          .formatted(entry.name(), workload.displayName()))
-                  .consequence("ZooKeeper exits, and Kafka cannot start without it")
-                  .help("derive a number from the pod's ordinal in a start script, and export it"));
+              .forEach(
+                  entry -> reporter
+                      .at(
+                          workload.object(),
+                          entry.location(),
+                          "%s of %s is the name of the pod, not a number"
+                              .formatted(entry.name(), workload.displayName()))
+                      .consequence("ZooKeeper exits, and Kafka cannot start without it")
+                      .help(
+                          "derive the number from the pod's ordinal in a start script, and export it in this variable"));
         }
       }
     }

@@ -60,20 +60,18 @@ public final class AutoscaledQuorum implements LintRule {
           .at(
               scaler,
               scaler.keyLocationOf("spec", "scaleTargetRef"),
-              "%s changes the number of pods of %s"
+              "%s automatically scales the Kafka pods of %s"
                   .formatted(scaler.displayName(), workload.object().displayName()))
           .severity(isStopped ? ERROR : WARNING)
           .consequence(
               isStopped
-                  ? "scaling down stops voters until the quorum loses its majority; added pods are"
-                      + " not voters"
+                  ? "scaling down stops controllers until the quorum loses its majority. Scaling up adds pods that are not voters"
                   : votes
-                      ? "added pods are not voters, and exit if they are not in the list of voters"
+                      ? "added pods do not become voters, and they exit if they are not in controller.quorum.voters"
                       : "a new broker gets no partitions of existing topics, and the replicas of a"
                           + " removed broker are lost")
           .help(
-              "remove the autoscaler, and run kafka-reassign-partitions when you change the number"
-                  + " of brokers");
+              "remove the autoscaler. When you change the number of brokers, move the partitions with kafka-reassign-partitions");
     }
   }
 }

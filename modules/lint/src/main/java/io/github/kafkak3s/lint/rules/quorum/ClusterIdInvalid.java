@@ -32,36 +32,33 @@ public final class ClusterIdInvalid implements NodeRule {
       reporter
           .at(format.clusterIdLocation(), "the cluster id is empty")
           .consequence(
-              "an entrypoint that requires an id exits; Kafka itself starts, but cannot detect a"
-                  + " disk or node of another cluster without an id")
+              "an image entrypoint that requires a cluster id exits. Otherwise Kafka starts, but it cannot detect a disk or node that belongs to another cluster")
           .help("generate an id once with kafka-storage random-uuid, and keep it in Git");
     } else if (node.runsReleaseBefore(Threshold.CLUSTER_ID_AS_TEXT)
         && !ClusterIds.isUuid(id)
         && Placeholders.findReferences(id).isEmpty()) {
       reporter
           .at(format.clusterIdLocation(), "the cluster id " + id + " " + problem.orElseThrow())
-          .consequence("up to Kafka 3.6, kafka-storage format exits with \"does not appear to be a"
-              + " valid UUID\", and Kafka never starts")
+          .consequence(
+              "in Kafka 3.6 and earlier, kafka-storage format exits with \"does not appear to be a valid UUID\", and Kafka never starts")
           .help("generate an id once with kafka-storage random-uuid, and keep it in Git");
     } else if (isOtherForm && node.runsReleaseBefore(Threshold.CLUSTER_ID_AS_TEXT)) {
       reporter
           .at(format.clusterIdLocation(), "the cluster id " + id + " " + problem.orElseThrow())
           .severity(WARNING)
           .consequence(
-              "Kafka up to 3.6 stores the id in its own notation, and 3.7 and later compare the"
-                  + " text: after the upgrade the nodes reject their disks")
-          .help("copy the id from meta.properties on the disks of a running cluster; write Kafka's"
-              + " notation for a new one");
+              "Kafka 3.6 and earlier write their own spelling of the id to disk, and Kafka 3.7 and later compare the ids as text. After that upgrade, the nodes reject their disks")
+          .help(
+              "copy the id from meta.properties on the disks if the cluster is already running. For a new cluster, use the spelling that Kafka stores");
     } else if (!isOtherForm && problem.isPresent()) {
       reporter
           .at(format.clusterIdLocation(), "the cluster id " + id + " " + problem.get())
           .severity(WARNING)
           .impact(Impact.IN_PRODUCTION)
           .consequence(
-              "if another cluster has the same id, Kafka does not detect a disk or node of the"
-                  + " wrong cluster")
-          .help("generate an id once with kafka-storage random-uuid, and keep it in Git; a running"
-              + " cluster must keep its id");
+              "if another cluster has the same id, Kafka cannot detect a disk or node that belongs to the wrong cluster")
+          .help(
+              "generate an id once with kafka-storage random-uuid, and keep it in Git. Do not change the id of a running cluster");
     }
   }
 }

@@ -25,10 +25,9 @@ public final class CombinedRoles implements ClusterRule {
                 workload.replicasLocation(),
                 "the pods of " + workload.displayName() + " are both brokers and controllers")
             .consequence(
-                "each broker restart also restarts a controller, and a broker that is OOMKilled"
-                    + " takes a voter with it")
-            .help("run dedicated controllers in a large cluster; keep combined nodes in a small"
-                + " one");
+                "each broker restart also restarts a controller. If a broker is OOMKilled, the quorum loses a voter too")
+            .help(
+                "run dedicated controllers if the cluster is large. In a small cluster, you can keep the combined roles");
       }
     }
   }

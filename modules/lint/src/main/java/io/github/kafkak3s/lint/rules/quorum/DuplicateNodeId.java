@@ -47,13 +47,13 @@ public final class DuplicateNodeId implements WorkloadRule {
             .impact(starts ? Impact.CANNOT_SERVE : Impact.CANNOT_RUN)
             .consequence(
                 isOnlyVoter
-                    ? "each pod leads a quorum of its own: they are separate clusters, each with its own topics and records"
+                    ? "each pod forms its own quorum, so the pods become separate clusters with different topics and records"
                     : starts
-                        ? "only one of them can register as a broker, and the others exit"
-                        : "the quorum elects no leader, port 9092 never opens, and each pod exits after about a minute")
+                        ? "only one of the pods can register as a broker, and the others exit"
+                        : "the quorum cannot elect a leader, so port 9092 never opens. Each pod exits after about a minute")
             .help(helpText(node)
                 + (isOnlyVoter && workload.object().hasKind("StatefulSet")
-                    ? ", and list each pod in controller.quorum.voters"
+                    ? ". Also list each pod in controller.quorum.voters"
                     : ""));
         break;
       }
@@ -64,7 +64,8 @@ public final class DuplicateNodeId implements WorkloadRule {
   public static String helpText(KafkaNode node) {
     String id = node.usesZooKeeper() ? "broker.id" : "node.id";
     if (node.workload().object().hasKind("StatefulSet")) {
-      return "derive " + id + " from the pod's ordinal: ${HOSTNAME##*-} in a start script";
+      return "derive " + id
+          + " from the pod's ordinal, for example with ${HOSTNAME##*-} in a start script";
     }
     return node.workload().replicas() == 1 && !node.workload().object().hasKind("DaemonSet")
         ? "set " + id + " to a number"

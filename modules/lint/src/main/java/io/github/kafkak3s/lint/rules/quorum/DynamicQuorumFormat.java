@@ -53,13 +53,14 @@ public final class DynamicQuorumFormat implements LintRule {
                     .findExplicit(BOOTSTRAP_SERVERS)
                     .orElseThrow()
                     .keyLocation(),
-                "the quorum is dynamic, and the image "
+                "the cluster uses a dynamic quorum, but the image "
                     + Texts.shortenForDisplay(node.container().image().text())
                     + " formats a controller's disk without naming the initial voters")
-            .consequence("kafka-storage format requires --standalone, --initial-controllers or"
-                + " --no-initial-controllers and fails: no controller starts")
-            .help("use controller.quorum.voters, or add an init container and "
-                + initialVotersHelp(bundle, node));
+            .consequence(
+                "no controller starts, because kafka-storage format fails without --standalone, --initial-controllers or --no-initial-controllers")
+            .help(
+                "use a static quorum by setting controller.quorum.voters. To keep the dynamic quorum, add an init container and "
+                    + initialVotersHelp(bundle, node));
         continue;
       }
       if (!isFormattedByKnownScript(node)) {
@@ -70,11 +71,12 @@ public final class DynamicQuorumFormat implements LintRule {
         reporter
             .at(
                 format.location(),
-                "controller.quorum.voters is set, and the disk is formatted with " + flag.get())
+                "controller.quorum.voters defines a static quorum, but the disk is formatted with "
+                    + flag.get())
             .consequence(
-                "kafka-storage format rejects the flag, which is for dynamic quorums, and the disk"
-                    + " stays unformatted")
-            .help("remove the flag, or use controller.quorum.bootstrap.servers");
+                "kafka-storage format accepts this flag only for dynamic quorums, so it fails and the disk stays unformatted")
+            .help(
+                "remove the flag, or switch to a dynamic quorum with controller.quorum.bootstrap.servers");
       } else if (!usesStaticQuorum(node)
           && usesDynamicQuorum(node)
           && flag.isEmpty()
@@ -82,11 +84,9 @@ public final class DynamicQuorumFormat implements LintRule {
         reporter
             .at(
                 format.location(),
-                "the quorum is dynamic, and a controller's disk is formatted without "
-                    + "naming the initial voters")
+                "the cluster uses a dynamic quorum, but a controller's disk is formatted without naming the initial voters")
             .consequence(
-                "kafka-storage format fails: it requires --standalone, --initial-controllers or"
-                    + " --no-initial-controllers")
+                "kafka-storage format fails, because it requires --standalone, --initial-controllers or --no-initial-controllers")
             .help(initialVotersHelp(bundle, node));
       }
     }
@@ -97,10 +97,9 @@ public final class DynamicQuorumFormat implements LintRule {
     int controllers =
         bundle.clusterOf(node).map(cluster -> cluster.controllers().size()).orElse(1);
     return controllers == 1
-        ? "format with --standalone"
-        : "format with --standalone on the first controller and --no-initial-controllers on the"
-            + " others, which " + joinHelp(node)
-            + "";
+        ? "run kafka-storage format with --standalone"
+        : "format the first controller with --standalone and the others with --no-initial-controllers. Then let the others "
+            + joinHelp(node) + "";
   }
 
   /**
@@ -160,10 +159,10 @@ public final class DynamicQuorumFormat implements LintRule {
                   .formatted(alone.get(0).podName(), second.podName()))
           .impact(Impact.CANNOT_REPLICATE)
           .consequence(
-              "each controller forms its own quorum and elects itself: they are separate clusters"
-                  + " and share no metadata")
-          .help("use --standalone on the first controller only and --no-initial-controllers on"
-              + " the others, which " + joinHelp(second) + "");
+              "each controller forms its own quorum and elects itself. The result is separate clusters that share no metadata")
+          .help(
+              "use --standalone only on the first controller, and --no-initial-controllers on the others. Then let the others "
+                  + joinHelp(second) + "");
     }
   }
 
@@ -171,11 +170,12 @@ public final class DynamicQuorumFormat implements LintRule {
     reporter
         .at(
             observer.formatCommand().location(),
-            "%s is the only voter in the quorum: %s is formatted with --no-initial-controllers, and never joins"
+            "%s is the only voter in the quorum, because %s is formatted with --no-initial-controllers and never joins"
                 .formatted(voter.podName(), observer.podName()))
         .markLatent()
-        .consequence("while %s is down, there is no leader; if its disk is lost, so is the cluster"
-            .formatted(voter.podName()))
+        .consequence(
+            "while %s is down, the quorum has no leader. If its disk is lost, the whole cluster is lost"
+                .formatted(voter.podName()))
         .help("let the other controllers " + joinHelp(observer));
   }
 
@@ -192,8 +192,8 @@ public final class DynamicQuorumFormat implements LintRule {
   /** Returns the message fragment that explains how a controller becomes a voter. */
   private static String joinHelp(KafkaNode node) {
     return (node.declaredConfig().catalogue().findBrokerProperty(AUTO_JOIN).isPresent()
-            ? "join with " + AUTO_JOIN + "=true or "
-            : "join ")
+            ? "join the quorum with " + AUTO_JOIN + "=true or "
+            : "join the quorum ")
         + "with kafka-metadata-quorum add-controller";
   }
 
@@ -232,11 +232,12 @@ public final class DynamicQuorumFormat implements LintRule {
               cluster.controllers().get(0).formatCommand().location(),
               (count == 1 ? "the only controller is" : "all %s controllers are".formatted(count))
                   + " formatted with --no-initial-controllers")
-          .consequence("the quorum has no voters and elects no leader: no node ever becomes ready")
+          .consequence(
+              "the quorum has no voters and cannot elect a leader, so no Kafka node ever becomes ready")
           .help(
               count == 1
-                  ? "use --standalone"
-                  : "use --standalone on the first controller only; the others "
+                  ? "format the controller with --standalone instead"
+                  : "use --standalone on the first controller only. Then let the others "
                       + joinHelp(cluster.controllers().get(0)));
     }
   }

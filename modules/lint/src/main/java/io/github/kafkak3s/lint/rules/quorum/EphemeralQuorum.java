@@ -23,14 +23,15 @@ public final class EphemeralQuorum implements ClusterRule {
       Optional<LogDirectory> directory = metadataDirectory(node);
       if (directory.isPresent() && !directory.get().isOnPersistentVolume()) {
         EphemeralData.reportNotPersistent(
-                node, directory.get(), "the metadata log of controllers", null, reporter)
-            .consequence("a rescheduled pod starts with an empty disk; a majority of empty voters"
-                + " elects a leader with an empty log, and the cluster's data is lost");
+                node, directory.get(), "the controllers' metadata log", null, reporter)
+            .consequence(
+                "a rescheduled pod starts with an empty disk. If a majority of the controllers start empty, they elect a leader with an empty log, and the cluster's data is lost");
       } else {
         LogDirectoryDeletion.findIn(node)
-            .ifPresent(emptied -> EphemeralData.reportDeletedDirectory(node, emptied, reporter)
-                .consequence("each restart deletes the metadata log of a voter and all replicas of"
-                    + " its broker; after a rolling restart the cluster's data is lost"));
+            .ifPresent(
+                emptied -> EphemeralData.reportDeletedDirectory(node, emptied, reporter)
+                    .consequence(
+                        "each restart deletes the pod's metadata log and all its partition replicas. After a rolling restart, the cluster's data is lost"));
       }
     }
   }

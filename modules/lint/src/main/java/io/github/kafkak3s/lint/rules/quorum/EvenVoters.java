@@ -29,7 +29,7 @@ public final class EvenVoters implements ClusterRule {
     Reporter.FindingBuilder report = reporter
         .at(
             location,
-            "a quorum of %s voters tolerates %s, like a quorum of %s"
+            "a quorum of %s voters tolerates %s, which is no better than a quorum of %s"
                 .formatted(
                     voters,
                     tolerated == 0
@@ -38,11 +38,11 @@ public final class EvenVoters implements ClusterRule {
                     voters - 1))
         .consequence(
             voters == 2
-                ? "when either voter is down, the quorum has no majority: a single voter is more"
-                    + " reliable"
+                ? "when either voter is down, the quorum has no majority. A single voter would be more reliable"
                 : "the extra voter is one more node that can fail, and adds no fault tolerance")
-        .help("run %s voters, or %s; before you change a running quorum, read the page of KK2103"
-            .formatted(voters + 1, voters - 1));
+        .help(
+            "run %s or %s controllers. Before you change a running quorum, run mvn kafka-k3s:explain -Drule=KK2103 to read about the risk"
+                .formatted(voters + 1, voters - 1));
     if (voters == 2) {
       report.markLatent();
     }

@@ -26,7 +26,7 @@ public final class MissingRole implements ClusterRule {
             .flatMap(node -> node.listeners().stream())
             .anyMatch(listener -> !listener.isController());
     if (cluster.brokers().isEmpty() && meansBrokers) {
-      report(reporter, cluster, Role.BROKER, "no node stores records");
+      report(reporter, cluster, Role.BROKER, "the cluster has no broker that could store records");
     }
   }
 
@@ -50,9 +50,9 @@ public final class MissingRole implements ClusterRule {
     reporter
         .at(
             cluster.nodes().get(0).declaredConfig().locationOf("process.roles"),
-            "no node of the cluster has the role " + missing.configValue())
+            "no Kafka node in the cluster has the role " + missing.configValue())
         .consequence(consequence)
-        .help("add nodes with this role, or set process.roles=broker,controller on the existing"
-            + " ones");
+        .help(
+            "add Kafka nodes with this role, or set process.roles=broker,controller on the existing nodes");
   }
 }

@@ -28,9 +28,9 @@ public final class NodeIdOverlap implements ClusterRule {
             "%s and %s both have the node id %s"
                 .formatted(first.podName(), node.podName(), node.nodeId().orElseThrow()))
         .consequence(
-            "the controller rejects the second broker with DUPLICATE_BROKER_REGISTRATION; voters"
-                + " with the same id reject each other's votes")
-        .help("use separate ranges of node ids: 0, 1, 2 for controllers, 100, 101, … for brokers");
+            "the controller rejects the second broker with DUPLICATE_BROKER_REGISTRATION. Controllers with the same id reject each other's votes")
+        .help(
+            "use separate ranges of node ids, such as 0, 1, 2 for controllers and 100, 101, 102 for brokers");
     first
         .nodeIdProperty()
         .ifPresent(

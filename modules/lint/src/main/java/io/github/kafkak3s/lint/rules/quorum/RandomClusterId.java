@@ -35,16 +35,16 @@ public final class RandomClusterId implements ClusterRule {
               format.hasRandomClusterId() ? null : workload.object(),
               format.clusterIdLocation(),
               format.hasRandomClusterId()
-                  ? "each format generates a new cluster id"
-                  : "each pod of " + workload.displayName() + " has a cluster id of its own")
+                  ? "a new cluster id is generated each time a disk is formatted"
+                  : "each pod of " + workload.displayName() + " gets a different cluster id")
           .severity(cluster.isSingleNode() ? WARNING : ERROR)
           .consequence(
               cluster.isSingleNode()
-                  ? "with a new disk the node starts as a different cluster"
+                  ? "if the disk is replaced, the node starts as a different cluster"
                   : "the nodes belong to different clusters and reject each other with"
                       + " INCONSISTENT_CLUSTER_ID")
           .help(
-              "generate an id once with kafka-storage random-uuid, and use it for all pods; a running cluster must keep the id in its meta.properties");
+              "generate an id once with kafka-storage random-uuid, and use it for all pods. If the cluster is already running, use the id from its meta.properties instead");
     }
   }
 }

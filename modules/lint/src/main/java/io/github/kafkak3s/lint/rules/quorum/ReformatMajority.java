@@ -35,12 +35,12 @@ public final class ReformatMajority implements ClusterRule {
       reporter
           .at(
               empty.values().iterator().next(),
-              "%s of %s voters may be reformatted: %s"
+              "the disks of %s of the %s controllers may be reformatted at the same time (%s)"
                   .formatted(empty.size(), controllers.size(), String.join(", ", empty.keySet())))
           .consequence(
-              "if their disks are empty, they elect a leader with an empty log, and the other"
-                  + " nodes delete committed data")
-          .help("reformat one voter at a time: wait until it is in sync before you name the next");
+              "if these disks are empty, those controllers elect a leader with an empty log. The other nodes then delete committed data")
+          .help(
+              "reformat one controller at a time. Wait until it is in sync before you list the next one");
     }
   }
 

@@ -24,11 +24,10 @@ public final class RelativeVoterHost implements ClusterRule {
         reporter
             .at(
                 voters.get().property().valueLocation(),
-                "the voter host " + host + " is a relative name")
-            .consequence("it resolves only with the search domains of the pod's namespace: not from"
-                + " another namespace, not with dnsPolicy Default or None; each lookup tries several"
-                + " names")
-            .help("use the fully qualified name: " + reporter.bundle().dns().fullName(resolved));
+                "the host " + host + " in controller.quorum.voters is not a fully qualified name")
+            .consequence(
+                "the name resolves only through the DNS search domains of the pod's namespace, so each lookup tries several names. It does not resolve from another namespace, or with dnsPolicy Default or None")
+            .help("use the fully qualified name " + reporter.bundle().dns().fullName(resolved));
         return;
       }
     }

@@ -19,12 +19,9 @@ public final class ReplicatedByDeployment implements WorkloadRule {
   private static final String RECREATE_CONSEQUENCE =
       "after an eviction, the Deployment starts a second broker with the same node id and disk before the first has stopped";
   private static final String EMPTY_DISK_CONSEQUENCE =
-      "an update starts a second broker with the same node id and an empty disk before the first"
-          + " has stopped: clients connect to either, and then all topics are lost";
+      "an update starts a second broker with the same node id and an empty disk before the first has stopped. Clients connect to either broker, and all topics are lost when the first one stops";
   private static final String SHARED_DISK_CONSEQUENCE =
-      "an update starts a second broker with the same node id and disk before the first has"
-          + " stopped: it corrupts the metadata log or exits with Failed to acquire lock, and the"
-          + " rollout never completes";
+      "an update starts a second broker with the same node id and disk before the first has stopped. The second broker corrupts the metadata log or exits with \"Failed to acquire lock\", and the rollout never completes";
 
   @Override
   public void check(Workload workload, Reporter reporter) {
@@ -39,14 +36,16 @@ public final class ReplicatedByDeployment implements WorkloadRule {
     reporter
         .at(
             object.keyLocationOf("spec", "strategy"),
-            object.displayName() + " runs a Kafka node"
-                + (stopsOldFirst ? "" : " and uses rolling updates"))
+            object.displayName()
+                + " runs a Kafka node, but a Deployment can start a new pod before the old one has stopped"
+                + (stopsOldFirst ? "" : ". With rolling updates, this happens at every update"))
         .severity(stopsOldFirst || startsEmpty ? WARNING : ERROR)
         .consequence(
             stopsOldFirst
                 ? RECREATE_CONSEQUENCE
                 : startsEmpty ? EMPTY_DISK_CONSEQUENCE : SHARED_DISK_CONSEQUENCE)
-        .help("use a StatefulSet that mounts the same volume, if the pod has one");
+        .help(
+            "replace the Deployment with a StatefulSet. If the pod has a volume, mount the same volume there");
   }
 
   /**

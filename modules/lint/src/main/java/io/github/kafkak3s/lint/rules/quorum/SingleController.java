@@ -20,9 +20,9 @@ public final class SingleController implements ClusterRule {
               "%s brokers depend on a single controller, %s"
                   .formatted(brokers, controller.podName()))
           .consequence(
-              "while the controller is down, Kafka cannot elect leaders, create topics or shrink ISRs, so the next broker failure stops producers with acks=all")
+              "while the controller is down, Kafka cannot elect leaders, create topics or shrink ISRs. If a broker also fails, writes with acks=all stop")
           .help(
-              "run three controllers; adding them to a running static quorum can erase it, so first read the page of KK2103");
+              "run three controllers. Warning: adding controllers to a running static quorum can erase the cluster's metadata. Run mvn kafka-k3s:explain -Drule=KK2103 to read about this risk first");
     }
   }
 }

@@ -14,15 +14,16 @@ public final class StaticQuorum implements ClusterRule {
     cluster
         .voters()
         .filter(voters -> voters.property().isExplicit() && !cluster.hasDynamicQuorum())
-        .ifPresent(voters -> reporter
-            .at(
-                voters.property().valueLocation(),
-                "the controller quorum is a fixed list: " + formatVoterIds(voters))
-            .consequence(
-                "adding a controller changes the list in every pod, and new controllers with"
-                    + " empty disks can form a second cluster")
-            .help("decide on 3 or 5 controllers from the start, or use a dynamic quorum "
-                + "(controller.quorum.bootstrap.servers, KIP-853)"));
+        .ifPresent(
+            voters -> reporter
+                .at(
+                    voters.property().valueLocation(),
+                    "the controller quorum is static, because controller.quorum.voters lists a fixed set of node ids: "
+                        + formatVoterIds(voters))
+                .consequence(
+                    "adding a controller later changes the voter list of every pod. New controllers with empty disks can then form a second cluster")
+                .help(
+                    "choose 3 or 5 controllers from the start. Alternatively, use a dynamic quorum (KIP-853) by setting controller.quorum.bootstrap.servers"));
   }
 
   private static String formatVoterIds(Voters voters) {

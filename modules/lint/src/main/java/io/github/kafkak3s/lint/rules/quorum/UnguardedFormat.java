@@ -25,13 +25,13 @@ public final class UnguardedFormat implements ClusterRule {
               && format.clusterId().filter(String::isEmpty).isEmpty();
       if (formats && format.guard() == EmptyDiskGuard.NONE && usesStaticQuorum(node)) {
         reporter
-            .at(format.location(), "a controller whose disk is empty is formatted at every start")
+            .at(
+                format.location(),
+                "a controller formats its disk at every start if the disk is empty")
             .consequence(
-                "if a majority of voters loses its disks, the empty voters elect a leader with"
-                    + " an empty log, and the other nodes delete their partitions as stray: all"
-                    + " data is lost, without an error")
-            .help("format controllers only when the cluster is created, and by hand after a disk"
-                + " is lost");
+                "if a majority of the controllers lose their disks, they elect a leader with an empty log. The other nodes then delete their partitions as stray, and all data is lost without an error")
+            .help(
+                "format the controllers' disks only when you create the cluster. If a disk is lost later, format its replacement by hand");
       }
     }
   }

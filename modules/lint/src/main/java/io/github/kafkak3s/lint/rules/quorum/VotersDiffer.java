@@ -32,16 +32,15 @@ public final class VotersDiffer implements ClusterRule {
         reporter
             .at(
                 node.voters().get().property().valueLocation(),
-                "%s has the voters %s, but %s has %s"
+                "controller.quorum.voters of %s is %s, but that of %s is %s"
                     .formatted(
                         node.podName(),
                         formatVoterList(node),
                         first.podName(),
                         formatVoterList(first)))
-            .related(first.voters().get().property().valueLocation(), "the other list")
+            .related(first.voters().get().property().valueLocation(), "the other voter list")
             .consequence(
-                "a node with a different list elects itself or only observes: the cluster looks"
-                    + " healthy until a node fails, and can then have two active controllers")
+                "a node with a different voter list elects itself or acts only as an observer. The cluster looks healthy until a node fails, and can then have two active controllers")
             .help("set the same controller.quorum.voters on every node");
         return;
       }
@@ -98,10 +97,10 @@ public final class VotersDiffer implements ClusterRule {
                         node.podName(),
                         format.clusterId().get(),
                         first.clusterId().get()))
-            .related(first.clusterIdLocation(), "the other id")
+            .related(first.clusterIdLocation(), "the other cluster id")
             .impact(Impact.CANNOT_RUN)
             .consequence(
-                "the other nodes reject it with INCONSISTENT_CLUSTER_ID, and the quorum loses a voter, although its probes still succeed")
+                "the other nodes reject this node with INCONSISTENT_CLUSTER_ID. The quorum loses a voter, although the pod's probes still succeed")
             .help("set the same cluster id on all nodes");
         return;
       }

@@ -70,8 +70,8 @@ public final class VotersMismatch implements ClusterRule {
                 node.voters().orElseThrow().property().valueLocation(),
                 "controller.quorum.voters contains %s, but 0.0.0.0 is only valid as a bind address"
                     .formatted(voter))
-            .consequence("Kafka exits at startup: Host string (0.0.0.0) is not routeable")
-            .help("write the host of the controller's pod: "
+            .consequence("Kafka exits at startup with \"Host string (0.0.0.0) is not routeable\"")
+            .help("use the DNS name of the controller's pod as the host: "
                 + podHostNameOf(voter, cluster, reporter.bundle())
                 + (cluster.isSingleNode() ? ", or localhost" : ""));
       }
@@ -88,7 +88,7 @@ public final class VotersMismatch implements ClusterRule {
                 "the voter %s points to localhost, but %s is not a controller"
                     .formatted(voter, broker.podName()))
             .consequence("the broker finds no controller and exits")
-            .help("write the host of the controller: <pod>.<service>");
+            .help("use the controller's DNS name as the host, in the form <pod>.<service>");
         return;
       }
     }
@@ -113,11 +113,12 @@ public final class VotersMismatch implements ClusterRule {
       reporter
           .at(
               option.get().valueLocation(),
-              "%s of %s names no Service or pod that exists: %s"
+              "%s of %s refers only to Services or pods that do not exist: %s"
                   .formatted(
                       QUORUM_BOOTSTRAP_SERVERS, broker.podName(), String.join(", ", servers)))
           .consequence("the broker finds no controller and exits")
-          .help("write the Service or the pods of the controllers: <pod>.<service>:<port>");
+          .help(
+              "list the controllers' Service, or list their pods in the form <pod>.<service>:<port>");
     }
   }
 
@@ -127,10 +128,9 @@ public final class VotersMismatch implements ClusterRule {
       Reporter.FindingBuilder report = reporter
           .at(voters.property().valueLocation(), problem.get())
           .consequence(
-              "a controller that is not in the list exits at startup, and a voter that does"
-                  + " not exist counts as down")
-          .help("list each controller once: <node id>@<its host>:<port of its controller"
-              + " listener>");
+              "a controller that is missing from the list exits at startup. A listed voter that does not exist counts as down")
+          .help(
+              "list each controller once, in the form <node id>@<host>:<controller listener port>");
       if (hasMajorityOfValidVoters(voters, cluster, reporter.bundle())) {
         report.markLatent();
       }
@@ -228,20 +228,21 @@ public final class VotersMismatch implements ClusterRule {
           .formatted(voter, host.namespace(), node.podName(), node.namespace()));
     }
     if (host.kind() == ResolvedHost.Kind.MALFORMED) {
-      return Optional.of(
-          "the voter %s does not resolve: %s".formatted(voter, ResolvedHost.CLUSTER_NAME_FORM));
+      return Optional.of("the host of the voter %s does not resolve, because %s"
+          .formatted(voter, ResolvedHost.CLUSTER_NAME_FORM));
     }
     if (isUnresolvable(host)) {
       return Optional.of(
-          "the voter %s lacks a Service name, which a pod's DNS name requires; node %s is the pod %s"
+          "the host of the voter %s lacks the Service name that a pod's DNS name needs. Node %s runs in the pod %s"
               .formatted(voter, voter.id(), node.podName()));
     }
     if (host.kind() == ResolvedHost.Kind.NO_SUCH_POD) {
-      return Optional.of("the voter %s names a pod that does not exist; node %s is the pod %s"
-          .formatted(voter, voter.id(), node.podName()));
+      return Optional.of(
+          "the voter %s points to a pod that does not exist. Node %s runs in the pod %s"
+              .formatted(voter, voter.id(), node.podName()));
     }
     if (named.isPresent() && !named.get().equals(node)) {
-      return Optional.of("the voter %s names the pod %s, but its node id is %s"
+      return Optional.of("the voter %s points to the pod %s, but that pod has the node id %s"
           .formatted(
               voter,
               named.get().podName(),
@@ -254,9 +255,8 @@ public final class VotersMismatch implements ClusterRule {
       }
     }
     return named.isPresent() && !ports.isEmpty() && !ports.contains(voter.port())
-        ? Optional.of(
-            "the voter %s has the port %s, but the controller listener of %s has the port %s"
-                .formatted(voter, voter.port(), node.podName(), ports.get(0)))
+        ? Optional.of("the voter %s uses port %s, but the controller listener of %s uses port %s"
+            .formatted(voter, voter.port(), node.podName(), ports.get(0)))
         : Optional.empty();
   }
 
@@ -270,20 +270,19 @@ public final class VotersMismatch implements ClusterRule {
         reporter
             .at(
                 voters.property().valueLocation(),
-                "the voter %s names the Service %s, which has no port %s"
+                "the voter %s points to the Service %s, which has no port %s"
                     .formatted(voter, service.name(), voter.port()))
             .consequence(
-                "a broker connects to the active controller at the address in the list, even"
-                    + " in the same process: it cannot register, and port 9092 never opens")
+                "the broker cannot register, and port 9092 never opens. A broker always connects to the active controller at the address in the voter list, even if both run in the same process")
             .help(
                 !service.isExternal()
                     ? "add the port to the Service"
-                        + (cluster.isSingleNode() ? ", or write localhost for the host" : "")
+                        + (cluster.isSingleNode() ? ", or use localhost as the voter's host" : "")
                     : cluster.isSingleNode()
-                        ? "write localhost for the host"
+                        ? "use localhost as the voter's host"
                         // Do not suggest opening the port on an external Service, because external
                         // clients could then change the quorum.
-                        : "write the host of the controller's pod: "
+                        : "use the DNS name of the controller's pod as the host: "
                             + podHostNameOf(voter, cluster, reporter.bundle()));
         return;
       }

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * cannot express.
  */
 public final class ApiValidation implements LintRule {
-  private static final String DEFAULT_HELP = "correct the field";
+  private static final String DEFAULT_HELP = "correct the field that the message names";
   private static final int MAX_CONFIG_MAP_BYTES = 1 << 20;
   private static final Pattern CONFIG_MAP_KEY =
       Pattern.compile("(?!\\.$|\\.\\.)[-._a-zA-Z0-9]{1,253}");
@@ -63,7 +63,7 @@ public final class ApiValidation implements LintRule {
           faults.accept(entry.keyLocation(), "the key %s is not a valid file name".formatted(key));
         } else if (field.equals("data") && object.node().at("binaryData", key) != null) {
           faults.accept(
-              entry.keyLocation(), "the key %s is in data and in binaryData".formatted(key));
+              entry.keyLocation(), "the key %s appears in both data and binaryData".formatted(key));
         }
       }
     }
@@ -102,7 +102,7 @@ public final class ApiValidation implements LintRule {
     if (sources.size() > 1) {
       faults.accept(
           volume.location(),
-          "the volume %s has several sources: %s"
+          "the volume %s must have exactly one source, but has %s"
               .formatted(volume.textAt("name"), String.join(", ", sources)));
     }
   }
@@ -125,7 +125,8 @@ public final class ApiValidation implements LintRule {
             .isEmpty()) {
       faults.accept(
           mount.locationOf("subPath"),
-          "the subPath %s is below a key, which is a file".formatted(path));
+          "the subPath %s treats a key as a directory, but each key is mounted as a file"
+              .formatted(path));
     }
   }
 
@@ -138,7 +139,7 @@ public final class ApiValidation implements LintRule {
       if (asked.isPresent() && limit.isPresent() && asked.get().compareTo(limit.get()) > 0) {
         faults.accept(
             request.keyLocation(),
-            "the %s request, %s, is above the limit, %s"
+            "the %s request (%s) is higher than the limit (%s)"
                 .formatted(
                     request.name(), asked.get().toCanonicalForm(), limit.get().toCanonicalForm()));
       }
@@ -148,7 +149,7 @@ public final class ApiValidation implements LintRule {
   private static void report(
       SourceLocation location, String problem, String help, K8sObject object, Reporter reporter) {
     reporter
-        .at(object, location, "%s: %s".formatted(object.displayName(), problem))
+        .at(object, location, "%s is invalid: %s".formatted(object.displayName(), problem))
         .consequence("the API server rejects the object")
         .affectsKafka()
         .help(help);

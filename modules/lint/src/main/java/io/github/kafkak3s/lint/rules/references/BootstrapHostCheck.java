@@ -43,7 +43,10 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
 
   /** A syntax error in a bootstrap servers value that Kafka's clients reject. */
   private enum SyntaxError {
-    QUOTES("[\"'].*", "quotes", "remove the quotes: only a shell would strip them"),
+    QUOTES(
+        "[\"'].*",
+        "quotes",
+        "remove the quotes from the value. No shell strips them, so the client reads them as part of the address"),
     COMMENT(".*\\s#.*", "a comment", "move the comment to a line of its own"),
     SEPARATOR(
         ".*:[0-9]++(?:;|\\s++[^,]).*",
@@ -107,7 +110,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
                     .formatted(client.displayName(), mistake.what))
             .severity(WARNING)
             .consequence(
-                "the client cannot connect; the Java client exits with \"Invalid url in bootstrap.servers\"")
+                "the client cannot connect. The Java client exits with \"Invalid url in bootstrap.servers\"")
             .affectsKafka()
             .help(mistake.help));
   }
@@ -144,7 +147,8 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
             .impact(Impact.CANNOT_SERVE)
             .consequence("the Java client exits with \"Invalid url in bootstrap.servers\"")
             .affectsKafka()
-            .help("add the port: %s:%s".formatted(address.host(), clientPort(host, broker.get())));
+            .help("add the port, as in %s:%s"
+                .formatted(address.host(), clientPort(host, broker.get())));
         return;
       }
     }
@@ -184,7 +188,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
               "%s connects to the brokers at %s://%s, but %2$s is not a security protocol of Kafka"
                   .formatted(client.object().displayName(), first.scheme(), first.displayName()))
           .consequence(
-              "Schema Registry ignores the entry, and exits: No supported Kafka endpoints are configured")
+              "Schema Registry ignores the entry and exits with \"No supported Kafka endpoints are configured\"")
           .affectsKafka()
           .help("remove " + first.scheme() + "://");
     }
@@ -238,8 +242,8 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
               ERROR,
               client.hasKind("ScaledObject")
                   ? "KEDA's operator makes the connection, and no broker runs in its pod"
-                  : "no broker runs in its pods",
-              "use the Service of the brokers"))
+                  : "no broker runs in the client's own pod",
+              "use the brokers' Service as the bootstrap address"))
           : Optional.empty();
     }
     if (host.kind() == ResolvedHost.Kind.MALFORMED && isBrokerPort(port)) {
@@ -255,10 +259,11 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
             ? Optional.of(wrongNamespaceProblem(client, host))
             : findMissingServiceProblem(host, port);
       case BARE_POD ->
-        Optional.of(new Problem(
-            ERROR,
-            "this is the name of a pod, which does not resolve",
-            "use the Service of the brokers, or <pod>.<headless service>"));
+        Optional.of(
+            new Problem(
+                ERROR,
+                "that host is a bare pod name, which does not resolve",
+                "use the brokers' Service as the host, or a name of the form <pod>.<headless service>"));
       case UNKNOWN_LABEL, NO_SERVICE -> findMissingServiceProblem(host, port);
       default -> Optional.empty();
     };
@@ -275,7 +280,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
         client.hasKind("ScaledObject") && isShort
             ? "KEDA looks for the Service in its own namespace instead of " + own
             : "the Service is in the namespace %s, not in %s".formatted(own, host.namespace()),
-        "add the namespace of the Service: %s.%s.svc"
+        "add the Service's namespace to the host, as in %s.%s.svc"
             .formatted(
                 host.pod()
                     .map(pod -> pod.workload().podName(pod.index()) + "."
@@ -291,8 +296,8 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
     return isHere && isBrokerPort(port)
         ? Optional.of(new Problem(
             WARNING,
-            "the bundle has no Service " + host.host().split("\\.")[0],
-            "correct the name, or make sure that the Service exists outside the bundle"))
+            "the manifests define no Service named " + host.host().split("\\.")[0],
+            "correct the host name, or make sure that the Service is created elsewhere"))
         : Optional.empty();
   }
 

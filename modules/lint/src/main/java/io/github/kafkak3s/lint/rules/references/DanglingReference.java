@@ -117,7 +117,7 @@ public final class DanglingReference implements LintRule {
           .at(
               workload.object(),
               reference.location(),
-              "%s of %s refers to the %s %s, which is not in the bundle"
+              "%s of %s refers to the %s %s, which the manifests do not define"
                   .formatted(
                       reference.referrer(),
                       workload.displayName(),
@@ -131,8 +131,8 @@ public final class DanglingReference implements LintRule {
           .consequence(hasNoPeers ? "the pod has no DNS name" : describeConsequence(reference))
           .help(
               mayLiveOutside
-                  ? "create it before the pods, or add it to the bundle"
-                  : "add it to the bundle, or correct the name");
+                  ? "create the missing object before the pods start, or add it to the manifests"
+                  : "add the missing object to the manifests, or correct the name");
     }
   }
 
@@ -148,7 +148,7 @@ public final class DanglingReference implements LintRule {
                       .formatted(reference.referrer(), workload.displayName(), reference.name()))
               .consequence(describeConsequence(reference))
               .help("correct the Secret, and apply it before the pods")
-              .related(fault.keyLocation(), "not base64")
+              .related(fault.keyLocation(), "this value is not valid base64")
               .causedBy("KK1001"));
     } else if (reference.kind().equals("ConfigMap") && lacksReferencedKey(object, reference)) {
       reporter
@@ -162,7 +162,7 @@ public final class DanglingReference implements LintRule {
                       reference.key().get(),
                       reference.name()))
           .consequence(describeConsequence(reference))
-          .help("add the key, or correct its name")
+          .help("add the key to the ConfigMap, or correct the key's name")
           .related(object.location(), "the ConfigMap");
     }
   }
@@ -223,10 +223,10 @@ public final class DanglingReference implements LintRule {
       case CLAIM -> "the pods stay Pending";
       case VARIABLES -> "the pods stay in CreateContainerConfigError";
       case IMAGE_PULL ->
-        "the image is pulled without credentials: ImagePullBackOff if the registry requires them";
+        "the image is pulled without credentials. If the registry requires credentials, the pods stay in ImagePullBackOff";
       case ACCOUNT, PRIORITY -> "the API server rejects every pod (FailedCreate)";
       case STORAGE_CLASS ->
-        "in a cluster without it, the PVCs and the pods stay Pending; K3s provides only local-path";
+        "if the cluster lacks this StorageClass, the PVCs and the pods stay Pending. K3s provides only local-path";
       case PEERS ->
         "the names of the pods do not resolve, and the brokers cannot connect to each other";
     };

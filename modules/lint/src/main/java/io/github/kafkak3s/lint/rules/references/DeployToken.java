@@ -27,10 +27,12 @@ final class DeployToken {
   /** Reduces the finding about an invalid value to a warning if the value contains a token. */
   static void adjustFinding(YamlNode value, Reporter.FindingBuilder finding) {
     findIn(value)
-        .ifPresent(token -> finding
-            .markLatent()
-            .consequence("the API server rejects the object, unless a script replaces %s first"
-                .formatted(token))
-            .help("replace the token, or run lint on the files that your deploy script writes"));
+        .ifPresent(
+            token -> finding
+                .markLatent()
+                .consequence("the API server rejects the object, unless a script replaces %s first"
+                    .formatted(token))
+                .help(
+                    "replace the placeholder with a real value, or run lint on the files that your deploy script writes"));
   }
 }

@@ -22,10 +22,9 @@ public final class DuplicateListKey implements LintRule {
   /** The consequence of a duplicate key in a Kubernetes list. */
   private enum Effect {
     LAST_USED(
-        "kubectl apply uses the last one; server-side apply (Flux, Argo CD on request) rejects the"
-            + " object: duplicate entries for key"),
+        "kubectl apply uses the last entry. Server-side apply, which Flux uses and Argo CD can use, rejects the object with \"duplicate entries for key\""),
     REJECTED("the API server rejects the object"),
-    ONE_CLAIM("the StatefulSet creates only one claim for both"),
+    ONE_CLAIM("the StatefulSet creates only one PVC for both templates"),
     NONE("the duplicate has no effect");
 
     private final String consequence;
@@ -103,8 +102,8 @@ public final class DuplicateListKey implements LintRule {
             .at(item.location(), "the %s %s is defined twice".formatted(description, key))
             .consequence(effect.consequence)
             .affectsKafka()
-            .help((item.at("image") != null ? "rename or " : "") + "remove one of them")
-            .related(other.location(), "the first one");
+            .help((item.at("image") != null ? "rename or " : "") + "remove one of the two entries")
+            .related(other.location(), "the first definition");
         if (effect.isAccepted()
             && reporter.bundle().set().objects().stream().noneMatch(K8sObject::usesFlux)) {
           report.markLatent();

@@ -27,11 +27,10 @@ public final class DuplicateObject implements LintRule {
         Reporter.FindingBuilder report = reporter
             .at(object, object.location(), "%s is defined twice".formatted(object.displayName()))
             .consequence(
-                "Kustomize, Argo CD and Flux reject the whole directory (already registered id);"
-                    + " kubectl apply uses the last one")
-            .help("remove or rename one of them")
+                "Kustomize, Argo CD and Flux reject the whole directory with \"already registered id\". kubectl apply uses the last definition")
+            .help("remove or rename one of the two objects")
             .affectsKafka()
-            .related(other.location(), "the first one");
+            .related(other.location(), "the first definition");
         if (!isBuilt) {
           report.markLatent();
         }

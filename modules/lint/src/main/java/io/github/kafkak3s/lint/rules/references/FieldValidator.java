@@ -55,7 +55,9 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
       } else if (value.isEmptyItem()
           && FieldValidationRules.constraintsFor(value.type()).requiresAnyField()) {
         errors.add(
-            value.location(), value.path() + " is empty", "remove the dash, or add the fields");
+            value.location(),
+            value.path() + " is empty",
+            "remove the empty list item, or add its fields");
       }
     }
     if (ApiGroups.isBuiltIn(object.group())) {
@@ -70,7 +72,9 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
         checkValue(field, demand);
       } else if (demand.isRequired()) {
         errors.add(
-            value.location(), "%s has no %s".formatted(describePath(value), demand.field()), "");
+            value.location(),
+            "%s lacks the required field %s".formatted(describePath(value), demand.field()),
+            "");
       }
     }
     for (FieldConflict conflict : demands.conflicts()) {
@@ -113,9 +117,9 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
       } else if (fault.isPresent()) {
         errors.add(
             scalar.location(),
-            "%s: %s %s"
+            "the value %s of %s %s"
                 .formatted(
-                    TypedValue.path(scalar), Texts.shortenForDisplay(scalar.text()), fault.get()),
+                    Texts.shortenForDisplay(scalar.text()), TypedValue.path(scalar), fault.get()),
             NearestName.didYouMeanHint(scalar.text(), demand.choices()));
       }
     }
@@ -149,7 +153,7 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
     YamlNode name = object.node().at("metadata", "name");
     if (isMissingOrEmpty(name)) {
       if (isMissingOrEmpty(object.node().at("metadata", "generateName"))) {
-        errors.add(object.location(), "metadata has no name", "");
+        errors.add(object.location(), "metadata.name is missing", "");
       }
     } else if (name instanceof YamlScalar scalar) {
       switch (object.kind()) {

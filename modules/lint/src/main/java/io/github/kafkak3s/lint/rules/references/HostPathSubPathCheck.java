@@ -23,13 +23,13 @@ final class HostPathSubPathCheck {
         .ifPresent(volume -> reporter
             .at(
                 mount.location(),
-                "the subPath %s is below %s, which is a file (hostPath type %s)"
+                "the subPath %s treats %s as a directory, but it is a file (hostPath type %s)"
                     .formatted(
                         mount.subPath(),
                         volume.textAt("hostPath", "path"),
                         volume.textAt("hostPath", "type")))
-            .consequence("the kubelet cannot create the path (not a directory): the pod stays in"
-                + " CreateContainerConfigError")
+            .consequence(
+                "the kubelet cannot create the path (\"not a directory\"), so the pod stays in CreateContainerConfigError")
             .help("remove the subPath, or mount the directory of the file")
             .related(volume.location(), "the volume"));
   }

@@ -75,7 +75,7 @@ record ImagePathCheck(Container container, Reporter reporter) {
             "%s does not exist in the image %s"
                 .formatted(
                     Texts.shortenForDisplay(tool.name()), container.image().text()))
-        .consequence("the command fails: command not found")
+        .consequence("the command fails with \"command not found\"")
         .help(
             tool.nameInImage().isEmpty()
                 ? UnknownToolCall.NO_KAFKA_TOOLS_HELP
@@ -97,8 +97,8 @@ record ImagePathCheck(Container container, Reporter reporter) {
               "the container exits (no such file or directory), and the pod is in CrashLoopBackOff")
           .help(
               image.hasJava()
-                  ? "use the path of this image; only " + owner.getValue().displayName()
-                      + " has the configured path"
+                  ? "use the path that this image has. The configured path exists only in "
+                      + owner.getValue().displayName()
                   : UnknownToolCall.NO_KAFKA_TOOLS_HELP);
     }
   }

@@ -32,11 +32,10 @@ record JavaAgentCheck(KafkaNode node, Reporter reporter) {
           reporter
               .at(
                   variable.get().valueLocation(),
-                  "%s does not exist in %s: neither the image %s nor a mount provides it"
+                  "%s does not exist in the pod %s. Neither the image %s nor a mount provides that file"
                       .formatted(path, node.podName(), node.container().image().text()))
               .consequence(
-                  "the JVM does not start (Error opening zip file or JAR manifest missing), and"
-                      + " the pod is in CrashLoopBackOff")
+                  "the JVM exits with \"Error opening zip file or JAR manifest missing\", and the pod is in CrashLoopBackOff")
               .help("copy the agent to a volume in an init container, or use an image that contains"
                   + " it");
           return;

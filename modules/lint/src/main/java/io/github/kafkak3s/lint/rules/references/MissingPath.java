@@ -103,7 +103,7 @@ public final class MissingPath implements LintRule {
       reporter
           .at(
               mount.location(),
-              "%s has no key %s, which %s mounts at %s"
+              "%s has no key %s, but %s mounts that key at %s"
                   .formatted(
                       map.get().displayName(), mount.subPath(), node.podName(), mount.path()))
           .consequence(
@@ -133,11 +133,12 @@ public final class MissingPath implements LintRule {
       reporter
           .at(
               mount.location(),
-              "the files of %s are missing: kompose turned a bind mount into the empty PVC %s"
+              "the files in %s are missing, because kompose converted a bind mount into the empty PVC %s"
                   .formatted(mount.path(), claim))
           .severity(Severity.WARNING)
-          .consequence("Kafka runs without them, or fails")
-          .help("put them into a ConfigMap or a Secret: kompose convert --volumes configMap");
+          .consequence("Kafka runs without these files, or fails to start")
+          .help(
+              "put the files into a ConfigMap or a Secret, for example with kompose convert --volumes configMap");
     }
   }
 
@@ -153,11 +154,12 @@ public final class MissingPath implements LintRule {
         .at(
             node.workload().object(),
             node.formatCommand().location(),
-            "kafka-storage format reads %s, which the script of %s writes only afterwards"
+            "kafka-storage format reads %s before the script of %s has written that file"
                 .formatted(path, node.workload().object().displayName()))
         .consequence(
             "kafka-storage format fails with NoSuchFileException, and the disk stays unformatted")
-        .help("write the file first, then format, then start Kafka");
+        .help(
+            "reorder the script so that it writes the file, then formats the disk, and then starts Kafka");
   }
 
   /** Reports a missing config file that only {@code kafka-storage format} reads. */
@@ -174,7 +176,7 @@ public final class MissingPath implements LintRule {
             .formatted(isInit ? "Init:CrashLoopBackOff" : "CrashLoopBackOff"))
         .help(
             hint.isEmpty()
-                ? "mount the volume that contains it there, or use the file that Kafka starts with"
+                ? "mount the volume with that file in this container, or use the properties file that Kafka starts with"
                 : hint);
   }
 
@@ -192,11 +194,12 @@ public final class MissingPath implements LintRule {
     reporter
         .at(
             location,
-            "%s does not exist in %s: neither the image %s nor a mount provides it"
+            "%s does not exist in the pod %s. Neither the image %s nor a mount provides that file"
                 .formatted(path, node.podName(), node.container().image().text()))
         .consequence(
             "the container exits (no such file or directory), and the pod is in CrashLoopBackOff")
-        .help(hint.isEmpty() ? "mount the volume that contains it, or correct the path" : hint);
+        .help(
+            hint.isEmpty() ? "mount the volume that contains the file, or correct the path" : hint);
   }
 
   private static boolean isSystemPath(String path) {
@@ -277,7 +280,7 @@ public final class MissingPath implements LintRule {
       reporter
           .at(
               location,
-              "%s does not exist in %s: the volume %s has no such file"
+              "%s does not exist in the pod %s, because the volume %s has no such file"
                   .formatted(path, node.podName(), mount.get().volume()))
           .consequence(
               "the container exits (no such file or directory), and the pod is in CrashLoopBackOff")

@@ -70,10 +70,9 @@ public final class NamespaceMismatch implements LintRule {
             "%s is in the namespace %s, but the other objects of this Kafka deployment are in %s"
                 .formatted(object.displayName(), namespace, other))
         .consequence(
-            "pods can use ConfigMaps, Secrets and service accounts only from their own namespace,"
-                + " and Services, PodDisruptionBudgets and NetworkPolicies select pods only there")
+            "pods can use ConfigMaps, Secrets and service accounts only from their own namespace. Services, PodDisruptionBudgets and NetworkPolicies also select pods only in their own namespace")
         .help(
-            "set the same metadata.namespace in all of them; keep the namespace of a running StatefulSet, because its PVCs do not move");
+            "set the same metadata.namespace in all these objects. Do not change the namespace of a running StatefulSet, because its PVCs do not move with it");
   }
 
   /** Returns the bundle's only Namespace object, if no workload is in that namespace. */

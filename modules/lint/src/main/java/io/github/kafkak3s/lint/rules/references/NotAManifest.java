@@ -36,11 +36,13 @@ public final class NotAManifest implements LintRule {
             || stray.at("metadata") != null
             || stray.at("spec") != null;
         reporter
-            .at(stray.location(), "not a Kubernetes object: the document has no " + fields)
+            .at(
+                stray.location(),
+                "this YAML document is not a Kubernetes object, because it has no " + fields)
             .severity(isMeant ? Severity.ERROR : Severity.INFO)
             .impact(isListed ? Impact.NOT_APPLIED : Impact.REJECTED)
             .consequence(
-                "kubectl rejects the file; Kustomize, Argo CD and Flux reject the whole directory")
+                "kubectl rejects the file. Kustomize, Argo CD and Flux reject the whole directory")
             .help("add %s, or move the file to another directory".formatted(fields));
       }
     }

@@ -64,13 +64,17 @@ public final class NotUnderstood implements LintRule {
       if (NotAManifest.isHelmChartFile(stray)) {
         reporter
             .at(stray.location(), "this file contains the values of a Helm chart, not a manifest")
-            .consequence("the output of the chart is not checked")
+            .consequence("lint does not check the manifests that the chart renders")
             .help("run lint on the output of helm template");
       } else if (SopsDetector.isFullyEncrypted(stray)) {
         reporter
-            .at(stray.location(), "SOPS has encrypted the whole object, its kind and name included")
-            .consequence("lint does not report missing objects, because this could be any of them")
-            .help("encrypt only the data: encrypted_regex: ^(data|stringData)$");
+            .at(
+                stray.location(),
+                "SOPS has encrypted the whole object, including its kind and name")
+            .consequence(
+                "lint stops reporting references to missing objects, because any of them could be this encrypted object")
+            .help(
+                "encrypt only the data, by setting encrypted_regex: ^(data|stringData)$ in the SOPS configuration");
       }
     }
   }
@@ -84,16 +88,18 @@ public final class NotUnderstood implements LintRule {
     Reporter.FindingBuilder report = reporter
         .at(
             kinds.values().iterator().next().location(),
-            "unsupported custom resource%s: %s of %s"
+            "lint does not know the custom resource%s %s from the API group %s"
                 .formatted(kinds.size() == 1 ? "" : "s", String.join(", ", kinds.keySet()), group))
-        .consequence("the objects that an operator creates from them are not checked");
+        .consequence(
+            "lint does not check the objects that an operator creates from such resources");
     if (kinds.containsKey("Kafka") || kinds.containsKey("KafkaCluster")) {
       report
           .severity(Severity.WARNING)
-          .consequence("this Kafka cluster is not checked at all: its operator creates the pods")
+          .consequence(
+              "lint does not check this Kafka cluster at all, because an operator creates its pods")
           .help(
               group.equals("kafka.strimzi.io")
-                  ? "write a kafka.yaml from them with kafka-k3s:init, and run lint on that"
+                  ? "convert these resources to a kafka.yaml with mvn kafka-k3s:init. Then run lint on that file"
                   : "run lint on the objects that the operator has created");
     }
   }
@@ -112,8 +118,8 @@ public final class NotUnderstood implements LintRule {
       if (change != null && reported.add(change.location())) {
         reportUnresolvedAsWarning(
             change,
-            workload.object().displayName() + " is checked as it is written",
-            "the applied manifest may have other errors",
+            workload.object().displayName() + " is checked only as it is written in its file",
+            "the manifest that is actually applied may have errors that lint does not see",
             reporter);
       }
     }
@@ -137,7 +143,7 @@ public final class NotUnderstood implements LintRule {
     reporter
         .at(
             unknown.location(),
-            "%s: lint cannot follow %s".formatted(description, unknown.description()))
+            "%s, because lint cannot analyze %s".formatted(description, unknown.description()))
         .severity(Severity.WARNING)
         .consequence(consequence)
         .help(LINT_BUILD_OUTPUT_HELP);
@@ -149,8 +155,8 @@ public final class NotUnderstood implements LintRule {
 
   private static void reportUnresolved(UnresolvedConstruct unknown, Reporter reporter) {
     Reporter.FindingBuilder report = reporter
-        .at(unknown.workload(), unknown.location(), "lint cannot follow " + unknown.description())
-        .consequence("the rules that depend on it are skipped");
+        .at(unknown.workload(), unknown.location(), "lint cannot analyze " + unknown.description())
+        .consequence("lint skips the rules that need this information");
     if (FileNames.isKustomization(unknown.location().file())) {
       report.help(LINT_BUILD_OUTPUT_HELP);
     }

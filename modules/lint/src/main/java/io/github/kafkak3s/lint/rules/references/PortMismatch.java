@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 public final class PortMismatch implements LintRule {
   private static final Pattern MONITORING_PORT_NAME =
       Pattern.compile("metrics|jmx|prometheus|exporter");
-  private static final String CLIENT_PORT_HELP = "use the port of a client listener";
+  private static final String CLIENT_PORT_HELP = "connect to the port of a client listener instead";
   private static final List<String> PROBE_HANDLER_FIELDS = List.of("tcpSocket", "httpGet");
 
   @Override
@@ -125,14 +125,15 @@ public final class PortMismatch implements LintRule {
             .at(
                 service.object(),
                 port.node().at("targetPort").location(),
-                "port %s of %s forwards to the controller listener %s, but the listener %s has the port %s"
+                "port %s of %s forwards to the controller listener %s, although it is the listener %s that uses port %s"
                     .formatted(
                         port.port(),
                         service.object().displayName(),
                         reached.get().name(),
                         expected.get().name(),
                         port.port()))
-            .consequence("clients connect to a controller, which does not serve them, and time out")
+            .consequence(
+                "clients reach a controller and time out, because controllers do not serve clients")
             .help("set targetPort: " + port.port());
         return;
       }
@@ -186,14 +187,14 @@ public final class PortMismatch implements LintRule {
             .at(
                 client,
                 first.location(),
-                "%s has no security settings for %s, which the listener at %s requires"
+                "%s is not configured for %s, but the listener at %s requires that protocol"
                     .formatted(
                         client.displayName(),
                         listeners.get(0).protocol().get(),
                         first.displayName()))
-            .consequence("it connects with PLAINTEXT, and the brokers close the connection")
+            .consequence("the client connects with PLAINTEXT, and the brokers close the connection")
             .help(
-                "set security.protocol and its settings, or use the port of a PLAINTEXT listener");
+                "set security.protocol and the matching SSL or SASL settings in the client. Alternatively, connect to the port of a PLAINTEXT listener");
       }
       if (report != null) {
         report.affectsKafka();
@@ -245,7 +246,7 @@ public final class PortMismatch implements LintRule {
           .at(
               client,
               address.location(),
-              "%s connects to port %s of %s, which has only %s"
+              "%s connects to port %s of %s, but that Service offers only %s"
                   .formatted(
                       client.displayName(),
                       address.port(),
@@ -274,8 +275,7 @@ public final class PortMismatch implements LintRule {
                   probe.field(),
                   port.text(),
                   workload,
-                  "the probe always fails: the pod never becomes ready, or the kubelet restarts it"
-                      + " repeatedly",
+                  "the probe always fails, so the pod never becomes ready or the kubelet keeps restarting it",
                   reporter)
               .impact(ProbeOnWrongPort.impactOfFailingProbe(workload, probe.field()));
         }
@@ -340,10 +340,10 @@ public final class PortMismatch implements LintRule {
         .at(
             object,
             location,
-            "%s uses the port %s, which no container of %s opens"
+            "%s uses the port %s, but no container of %s opens that port"
                 .formatted(subject, target, workload.displayName()))
         .consequence(consequence)
-        .help("use a port of the container")
+        .help("use a port that the container opens")
         .related(workload.podSpecLocation(), "the pods");
   }
 }

@@ -28,10 +28,10 @@ public final class RemovedApi implements LintRule {
         reporter
             .at(
                 object.keyLocationOf("apiVersion"),
-                "%s was removed in Kubernetes 1.%s; the target is %s"
+                "%s was removed in Kubernetes 1.%s, and these manifests are checked against Kubernetes %s"
                     .formatted(version, removed.get().minor(), formatTargetVersion(target)))
             .consequence(
-                "the API server rejects the object (no matches for kind), and the sync fails")
+                "the API server rejects the object with \"no matches for kind\", and the GitOps sync fails")
             .affectsKafka()
             .help("use " + removed.get().successor());
       } else if (ApiVersions.findRemoval(version, object.kind(), Integer.MAX_VALUE)
@@ -51,11 +51,11 @@ public final class RemovedApi implements LintRule {
       reporter
           .at(
               object.locationOf(isKind ? "apiVersion" : "kind"),
-              "%s has no kind %s"
+              "the apiVersion %s has no kind %s"
                   .formatted(
                       Texts.shortenForDisplay(version), Texts.shortenForDisplay(object.kind())))
           .consequence(
-              "the API server rejects the object (no matches for kind), and the sync fails")
+              "the API server rejects the object with \"no matches for kind\", and the GitOps sync fails")
           .affectsKafka()
           .help(
               isKind
@@ -71,11 +71,11 @@ public final class RemovedApi implements LintRule {
         reporter
             .at(
                 object.keyLocationOf(path),
-                "%s is supported since Kubernetes 1.%s, but the target is 1.%s"
+                "%s requires Kubernetes 1.%s or later, but these manifests are checked against Kubernetes 1.%s"
                     .formatted(field.field(), field.minor(), minor))
             .impact(Impact.OTHER)
             .consequence("the API server silently drops the field")
-            .help("remove it, or raise target.kubernetes");
+            .help("remove this field, or raise target.kubernetes");
       }
     }
   }

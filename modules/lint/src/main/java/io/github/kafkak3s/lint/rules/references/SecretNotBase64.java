@@ -23,12 +23,11 @@ public final class SecretNotBase64 implements LintRule {
                     .at(
                         secret,
                         entry.keyLocation(),
-                        "data[\"%s\"] of %s is not base64: %s"
+                        "data[\"%s\"] of %s is not valid base64, because %s"
                             .formatted(entry.name(), secret.displayName(), fault))
                     .consequence(
-                        "the API server rejects the Secret (illegal base64 data), the sync fails,"
-                            + " and pods that mount it never start")
-                    .help("encode the value, or move it to stringData:")
+                        "the API server rejects the Secret with \"illegal base64 data\". The GitOps sync fails, and pods that mount the Secret never start")
+                    .help("encode the value in base64, or move it from data to stringData")
                     .affectsKafka()));
       }
     }

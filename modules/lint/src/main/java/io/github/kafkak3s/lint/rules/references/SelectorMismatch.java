@@ -91,10 +91,11 @@ public final class SelectorMismatch implements LintRule {
               object,
               object.keyLocationOf(
                   "spec", object.hasKind("NetworkPolicy") ? "podSelector" : "selector"),
-              "%s selects %s, which matches no pod of the bundle"
+              "%s selects %s, but no pod in the manifests matches that selector"
                   .formatted(object.displayName(), formatLabels(selector)))
           .consequence(NO_MATCH_CONSEQUENCES.get(object.kind()))
-          .help("select labels that the pods have: " + formatLabels(workload.podLabels()))
+          .help("change the selector to labels that the pods have, such as "
+              + formatLabels(workload.podLabels()))
           .related(workload.template().location(), "the pods of " + workload.displayName());
       if (!object.hasKind("Service")) {
         report.markLatent();
@@ -224,10 +225,12 @@ public final class SelectorMismatch implements LintRule {
                       broker.workload().displayName(),
                       other.workload().displayName()))
           .impact(Impact.CANNOT_SERVE)
-          .consequence("controllers do not open the client port: some connections are refused")
+          .consequence(
+              "some client connections are refused, because controllers do not open the client port")
           .help("select by a label that only brokers have")
           .related(
-              other.workload().template().location(), "the controllers, which it also selects");
+              other.workload().template().location(),
+              "the controllers that the Service also selects");
     }
   }
 

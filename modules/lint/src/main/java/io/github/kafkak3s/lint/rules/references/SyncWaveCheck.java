@@ -145,7 +145,7 @@ record SyncWaveCheck(ManifestModel bundle, Reporter reporter) {
                     early.get().displayName()))
         .severity(Severity.WARNING)
         .consequence(
-            "the first sync never ends: Argo CD waits for %s to become healthy before it applies %s"
+            "the first sync never ends, because Argo CD waits for %s to become healthy before it applies %s"
                 .formatted(dependent.displayName(), dependency.displayName()))
         .help(
             early.get().phase().equals(late.get().phase())
@@ -156,6 +156,6 @@ record SyncWaveCheck(ManifestModel bundle, Reporter reporter) {
                         early.get().wave())
                 : "change the annotation %s so that %s comes first"
                     .formatted(HOOK, dependency.displayName()))
-        .related(dependent.location(), "the object that needs it");
+        .related(dependent.location(), "the object that depends on it");
   }
 }

@@ -76,8 +76,7 @@ record TlsStoreFileCheck(KafkaNode node, Reporter reporter) {
             "Kafka starts without a certificate, and every connection to the listener fails"
                 + " (handshake_failure)")
         .help(
-            "set ssl.keystore.location, and ssl.keystore.type=PEM for a file from cert-manager; or"
-                + " map the listener to PLAINTEXT");
+            "set ssl.keystore.location. For a file from cert-manager, also set ssl.keystore.type=PEM. If you do not want TLS, map the listener to PLAINTEXT");
   }
 
   private void reportMissingFile(NodeListener listener, NodeProperty setting, String path) {
@@ -86,10 +85,10 @@ record TlsStoreFileCheck(KafkaNode node, Reporter reporter) {
             setting.definitionLocation(),
             "%s of the listener %s is %s, which does not exist in %s"
                 .formatted(setting.name(), listener.name(), path, node.podName()))
-        .consequence("Kafka exits at startup: Failed to load SSL "
+        .consequence("Kafka exits at startup with the error Failed to load SSL "
             + (setting.name().endsWith(STORE_LOCATION_PROPERTIES.get(0))
                 ? "keystore"
                 : "truststore"))
-        .help("mount the Secret that contains it, or correct the path");
+        .help("mount the Secret that contains the file, or correct the path");
   }
 }

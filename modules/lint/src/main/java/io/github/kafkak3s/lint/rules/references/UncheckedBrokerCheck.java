@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 
 /** Reports brokers that lint cannot check at all. These findings of KK1015 are warnings. */
 final class UncheckedBrokerCheck {
-  private static final String CONSEQUENCE = "errors in these brokers go unnoticed";
+  private static final String CONSEQUENCE = "lint cannot report errors in these brokers";
   private static final String START_HELP =
-      "start Kafka with the image's entrypoint, or with kafka-server-start in a script of the bundle";
+      "start Kafka with the image's entrypoint, or call kafka-server-start from a script that is part of the manifests";
 
   private UncheckedBrokerCheck() {}
 
@@ -72,12 +72,12 @@ final class UncheckedBrokerCheck {
       help = "run lint on a copy with the number of replicas that you deploy";
     } else if (lookalike.container().isSidecar()) {
       reason = "lint does not check brokers in init containers";
-      help = "list the container under containers";
+      help = "move the container from initContainers to containers";
     }
     warn(
             object,
             lookalike.container().location(),
-            "%s looks like Kafka, but %s".formatted(object.displayName(), reason),
+            "%s appears to run Kafka, but %s".formatted(object.displayName(), reason),
             reporter)
         .help(help);
   }
@@ -106,7 +106,7 @@ final class UncheckedBrokerCheck {
       warn(
               node.workload().object(),
               gap.location(),
-              "the Kafka settings of %s are not checked, because lint cannot follow %s"
+              "the Kafka settings of %s are not checked, because lint cannot analyze %s"
                   .formatted(node.workload().displayName(), gap.description()),
               reporter)
           .help(START_HELP);

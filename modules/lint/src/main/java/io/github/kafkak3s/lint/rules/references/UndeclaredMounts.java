@@ -34,6 +34,6 @@ final class UndeclaredMounts {
         .filter(container -> container.mounts().contains(mount))
         .forEach(container -> container.mounts().forEach(other -> names.remove(other.volume())));
     return (names.isEmpty() ? "" : "mount " + String.join(" or ", names) + " instead, or ")
-        + "declare it under volumes: or volumeClaimTemplates:";
+        + "declare the volume under volumes or volumeClaimTemplates";
   }
 }

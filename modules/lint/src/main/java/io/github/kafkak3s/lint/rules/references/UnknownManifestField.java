@@ -49,8 +49,8 @@ public final class UnknownManifestField implements LintRule {
                     Texts.shortenForDisplay(TypedValue.path(entry.value())), object.displayName()))
         .affectsKafka()
         .consequence(
-            "kubectl and server-side apply reject the object (unknown field); clients without"
-                + " validation silently drop the field")
-        .help(hint.isEmpty() ? "remove it, or move it below the right field" : hint);
+            "kubectl and server-side apply reject the object. Clients that skip validation silently drop the field")
+        .help(
+            hint.isEmpty() ? "remove this field, or move it under the correct parent field" : hint);
   }
 }

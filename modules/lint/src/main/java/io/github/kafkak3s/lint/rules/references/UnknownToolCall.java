@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  */
 record UnknownToolCall(String name, String nameInImage, SourceLocation location) {
   static final String NO_KAFKA_TOOLS_HELP =
-      "use apache/kafka for it: this image has neither Java nor Kafka's scripts";
+      "run this command in the image apache/kafka. The current image has neither Java nor Kafka's scripts";
 
   /**
    * Matches a script that sets {@code PATH}, or that uses {@code ||} to fall back to another tool

@@ -48,9 +48,9 @@ public final class UnusedObject implements LintRule {
             .at(
                 configMap,
                 configMap.keyLocationOf("metadata", "name"),
-                "no pod of the bundle mounts or reads %s".formatted(configMap.displayName()))
+                "no pod in the manifests mounts or reads %s".formatted(configMap.displayName()))
             .consequence("the ConfigMap has no effect")
-            .help("mount it, or remove it");
+            .help("mount the ConfigMap in a pod, or remove it");
       }
     }
   }
@@ -83,8 +83,9 @@ public final class UnusedObject implements LintRule {
     if (!name.isEmpty() && !mounted.contains(name)) {
       reporter
           .at(node.location(), "no container mounts the %s %s".formatted(description, name))
-          .consequence("the pod starts only when the volume is available, but does not use it")
-          .help("mount it, or remove it");
+          .consequence(
+              "the pod waits for the volume before it starts, although it never uses the volume")
+          .help("mount the volume in a container, or remove the volume");
     }
   }
 

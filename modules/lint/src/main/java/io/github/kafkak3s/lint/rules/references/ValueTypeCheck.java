@@ -86,7 +86,7 @@ final class ValueTypeCheck {
         && Quantity.parse(text.substring(0, text.length() - 1)).isPresent();
     return Optional.of(
         isWithByte
-            ? "not a quantity; remove the B"
+            ? "not a valid quantity. Remove the B from the unit"
             : "not a quantity such as 500m, 2, 512Mi or 10Gi");
   }
 
@@ -97,7 +97,7 @@ final class ValueTypeCheck {
       // Service's port.
     }
     if (name.equals("port") || name.equals("targetPort")) {
-      return Names.checkPortName(text).map(fault -> "not a port name: " + fault);
+      return Names.checkPortName(text).map(fault -> "not a valid port name (" + fault + ")");
     }
     boolean isPercentage = text.length() > 1
         && text.endsWith("%")

@@ -87,7 +87,7 @@ public final class WrongManifestType implements LintRule {
   private static String helpText(YamlNode node, ApiFields.Shape shape) {
     boolean needsString = shape == ApiFields.Shape.TEXT || shape == ApiFields.Shape.BYTES;
     return needsString && node instanceof YamlScalar scalar
-        ? "quote it: \"%s\"".formatted(Texts.shortenForDisplay(scalar.text()))
+        ? "put the value in quotes, as in \"%s\"".formatted(Texts.shortenForDisplay(scalar.text()))
         : CORRECT_VALUE_HELP;
   }
 }

@@ -45,7 +45,7 @@ public final class GuaranteeBroken implements LintRule {
       reporter
           .at(
               guarantee.location(),
-              fieldPathOf(guarantee) + " cannot be proved: "
+              fieldPathOf(guarantee) + " cannot be verified, because "
                   + describeWhyUnprovable(guarantee, proof))
           .severity(WARNING)
           .consequence("the guarantee may or may not hold")
@@ -56,7 +56,7 @@ public final class GuaranteeBroken implements LintRule {
                           + "target.nodes"
                       : "set a zone for every pool, or declare the nodes with their zones under "
                           + "target.nodes"
-                  : "write it in kafka.yaml, or remove the guarantee");
+                  : "make this change in kafka.yaml itself, or remove the guarantee");
     } else if (smallest.get().toleratedFailures() < guarantee.toleratedFailures()) {
       reporter
           .at(
@@ -83,13 +83,13 @@ public final class GuaranteeBroken implements LintRule {
   private static String describeConsequence(Capability promise, AffectedComponent cause) {
     if (cause.isQuorum()) {
       return promise == Capability.DURABILITY
-          ? "voters with empty disks elect a leader with an empty log: all records are lost"
+          ? "controllers with empty disks elect a leader with an empty log, and all records are lost"
           : "the quorum has no majority, so Kafka cannot elect leaders or create topics";
     }
     return promise == Capability.WRITES
-        ? "%s: an acknowledgement waits for %s of %s replicas"
+        ? "for %s, a write is acknowledged once %s of %s replicas have it"
             .formatted(cause.description(), cause.minIsr(), cause.replicas())
-        : "%s: a partition has %s"
+        : "each partition of %s has only %s"
             .formatted(
                 cause.description(),
                 cause.replicas() == 1 ? "one replica" : cause.replicas() + " replicas");
@@ -117,10 +117,13 @@ public final class GuaranteeBroken implements LintRule {
       int needed = kept + failures;
       return "raise the replication factor of %s to %s%s"
           .formatted(
-              cause.description(), needed, proof.brokers() < needed ? ", on as many brokers" : "");
+              cause.description(),
+              needed,
+              proof.brokers() < needed ? ", and run at least that many brokers" : "");
     }
     return guarantee.domain() == FailureDomain.NODE
-        ? "keep the brokers on different nodes: spread: required"
-        : "spread the brokers over %s zones, each pool with its zone".formatted(cause.replicas());
+        ? "set spread: required to keep the brokers on different nodes"
+        : "spread the brokers over %s zones, and set the zone of each pool"
+            .formatted(cause.replicas());
   }
 }

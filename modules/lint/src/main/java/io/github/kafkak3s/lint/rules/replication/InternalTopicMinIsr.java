@@ -57,9 +57,9 @@ public final class InternalTopicMinIsr implements ClusterRule {
         .about(counts.factor().name())
         .consequence(
             counts.replicas() == 1
-                ? "Kafka caps the minimum at 1, without a warning"
-                : "every broker restart blocks writes to " + counts.topics() + ": "
-                    + (isOffsets ? "consumers cannot commit" : "clients wait"))
+                ? "Kafka silently lowers the required number of in-sync replicas to 1"
+                : "every broker restart blocks writes to " + counts.topics() + ", so "
+                    + (isOffsets ? "consumers cannot commit offsets" : "clients have to wait"))
         .help(
             isShort
                 ? "set " + counts.factor().name() + "=" + Math.min(brokers, 3)

@@ -43,11 +43,12 @@ public final class MinIsrAboveFactor implements ClusterRule {
         .about(ReplicaCounts.MIN_ISR)
         .severity(isUnused ? Severity.WARNING : Severity.ERROR)
         .related(counts.factor().keyLocation(), "the replication factor")
-        .consequence("Kafka caps the minimum at the replication factor: writes are acknowledged "
-            + (counts.replicas() == 1
-                ? "by one replica"
-                : "by %s replicas, and fail while one of them is down"
-                    .formatted(counts.replicas())))
+        .consequence(
+            "Kafka lowers min.insync.replicas to the replication factor. Writes are acknowledged "
+                + (counts.replicas() == 1
+                    ? "by only one replica"
+                    : "by %s replicas, and they fail while one of those replicas is down"
+                        .formatted(counts.replicas())))
         .help(
             brokers > counts.minInSync()
                 ? "set default.replication.factor=" + (counts.minInSync() + 1)

@@ -23,16 +23,15 @@ public final class MinIsrFrozen implements LintRule {
           .filter(node -> !node.formatCommand().mayDisableEligibleLeaders())
           .flatMap(node -> node.declaredConfig().findExplicit(ReplicaCounts.MIN_ISR).stream())
           .findFirst()
-          .ifPresent(fact -> reporter
-              .at(
-                  fact.keyLocation(),
-                  "min.insync.replicas is set only in the startup configuration, where Kafka "
-                      + "ignores later edits")
-              .consequence(
-                  "a cluster formatted by Kafka 4.1 or later stores the first value in its "
-                      + "metadata: editing this line has no effect")
-              .help("change it with kafka-configs --alter --entity-type brokers "
-                  + "--entity-default, and for each topic"));
+          .ifPresent(
+              fact -> reporter
+                  .at(
+                      fact.keyLocation(),
+                      "min.insync.replicas is set only in the startup configuration, where later changes have no effect")
+                  .consequence(
+                      "a cluster that Kafka 4.1 or later has formatted stores the initial value in its metadata. Editing this line afterwards has no effect")
+                  .help(
+                      "change the value in a running cluster with kafka-configs --alter --entity-type brokers --entity-default. Also change it for each topic"));
     }
   }
 }

@@ -18,10 +18,10 @@ public final class MinIsrOne implements ClusterRule {
           .ifPresent(counts -> reporter
               .at(
                   counts.minIsr().keyLocation(),
-                  "%s, with %s replicas per topic"
+                  "%s, although topics have %s replicas"
                       .formatted(ReplicaCounts.describeSetting(counts.minIsr()), counts.replicas()))
-              .consequence("while the followers are out of sync, the leader alone acknowledges "
-                  + "acks=all: its disk has the only replica of those records")
+              .consequence(
+                  "while the followers are out of sync, the leader alone acknowledges writes with acks=all. Those records then exist on only one disk")
               .help(
                   counts.replicas() > 2
                       ? "set min.insync.replicas=2"

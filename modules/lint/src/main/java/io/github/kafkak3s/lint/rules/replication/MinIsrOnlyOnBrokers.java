@@ -79,11 +79,9 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
   private static String describeConsequence(String option) {
     return switch (option) {
       case ReplicaCounts.MIN_ISR ->
-        "the active controller's value applies to all topics: acks=all is acknowledged "
-            + "by fewer replicas than the brokers' value demands";
+        "the active controller's value applies to all topics. Writes with acks=all are acknowledged by fewer replicas than the brokers' value requires";
       case TIERED_STORAGE_PROPERTY ->
-        "the active controller rejects topics with remote.storage.enable=true, or accepts those "
-            + "that no broker uploads";
+        "the active controller rejects topics with remote.storage.enable=true, or it accepts them although no broker uploads their segments";
       default ->
         "topics that an admin client creates get the controllers' value, but auto-created topics get the brokers' value";
     };

@@ -45,7 +45,7 @@ public final class NoWriteSlack implements LintRule {
         .at(
             call.location(),
             isOwn
-                ? "a topic is created with min.insync.replicas=%s and %s replicas"
+                ? "a topic is created with min.insync.replicas=%s and only %s replicas, so no replica may be down"
                     .formatted(minIsr, replicas)
                 : "a topic is created with %s replicas, and min.insync.replicas of the brokers is %s"
                     .formatted(replicas, minIsr))
@@ -53,8 +53,8 @@ public final class NoWriteSlack implements LintRule {
         .help(
             isOwn
                 ? "set min.insync.replicas to one less than the replication factor"
-                : "create it with more replicas than min.insync.replicas, or set"
-                    + " --config min.insync.replicas=%s".formatted(replicas - 1));
+                : "create the topic with more replicas than min.insync.replicas, or add --config min.insync.replicas=%s to the command"
+                    .formatted(replicas - 1));
     if (!isOwn) {
       report.related(inherited.get().minIsr().keyLocation(), "min.insync.replicas");
     }
@@ -95,7 +95,7 @@ public final class NoWriteSlack implements LintRule {
     reporter
         .at(
             counts.location(),
-            "%s, equal to the replication factor: %s"
+            "%s and %s, so writes need every replica to be in sync"
                 .formatted(
                     ReplicaCounts.describeSetting(counts.minIsr()),
                     ReplicaCounts.describeSetting(counts.factor())))
@@ -103,7 +103,7 @@ public final class NoWriteSlack implements LintRule {
         .severity(isUnused ? Severity.WARNING : Severity.ERROR)
         .related(counts.factor().keyLocation(), "the replication factor")
         .consequence(
-            "every broker restart blocks acks=all writes (23 s in a measured rolling restart)")
+            "every broker restart blocks writes with acks=all. In a measured rolling restart, writes were blocked for 23 s")
         .help("set min.insync.replicas to one less than the replication factor")
         .fix(new Fix.Decrement(ReplicaCounts.MIN_ISR));
   }

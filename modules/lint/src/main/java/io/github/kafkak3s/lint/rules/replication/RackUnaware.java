@@ -37,7 +37,7 @@ public final class RackUnaware implements ClusterRule {
       report(
           reporter,
           without.get(),
-          "the nodes are in several zones, but no broker has a broker.rack");
+          "the Kubernetes nodes are in several zones, but no broker sets broker.rack");
     }
   }
 
@@ -59,8 +59,7 @@ public final class RackUnaware implements ClusterRule {
     reporter
         .at(broker.declaredConfig().locationForMissingProperty(), message)
         .consequence(
-            "Kafka may place all replicas of a partition in one zone: if the zone fails, the "
-                + "partition goes offline")
-        .help("set broker.rack of every broker to the zone of its node");
+            "Kafka may place all replicas of a partition in one zone. If that zone fails, the partition goes offline")
+        .help("set broker.rack on every broker to the zone of its Kubernetes node");
   }
 }

@@ -33,15 +33,16 @@ public final class RacksFewerThanFactor implements ClusterRule {
             first.findOrDefault(RACK).orElseThrow().keyLocation(),
             "topics have %s replicas, but the brokers have only %s %s"
                 .formatted(counts.replicas(), racks, racks == 1 ? "rack" : "racks"))
-        .consequence("one zone has %s of %s replicas of some partitions: when it fails, %s"
-            .formatted(
-                together,
-                counts.replicas(),
-                left == 0
-                    ? "no replica is left"
-                    : left < counts.minInSync()
-                        ? left + " is left, and acks=all needs " + counts.minInSync()
-                        : left + " are left"))
+        .consequence(
+            "one zone holds %s of the %s replicas of some partitions. When that zone fails, %s"
+                .formatted(
+                    together,
+                    counts.replicas(),
+                    left == 0
+                        ? "no replica is left"
+                        : left < counts.minInSync()
+                            ? left + " is left, but writes with acks=all need " + counts.minInSync()
+                            : left + " are left"))
         .help("run brokers in as many zones as a topic has replicas");
   }
 }

@@ -44,7 +44,7 @@ public record ReplicaCounts(String topics, NodeProperty factor, NodeProperty min
 
   /** Returns help text for topics with too few replicas in a cluster of several brokers. */
   static String replicationHelpText(int brokers) {
-    return (brokers > 2 ? "" : "run a third broker, and ")
+    return (brokers > 2 ? "" : "run a third broker. Then ")
         + "set default.replication.factor=3 and min.insync.replicas=2";
   }
 
@@ -84,7 +84,7 @@ public record ReplicaCounts(String topics, NodeProperty factor, NodeProperty min
   /** Formats a property and its value for a message, such as {@code min.insync.replicas is 2}. */
   public static String describeSetting(NodeProperty setting) {
     return setting.name()
-        + (setting.isExplicit() ? " is " : " (by default) is ")
+        + (setting.isExplicit() ? " is " : " defaults to ")
         + setting.value().orElse("?").trim();
   }
 }

@@ -23,19 +23,20 @@ public final class ReplicasOnOneDisk implements LintRule {
           .flatMap(broker -> ReplicaCounts.ofTopicDefaults(broker.declaredConfig()))
           .filter(counts -> counts.replicas() > 1)
           .filter(counts -> Math.min(counts.minInSync(), counts.replicas()) > nodes)
-          .ifPresent(counts -> reporter
-              .at(
-                  cluster.brokers().get(0).workload().replicasLocation(),
-                  "%s, but the Kubernetes cluster has only %s"
-                      .formatted(
-                          ReplicaCounts.describeSetting(counts.minIsr()),
-                          nodes == 1 ? "one node" : nodes + " nodes"))
-              .markLatent()
-              .related(counts.minIsr().keyLocation(), "min.insync.replicas")
-              .consequence(
-                  "several replicas of an acknowledged record are on one node: if its disk "
-                      + "fails, they are lost together")
-              .help("run on at least as many nodes as min.insync.replicas"));
+          .ifPresent(
+              counts -> reporter
+                  .at(
+                      cluster.brokers().get(0).workload().replicasLocation(),
+                      "%s, but the Kubernetes cluster has only %s"
+                          .formatted(
+                              ReplicaCounts.describeSetting(counts.minIsr()),
+                              nodes == 1 ? "one node" : nodes + " nodes"))
+                  .markLatent()
+                  .related(counts.minIsr().keyLocation(), "min.insync.replicas")
+                  .consequence(
+                      "several replicas of an acknowledged record are on the same node. If that node's disk fails, they are all lost")
+                  .help(
+                      "run the brokers on at least as many Kubernetes nodes as the value of min.insync.replicas"));
     }
   }
 }

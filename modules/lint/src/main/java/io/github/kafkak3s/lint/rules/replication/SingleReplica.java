@@ -41,13 +41,13 @@ public final class SingleReplica implements ClusterRule {
         reporter
             .at(
                 option.keyLocation(),
-                "%s in a cluster of %s brokers"
+                "%s, although the cluster has %s brokers"
                     .formatted(ReplicaCounts.describeSetting(option), brokers))
             .about(factor)
             .severity(isUnused ? Severity.WARNING : Severity.ERROR)
             .consequence(
                 (isUnused ? "if a client creates a topic without a replication factor, " : "")
-                    + "a partition is offline while its broker restarts (13 s measured), and lost if the broker's disk is lost")
+                    + "each partition is offline while its broker restarts (13 s in one measurement). If that broker's disk is lost, so are the partition's records")
             .help(helpText(single, options, brokers));
       }
     }
@@ -61,7 +61,7 @@ public final class SingleReplica implements ClusterRule {
     boolean needsMinimum = factors.contains(ReplicaCounts.DEFAULT_REPLICATION_FACTOR)
         && options.longValue(ReplicaCounts.MIN_ISR).orElse(0L) == 1;
     int replicas = needsMinimum ? 3 : Math.min(brokers, 3);
-    return (replicas > brokers ? "run a third broker, and set " : "set ")
+    return (replicas > brokers ? "run a third broker. Then set " : "set ")
         + String.join("=" + replicas + " and ", factors) + "=" + replicas
         + (needsMinimum ? " and min.insync.replicas=2" : "");
   }

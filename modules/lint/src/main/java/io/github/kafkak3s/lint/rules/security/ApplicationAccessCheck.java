@@ -165,7 +165,7 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
           warn(
                   client,
                   setting,
-                  "%s sets %s, but its user %s may not %s %s"
+                  "%s sets %s, but its Kafka user %s has no permission to %s %s"
                       .formatted(
                           client.displayName(), setting.name(), user, access.action, resource))
               .consequence("the pod runs, but Kafka rejects these requests as not authorized")
@@ -177,11 +177,12 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
 
   private static String helpText(String user, Access access, String resource, boolean isDenied) {
     if (isDenied) {
-      return "remove the deny entry from users.%s.acls, or correct the setting".formatted(user);
+      return "remove the deny entry from users.%s.acls, or correct the application's setting"
+          .formatted(user);
     }
     return (access == Access.STREAMS ? "set users.%2$s.%3$s to %1$s" : "add %s to users.%s.%s")
             .formatted(resource, user, access.field)
-        + ", or correct the setting";
+        + ", or correct the application's setting";
   }
 
   /** Returns whether an ACL line, {@code <user> <operation> <type> <pattern> [<host>]}, applies. */
@@ -229,7 +230,8 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
                       setting.value(),
                       String.join(" and ", offered)))
           .consequence("the pod runs, but cannot connect to Kafka with this setting")
-          .help("set it to %s, or add such a listener".formatted(String.join(" or ", offered)));
+          .help("change the setting to %s, or add a listener that supports the current value"
+              .formatted(String.join(" or ", offered)));
     }
   }
 

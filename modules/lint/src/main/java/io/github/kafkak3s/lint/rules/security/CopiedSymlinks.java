@@ -50,7 +50,7 @@ public final class CopiedSymlinks implements TemplateRule {
     reporter
         .at(
             call.command().location(),
-            "\"%s\" copies the symbolic links of a %s volume, not its files"
+            "\"%s\" copies only the symbolic links in a %s volume, not the files that they point to"
                 .formatted(Texts.shortenForDisplay(call.command().text()), source))
         .consequence("the command succeeds, but Kafka exits with NoSuchFileException")
         .help("use cp -rL, or mount the volume where Kafka reads the files")

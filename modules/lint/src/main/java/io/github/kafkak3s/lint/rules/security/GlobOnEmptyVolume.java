@@ -47,9 +47,9 @@ public final class GlobOnEmptyVolume implements TemplateRule {
                     Texts.shortenForDisplay(call.command().text()),
                     Texts.shortenForDisplay(word.text().toString())))
         .consequence(
-            "with an empty volume, the container exits with 1, and the pod is in CrashLoopBackOff")
+            "if the volume is empty, the container exits with code 1, and the pod is in CrashLoopBackOff")
         .help("copy the directory with cp -rL " + Texts.shortenForDisplay(mount.path())
-            + "/. …, or remove the command")
+            + "/. <target> instead, or remove the command")
         .related(mount.location(), "the mount of the volume");
   }
 }

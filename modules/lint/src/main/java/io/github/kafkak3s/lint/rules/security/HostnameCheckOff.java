@@ -19,13 +19,15 @@ public final class HostnameCheckOff implements NodeRule {
           .filter(NodeProperty::isExplicit)
           .filter(fact -> fact.name().endsWith(HOSTNAME_VERIFICATION_PROPERTY))
           .filter(fact -> fact.value().filter(String::isBlank).isPresent())
-          .forEach(fact -> reporter
-              .at(
-                  fact.definitionLocation(),
-                  fact.name() + " is empty, which disables host name verification")
-              .consequence("Kafka accepts any certificate of the same CA for any broker")
-              .help("remove the option (the default is https), and add every advertised host "
-                  + "to the certificates"));
+          .forEach(
+              fact -> reporter
+                  .at(
+                      fact.definitionLocation(),
+                      fact.name() + " is empty, which disables host name verification")
+                  .consequence(
+                      "Kafka accepts any certificate from the same CA as the certificate of any broker")
+                  .help(
+                      "remove this setting to get the default, https. Also add every advertised host to the certificates"));
     }
   }
 }

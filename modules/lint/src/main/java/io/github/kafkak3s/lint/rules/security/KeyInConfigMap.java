@@ -31,7 +31,7 @@ public final class KeyInConfigMap implements LintRule {
         if (isStore || ReadableSecretEntry.isPrivateKey(entry.text().orElse(""))) {
           boolean isForTrust = isStore && isTrustStoreName(entry.key());
           String store = isForTrust ? "trust store" : "key store";
-          String message = "%s in %s is a %s"
+          String message = "%s in %s contains a %s, which belongs in a Secret"
               .formatted(
                   Texts.shortenForDisplay(entry.key()),
                   map.displayName(),
@@ -54,7 +54,8 @@ public final class KeyInConfigMap implements LintRule {
                   reporter
                       .at(
                           fact.definitionLocation(),
-                          "%s is a file in the ConfigMap %s".formatted(fact.name(), name))
+                          "%s points to a file in the ConfigMap %s, but that file belongs in a Secret"
+                              .formatted(fact.name(), name))
                       .about(fact.name()),
                   !isKeys));
         }
@@ -71,7 +72,8 @@ public final class KeyInConfigMap implements LintRule {
                     + "trusts"
                 : "a user with read access to ConfigMaps or the repository can impersonate the "
                     + "broker")
-        .help("move it to a Secret that is not committed in plain text, and mount the Secret");
+        .help(
+            "move the file to a Secret, and mount that Secret. Do not commit the Secret in plain text");
   }
 
   /** Returns the name of the ConfigMap from which the file in a property's value is mounted. */

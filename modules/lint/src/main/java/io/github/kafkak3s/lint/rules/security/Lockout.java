@@ -48,7 +48,8 @@ public final class Lockout implements LintRule {
           String quorum = cluster.controllers().size() > 1 ? "the quorum never forms, and " : "";
           checkPeerIsSuperUser(peer, authorizer.get(), quorum + "no broker can register", reporter);
         } else if (!hasAcls && cluster.brokers().size() > 1) {
-          String isr = "followers cannot fetch: the ISR of every partition shrinks to the leader";
+          String isr =
+              "followers cannot fetch, so the ISR of every partition shrinks to the leader";
           checkPeerIsSuperUser(peer, authorizer.get(), isr, reporter);
         }
       }
@@ -81,9 +82,7 @@ public final class Lockout implements LintRule {
       String name = principal
           .map(Texts::shortenForDisplay)
           .orElse(
-              isMissingName
-                  ? "the distinguished name of the peers' certificates"
-                  : "the principal of the peers");
+              isMissingName ? "the distinguished name of their certificates" : "their principal");
       reporter
           .at(
               peer.node()
@@ -91,8 +90,7 @@ public final class Lockout implements LintRule {
                   .findExplicit(AuthorizerSettings.SUPER_USERS_PROPERTY)
                   .orElse(authorizer)
                   .definitionLocation(),
-              ("super.users of %2$s does not contain %1$s, the principal of brokers or "
-                      + "controllers on the listener %3$s (%4$s)")
+              ("brokers or controllers connect to the listener %3$s (%4$s) of %2$s, but super.users does not contain %1$s")
                   .formatted(
                       name,
                       peer.node().podName(),
@@ -102,8 +100,7 @@ public final class Lockout implements LintRule {
           .consequence(consequence)
           .help(
               principal.equals(Optional.of(AuthorizerSettings.USER_PREFIX))
-                  ? "set commonName in the certificate, which has no subject, and add"
-                      + " User:CN=<commonName> to super.users"
+                  ? "set commonName in the certificate, because it has no subject. Then add User:CN=<commonName> to super.users"
                   : "add the principals of brokers and controllers to super.users, separated by "
                       + "semicolons")
           .related(authorizer.keyLocation(), "the authorizer");

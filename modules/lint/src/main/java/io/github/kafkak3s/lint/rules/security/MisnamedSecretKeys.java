@@ -25,10 +25,11 @@ public final class MisnamedSecretKeys implements LintRule {
               .at(
                   secret,
                   entry.location(),
-                  "%s of %s has the name of a PEM file, but no -----BEGIN line"
+                  "the key %s of %s is named like a PEM file, but its content has no -----BEGIN line"
                       .formatted(Texts.shortenForDisplay(entry.key()), secret.displayName()))
-              .consequence("Kafka exits if it reads a certificate or key from it")
-              .help("rename the key after its content, for example to keystore-password");
+              .consequence(
+                  "Kafka exits if it tries to read a certificate or private key from this file")
+              .help("rename the key to describe its content, for example to keystore-password");
         }
       }
     }

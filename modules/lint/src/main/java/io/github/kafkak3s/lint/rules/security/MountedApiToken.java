@@ -25,10 +25,10 @@ public final class MountedApiToken implements LintRule {
             .at(
                 workload.object(),
                 workload.podSpecLocation(),
-                "the pods of %s mount the token of the service account %s, but Kafka does not need"
-                        .formatted(workload.displayName(), Texts.shortenForDisplay(account))
-                    + " it")
-            .consequence("an attacker in a broker's container gets credentials for the API server")
+                "%s mounts the token of the service account %s, but Kafka does not need that token"
+                    .formatted(workload.displayName(), Texts.shortenForDisplay(account)))
+            .consequence(
+                "an attacker who gets into a broker's container also gets credentials for the Kubernetes API server")
             .help("set automountServiceAccountToken: false, and use a separate service account");
       }
     }

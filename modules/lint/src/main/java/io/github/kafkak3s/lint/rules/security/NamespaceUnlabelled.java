@@ -23,8 +23,9 @@ public final class NamespaceUnlabelled implements LintRule {
                 namespace.location(),
                 namespace.displayName() + " has no label " + POD_SECURITY_LABEL_PREFIX + "enforce")
             .consequence("the API server admits privileged pods in the brokers' namespace")
-            .help("add the label " + POD_SECURITY_LABEL_PREFIX
-                + "enforce: restricted, once its pods comply (KK8009)");
+            .help(
+                "add the label " + POD_SECURITY_LABEL_PREFIX
+                    + "enforce: restricted once the pods in the namespace meet that level. Rule KK8009 reports the pods that do not");
       }
     }
   }

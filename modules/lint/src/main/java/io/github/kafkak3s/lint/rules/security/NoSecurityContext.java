@@ -42,9 +42,11 @@ public final class NoSecurityContext implements LintRule {
                   workload,
                   nodes,
                   violations,
-                  namespace.get().displayName() + " enforces Pod Security " + level + ", which")
+                  namespace.get().displayName() + " enforces the Pod Security level " + level
+                      + ", which")
               .severity(ERROR)
-              .consequence("the pods are never created: FailedCreate, violates PodSecurity")
+              .consequence(
+                  "the pods are never created. The API server rejects them with \"violates PodSecurity\" (FailedCreate)")
               .related(namespace.get().location(), "the label of the Namespace");
           continue;
         }
@@ -53,10 +55,10 @@ public final class NoSecurityContext implements LintRule {
         Set<Violation> violations =
             PodSecurity.findViolations(workload, true, PodSecurity.LATEST_VERSION);
         if (!violations.isEmpty()) {
-          report(reporter, workload, nodes, violations, "Pod Security restricted")
+          report(reporter, workload, nodes, violations, "the Pod Security level restricted")
               .impact(Impact.IN_PRODUCTION)
               .consequence(
-                  "an attacker in the container has more access to the node than Kafka needs");
+                  "an attacker who gets into the container has more access to the Kubernetes node than Kafka needs");
         }
       }
     }
@@ -106,7 +108,7 @@ public final class NoSecurityContext implements LintRule {
         .at(
             workload.object(),
             first.location(),
-            "%s rejects %s: %s"
+            "%s rejects %s, because %s"
                 .formatted(
                     level,
                     containers.isEmpty()
@@ -114,7 +116,7 @@ public final class NoSecurityContext implements LintRule {
                         : (containers.size() == 1 ? "container " : "containers ")
                             + Texts.shortenForDisplay(String.join(", ", containers)) + " of "
                             + shown,
-                    String.join(", ", faults)))
+                    Texts.joinWithAnd(List.copyOf(faults))))
         .help(
             containers.isEmpty()
                 ? "remove these fields, or run the pods in a separate namespace"

@@ -18,11 +18,11 @@ public final class OpenAuthorizer implements NodeRule {
             .at(
                 fact.definitionLocation(),
                 AuthorizerSettings.ALLOW_EVERYONE_PROPERTY
-                    + "=true allows every client on resources without an ACL")
+                    + "=true gives every client access to resources that have no ACL")
             .consequence(
-                "every client can use a new topic until its first ACL, which then denies all "
-                    + "other clients")
-            .help("remove the option (the default is false), and add ACLs for each principal"));
+                "every client can use a new topic until its first ACL is added. From then on, all other clients are denied")
+            .help(
+                "remove this setting to get the default, false. Then add ACLs for each principal"));
     node.declaredConfig()
         .findExplicit(AuthorizerSettings.SUPER_USERS_PROPERTY)
         .filter(fact -> new AuthorizerSettings(node.declaredConfig())
@@ -32,8 +32,8 @@ public final class OpenAuthorizer implements NodeRule {
         .ifPresent(fact -> reporter
             .at(
                 fact.definitionLocation(),
-                "super.users contains User:ANONYMOUS, the principal of every unauthenticated client")
+                "super.users contains User:ANONYMOUS, which is the principal of every unauthenticated client")
             .consequence("clients of a PLAINTEXT listener bypass every ACL")
-            .help("replace it by the principals of brokers and controllers"));
+            .help("replace User:ANONYMOUS with the principals of the brokers and controllers"));
   }
 }

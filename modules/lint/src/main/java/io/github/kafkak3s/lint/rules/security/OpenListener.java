@@ -75,9 +75,12 @@ public final class OpenListener implements LintRule {
                     securedListener.name(),
                     securedListener.protocol().orElseThrow()))
         .about(plaintextListener.name())
-        .consequence("clients of port %s need no authentication, and bypass the listener %s"
-            .formatted(plaintextListener.bindAddress().port(), securedListener.name()))
-        .help("remove the listener, bind it to localhost, or use SASL_SSL or SSL for it");
-    access.ifPresent(way -> report.severity(ERROR).related(way.location(), "the external access"));
+        .consequence(
+            "clients can connect to port %s without authentication, which bypasses the security of the listener %s"
+                .formatted(plaintextListener.bindAddress().port(), securedListener.name()))
+        .help(
+            "secure this listener with SASL_SSL or SSL. Alternatively, remove it or bind it to localhost");
+    access.ifPresent(
+        way -> report.severity(ERROR).related(way.location(), "the listener is exposed here"));
   }
 }

@@ -29,15 +29,17 @@ public final class PlaceholderCredential implements LintRule {
               .at(
                   secret,
                   entry.location(),
-                  "%s of %s is a placeholder, not a credential"
+                  "the key %s of %s holds a placeholder instead of a real credential"
                       .formatted(Texts.shortenForDisplay(entry.key()), secret.displayName()))
-              .consequence("the placeholder is deployed, and attackers try such passwords first")
-              .help("generate a credential, and keep it out of Git (SealedSecret, ExternalSecret, "
-                  + "SOPS)");
+              .consequence(
+                  "the placeholder is deployed as the credential, and attackers try such passwords first")
+              .help(
+                  "generate a real credential. Keep its plain text out of Git, for example with a SealedSecret, an ExternalSecret or SOPS");
           if (FileNames.isExample(secret.file())) {
             report
                 .severity(Severity.INFO)
-                .consequence("kubectl apply of the whole directory applies this example, too");
+                .consequence(
+                    "running kubectl apply on the whole directory also applies this example Secret");
           }
         }
       }

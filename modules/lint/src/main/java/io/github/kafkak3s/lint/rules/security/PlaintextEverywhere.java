@@ -55,8 +55,7 @@ public final class PlaintextEverywhere implements ClusterRule {
       reporter
           .at(
               location,
-              "any pod of the Kubernetes cluster can connect without authentication; "
-                  + "spec.networkPolicy.clients restricts that")
+              "any pod in the Kubernetes cluster can connect to Kafka without authentication, because spec.networkPolicy.clients does not restrict access")
           .severity(INFO)
           .consequence("any pod can read, write and delete all topics")
           .help("set spec.networkPolicy.clients to the namespaces of the clients");
@@ -66,16 +65,16 @@ public final class PlaintextEverywhere implements ClusterRule {
     Reporter.FindingBuilder report = reporter
         .at(
             location,
-            "every listener of %s is PLAINTEXT (%s), and no authorizer is set"
+            "all listeners of %s use PLAINTEXT, and no authorizer is set (listeners: %s)"
                 .formatted(node.podName(), Texts.shortenForDisplay(String.join(", ", names))))
         .consequence(
             access.isPresent()
                 ? "any client that can connect to the nodes can read, write and delete all topics"
                 : "every pod that can connect to a listener can read, write and delete all topics")
-        .help("use SSL or SASL_SSL for clients and set authorizer.class.name; until then, restrict "
-            + "access with a NetworkPolicy");
+        .help(
+            "use SSL or SASL_SSL for clients, and set authorizer.class.name. Until then, restrict access with a NetworkPolicy");
     if (access.isPresent()) {
-      report.severity(ERROR).related(access.get().location(), "the external access");
+      report.severity(ERROR).related(access.get().location(), "the listener is exposed here");
     }
   }
 }

@@ -102,7 +102,7 @@ final class PodSecurity {
     YamlNode context = securityContextOf(spec);
     SourceLocation location = spec.keyLocationOf("securityContext");
     checkSharedContextFields(
-        context, what -> violations.add(new Violation("", what + " of the pod", location)));
+        context, what -> violations.add(new Violation("", what + " for the pod", location)));
     if (isRestricted && !hasUserNamespace()) {
       if (context.textAt("runAsUser").equals("0")) {
         violations.add(new Violation("", "runAsUser of the pod is 0", location));
@@ -113,7 +113,7 @@ final class PodSecurity {
     }
     for (YamlNode sysctl : context.itemsAt("sysctls")) {
       if (!ALLOWED_SYSCTLS.contains(sysctl.textAt("name"))) {
-        addPodViolation(sysctl, "the sysctl " + sysctl.textAt("name"));
+        addPodViolation(sysctl, "the pod sets the sysctl " + sysctl.textAt("name"));
       }
     }
     for (YamlNode volume : workload.volumes()) {
@@ -129,7 +129,7 @@ final class PodSecurity {
       boolean isAllowed =
           value.isEmpty() || value.equals("runtime/default") || value.startsWith("localhost/");
       if (name.startsWith(APP_ARMOR_ANNOTATION_PREFIX) && !isAllowed) {
-        addPodViolation(workload.template(), "the AppArmor profile " + value);
+        addPodViolation(workload.template(), "the pod uses the AppArmor profile " + value);
       }
     });
   }
@@ -160,7 +160,8 @@ final class PodSecurity {
     for (YamlNode port : container.node().itemsAt("ports")) {
       String number = port.textAt("hostPort");
       if (!number.isEmpty() && !number.equals("0")) {
-        violations.add(new Violation(container.name(), "hostPort " + number, location, true));
+        violations.add(
+            new Violation(container.name(), "it uses hostPort " + number, location, true));
       }
     }
     if (version >= PROBE_HOST_FORBIDDEN_SINCE) {
@@ -170,14 +171,14 @@ final class PodSecurity {
 
   private void checkCapabilities(YamlNode context, Consumer<String> violationSink) {
     if (isRestricted && !context.textsAt("capabilities", "drop").contains("ALL")) {
-      violationSink.accept("capabilities do not drop ALL");
+      violationSink.accept("capabilities.drop does not contain ALL");
     }
     for (YamlNode item : context.itemsAt("capabilities", "add")) {
       String added = item instanceof YamlScalar scalar ? scalar.text() : "";
       if (isRestricted
           ? !added.equals("NET_BIND_SERVICE")
           : !ALLOWED_CAPABILITIES.contains(added)) {
-        violationSink.accept("the capability " + added);
+        violationSink.accept("it adds the capability " + added);
       }
     }
   }
@@ -193,7 +194,7 @@ final class PodSecurity {
       }
     }
     if (containerOrPodValue(context, "seccompProfile", "type").isEmpty()) {
-      violationSink.accept("no seccompProfile");
+      violationSink.accept("seccompProfile is not set");
     }
   }
 
@@ -223,7 +224,7 @@ final class PodSecurity {
           : container.node().at("lifecycle", name);
       if (handler != null
           && !(handler.textAt("httpGet", "host") + handler.textAt("tcpSocket", "host")).isEmpty()) {
-        violationSink.accept(name + " has a host");
+        violationSink.accept(name + " sets a host");
       }
     }
   }

@@ -75,15 +75,15 @@ record SaslPlainCredentialsCheck(KafkaCluster cluster, Reporter reporter) {
                       otherNode.podName(),
                       Texts.shortenForDisplay(user),
                       expected == null
-                          ? "which is unknown there: there is no "
+                          ? "but that node's JAAS configuration has no entry "
                               + Texts.shortenForDisplay("user_" + user)
                           : "but its password does not match "
                               + Texts.shortenForDisplay("user_" + user)))
           .impact(peer.listener().isController() ? Impact.CANNOT_RUN : Impact.CANNOT_REPLICATE)
           .consequence(
               peer.listener().isController()
-                  ? "the quorum never forms: Invalid username or password"
-                  : "followers cannot fetch: the ISR of every partition shrinks to the leader")
+                  ? "the quorum never forms, because authentication fails with \"Invalid username or password\""
+                  : "followers cannot fetch, so the ISR of every partition shrinks to the leader")
           .help("add user_<name> with the same password to the JAAS configuration of every node")
           .about(text.get().sourceName());
     }

@@ -79,10 +79,10 @@ public final class ScramOnController implements LintRule {
       reporter
           .at(
               scram.definitionLocation(),
-              ("controllers authenticate to each other with %s, whose credentials exist only "
-                      + "after the quorum has formed")
+              ("controllers authenticate to each other with %s, but SCRAM credentials are available only after the quorum has formed")
                   .formatted(scram.value().get().trim()))
-          .consequence("controllers reject each other's authentication: the quorum never forms")
+          .consequence(
+              "the quorum never forms, because the controllers cannot authenticate to each other")
           .help("use SSL with client certificates, or PLAIN over SASL_SSL, for the listener "
               + peer.listener().name());
     }
@@ -99,12 +99,14 @@ public final class ScramOnController implements LintRule {
               scram.definitionLocation(),
               "brokers authenticate to each other with %s, but the disk of %s is formatted without"
                       .formatted(scram.value().get().trim(), controller.get().podName())
-                  + " credentials (no --add-scram)")
+                  + " SCRAM credentials (--add-scram)")
           .impact(Impact.CANNOT_REPLICATE)
-          .consequence("followers cannot fetch: the ISR of every partition shrinks to the leader")
-          .help("create the user of the listener "
-              + peer.listener().name()
-              + " with kafka-configs, or with --add-scram if the disks are not formatted yet")
+          .consequence(
+              "followers cannot fetch, so the ISR of every partition shrinks to the leader")
+          .help(
+              "create the SCRAM user for the listener "
+                  + peer.listener().name()
+                  + " with kafka-configs. If the disks are not formatted yet, you can pass --add-scram to kafka-storage format instead")
           .related(controller.get().formatCommand().location(), "the format command");
     }
   }

@@ -61,8 +61,8 @@ public final class SealedScope implements LintRule {
                 "the %s of %s is %s, but its Secret was sealed for %s"
                     .formatted(field, object.displayName(), outer, text))
             .consequence(
-                "the controller cannot decrypt it: no Secret is created, and the pods do not start")
-            .help("run kubeseal again for the right " + field)
+                "the Sealed Secrets controller cannot decrypt the SealedSecret. No Secret is created, so the pods do not start")
+            .help("run kubeseal again with the correct " + field)
             .related(
                 object.keyLocationOf("metadata", field), "the " + field + " of the SealedSecret");
       }
@@ -102,7 +102,7 @@ public final class SealedScope implements LintRule {
               "%s creates its Secret %s, but %s needs it %s"
                   .formatted(
                       source.object().displayName(), created, workload.displayName(), needed))
-          .consequence("the pods do not start: the Secret does not exist")
+          .consequence("the pods do not start, because the Secret that they need does not exist")
           .help(
               isElsewhere
                   ? "set metadata.namespace to the pods' namespace"

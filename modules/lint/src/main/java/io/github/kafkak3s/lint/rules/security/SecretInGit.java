@@ -25,11 +25,12 @@ public final class SecretInGit implements LintRule {
           .at(
               secret,
               secret.location(),
-              secret.displayName() + " is a plain manifest: base64 is not encryption")
+              secret.displayName()
+                  + " is stored unencrypted in this manifest. Base64 is only an encoding")
           .consequence(
-              "everyone with read access to the repository or its history has the credentials")
-          .help("commit a SealedSecret, an ExternalSecret or a Secret encrypted by SOPS, or create "
-              + "the Secret with kubectl");
+              "everyone with read access to the repository or its history can read the credentials")
+          .help(
+              "replace the Secret with a SealedSecret, an ExternalSecret or a Secret encrypted by SOPS. Alternatively, create it with kubectl and keep it out of Git");
       key.ifPresent(entry -> report
           .severity(ERROR)
           .related(

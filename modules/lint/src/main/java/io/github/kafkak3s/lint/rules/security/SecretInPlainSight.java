@@ -80,7 +80,7 @@ public final class SecretInPlainSight implements LintRule {
       checkTextForPasswords(
           reporter,
           null,
-          "the environment",
+          "an environment variable",
           entry.name(),
           value,
           entry.location(),
@@ -179,10 +179,11 @@ public final class SecretInPlainSight implements LintRule {
       String locationDescription,
       boolean isForKafka) {
     Reporter.FindingBuilder report = reporter
-        .at(configMap, location, description + " is in plain text in " + locationDescription)
-        .consequence("everyone with read access to this object or the repository has the password")
-        .help("change the password, and refer to a Secret: by secretKeyRef, or by "
-            + "${file:/path:key} in Kafka's options");
+        .at(configMap, location, description + " appears as plain text in " + locationDescription)
+        .consequence(
+            "everyone with read access to this object or the repository can read the password")
+        .help(
+            "change the password, and store the new one in a Secret. Refer to it with secretKeyRef, or with ${file:/path:key} in Kafka's configuration");
     if (isForKafka) {
       report.affectsKafka();
     }

@@ -52,7 +52,7 @@ public final class SecretKeyMissing implements LintRule {
               .flatMap(needed -> reportIfKeyMissing(node.workload(), needed, sources, reporter))
               .ifPresent(report -> report
                   .about(fact.name())
-                  .consequence("Kafka exits at startup: the file does not exist"));
+                  .consequence("Kafka exits at startup, because the file does not exist"));
         }
       }
       for (RequiredFile file : RequiredFile.findAllFor(node)) {
@@ -61,7 +61,7 @@ public final class SecretKeyMissing implements LintRule {
             .flatMap(needed -> reportIfKeyMissing(node.workload(), needed, sources, reporter))
             .ifPresent(report -> report
                 .about(file.variable().name())
-                .consequence("the container exits at startup: the file does not exist"));
+                .consequence("the container exits at startup, because the file does not exist"));
       }
     }
   }
@@ -98,9 +98,12 @@ public final class SecretKeyMissing implements LintRule {
                     workload.displayName(),
                     Texts.shortenForDisplay(keyReference.key()),
                     found.get(0).object().displayName()))
-        .help(near.map(key -> "use the key " + Texts.shortenForDisplay(key))
+        .help(near.map(key ->
+                "refer to the similar key that the Secret has: " + Texts.shortenForDisplay(key))
             .orElse("add the key to the Secret, or correct its name"))
-        .related(found.get(0).object().location(), "has " + String.join(", ", keys)));
+        .related(
+            found.get(0).object().location(),
+            "this Secret has the keys " + String.join(", ", keys)));
   }
 
   /**

@@ -30,9 +30,12 @@ public final class UnusedSecret implements LintRule {
           .map(ConfigKey::keyLocation)
           .orElse(secret.location());
       reporter
-          .at(secret, location, "no setting or program reads " + secret.displayName())
-          .consequence("the Secret protects nothing, but can leak")
-          .help("use its files in Kafka's ssl.* or sasl.* options, or delete the Secret");
+          .at(
+              secret,
+              location,
+              "no Kafka setting or program in the manifests reads " + secret.displayName())
+          .consequence("the Secret is not used to secure anything, but its content can still leak")
+          .help("use the Secret's files in Kafka's ssl.* or sasl.* settings, or delete the Secret");
     }
   }
 }

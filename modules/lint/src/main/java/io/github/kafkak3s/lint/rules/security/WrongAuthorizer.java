@@ -36,8 +36,8 @@ public final class WrongAuthorizer implements NodeRule {
         .consequence(
             isGone
                 ? "Kafka " + node.release().minorVersion()
-                    + " exits at startup: ClassNotFoundException"
-                : "Kafka exits at startup without zookeeper.connect")
+                    + " exits at startup with ClassNotFoundException"
+                : "Kafka exits at startup, because zookeeper.connect is not set")
         .help("set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
   }
 }

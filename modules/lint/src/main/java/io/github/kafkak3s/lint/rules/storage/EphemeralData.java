@@ -67,13 +67,13 @@ public final class EphemeralData implements ClusterRule {
     return reporter
         .at(
             deletion.location(),
-            "the container %s deletes the log directory of %s, %s, at every start"
+            "at every start, the container %s deletes the log directory of %s (%s)"
                 .formatted(
                     deletion.container().name(),
                     node.podName(),
                     deletion.directory().path()))
         .help(
-            "remove \"%s\"; to reset a single pod without losing records, see docs/replace-a-disk.md"
+            "remove \"%s\" from the command. To learn how to reset a single pod without losing records, run mvn kafka-k3s:explain -Dpage=replace-a-disk"
                 .formatted(deletion.command()));
   }
 
@@ -114,16 +114,19 @@ public final class EphemeralData implements ClusterRule {
     String volume = directory.kind() == Kind.EMPTY_DIR
         ? "an emptyDir"
         : directory.path().startsWith("/")
-            ? "the file system of the container"
-            : "no persistent volume";
+            ? "the container's temporary file system"
+            : "storage that is not persistent";
+    String shownPath = directory.path().equals(LogDirectory.UNKNOWN_PATH)
+        ? "the image's default directory"
+        : directory.path();
     Optional<PersistentMount> claim = PersistentMount.findDataMount(node);
     if (claim.isEmpty()) {
       return reporter
           .at(
               object,
               directory.volumeLocation(),
-              "%s, %s, is on %s".formatted(description, directory.path(), volume))
-          .help((node.workload().object().hasKind("Deployment") ? "use a StatefulSet, and " : "")
+              "%s (%s) is on %s".formatted(description, shownPath, volume))
+          .help((node.workload().object().hasKind("Deployment") ? "use a StatefulSet. Then " : "")
               + helpText(node, directory))
           .movesData();
     }
@@ -132,7 +135,7 @@ public final class EphemeralData implements ClusterRule {
     boolean isHidden =
         directory.mount().filter(mount -> mount.path().startsWith(path + "/")).isPresent();
     String help = isHidden
-        ? "remove the mount at %s, which hides the PVC; if Kafka has already run with it, first follow the page of KK6010"
+        ? "remove the mount at %s, which hides the PVC. If Kafka has already run with this mount, first run mvn kafka-k3s:explain -Drule=KK6010 and follow its steps to keep your records"
             .formatted(directory.mount().get().path())
         : directory.path().startsWith(BITNAMI_DATA_DIRECTORY + "/")
             ? "mount %s at %s".formatted(name, BITNAMI_DATA_DIRECTORY)
@@ -141,8 +144,9 @@ public final class EphemeralData implements ClusterRule {
         .at(
             directory.volumeLocation(),
             "%s is mounted at %s, but Kafka writes to %s, which is on %s"
-                .formatted(name, path, directory.path(), volume))
-        .help((claim.get().mount().readOnly() ? "remove readOnly from the mount, and " : "") + help)
+                .formatted(name, path, shownPath, volume))
+        .help(
+            (claim.get().mount().readOnly() ? "remove readOnly from the mount. Then " : "") + help)
         .movesDataIf(!isHidden)
         .related(claim.get().mount().location(), "the mount");
   }

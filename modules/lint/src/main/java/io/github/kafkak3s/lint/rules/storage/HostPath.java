@@ -53,20 +53,19 @@ public final class HostPath implements LintRule {
     Reporter.FindingBuilder report = reporter
         .at(
             location,
-            "the log directory of %s is %s, and %s"
+            "%s keeps its log directory on %s, and %s"
                 .formatted(
                     node.podName(),
                     directory.displayName(),
                     isShared
-                        ? "another pod of the bundle can use the same directory"
+                        ? "another pod in the manifests can use the same directory"
                         : "no node affinity binds the pod to its node"))
         .consequence(
             isShared
-                ? "two brokers on the same node share the directory: the second one exits "
-                    + "because of the lock or node id of the first"
-                : "scheduled on another node, the pod finds an empty or outdated directory: the "
-                    + "broker starts without its replicas")
-        .help("use a PVC of the class local-path, which binds the pod to the node with its data")
+                ? "two brokers on the same node share the directory. The second broker exits when it finds the lock file or node id of the first"
+                : "if the pod is scheduled on another node, it finds an empty or outdated directory there. The broker then starts without its replicas")
+        .help(
+            "use a PVC with the storage class local-path, which keeps the pod on the node that has its data")
         .movesData();
     if (isShared && nodes == 1) {
       report.severity(ERROR);

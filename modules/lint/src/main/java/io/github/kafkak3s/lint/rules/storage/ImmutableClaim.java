@@ -18,9 +18,11 @@ public final class ImmutableClaim implements WorkloadRule {
       reporter
           .at(
               object.keyLocationOf("spec", "volumeClaimTemplates"),
-              "volumeClaimTemplates of " + object.displayName() + " are immutable")
-          .consequence("the API server rejects a new size, class or label, and the sync fails")
-          .help("choose a size that is enough for the life of the cluster");
+              "the volumeClaimTemplates of " + object.displayName()
+                  + " cannot be changed once it exists")
+          .consequence(
+              "the API server rejects any later change of the size, storage class or labels, and the GitOps sync fails")
+          .help("choose a volume size that is large enough for the lifetime of the cluster");
     }
   }
 }

@@ -22,7 +22,7 @@ public final class ImplicitClaimRetention implements WorkloadRule {
           .at(
               object.keyLocationOf("spec", "volumeClaimTemplates"),
               object.displayName() + " has no " + RETENTION_POLICY_FIELD)
-          .consequence("the default is Retain, which keeps the data")
+          .consequence("Kubernetes uses the default policy, Retain, which keeps the data")
           .help("set " + RETENTION_POLICY_FIELD + ": {whenDeleted: Retain, whenScaled: Retain}");
       return;
     }
@@ -31,10 +31,11 @@ public final class ImplicitClaimRetention implements WorkloadRule {
         reporter
             .at(
                 object.keyLocationOf("spec", RETENTION_POLICY_FIELD, when),
-                object.displayName() + " deletes its PersistentVolumeClaims: " + when
+                object.displayName() + " deletes its PersistentVolumeClaims, because " + when
                     + " is Delete")
             .markLatent()
-            .consequence("all records are deleted with the StatefulSet or the removed pods")
+            .consequence(
+                "deleting the StatefulSet or scaling it down also deletes all records of the removed pods")
             .help("set " + when + ": Retain");
       }
     }

@@ -50,9 +50,8 @@ public final class ImplicitStorageClass implements WorkloadRule {
             location,
             "the PVC %s of %s has no storageClassName".formatted(claim, object.displayName()))
         .consequence(
-            "on K3s the default is local-path: a directory on one node without a size limit, "
-                + "which is deleted with the PVC")
+            "K3s uses its default class, local-path. Such a volume is a directory on one node that has no size limit and is deleted with the PVC")
         .help(
-            "for a new cluster, set storageClassName, preferably to a class with reclaimPolicy: Retain; for an existing one, name its current class");
+            "set storageClassName. For a new cluster, prefer a class with reclaimPolicy: Retain. For an existing cluster, use the class that its PVCs already have");
   }
 }

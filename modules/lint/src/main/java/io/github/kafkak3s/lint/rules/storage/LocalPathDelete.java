@@ -47,14 +47,13 @@ public final class LocalPathDelete implements LintRule {
             Reporter.FindingBuilder report = reporter
                 .at(
                     storageClassLocation(broker, directory),
-                    "storage class %s%s deletes the volume with its PVC, and %s"
+                    "the storage class %s%s deletes a volume when its PVC is deleted, and %s"
                         .formatted(
                             storageClass.name(),
                             findStorageClassNameField(directory) == null ? " (by default)" : "",
                             why))
                 .consequence(
-                    "deleting the PVC or its namespace deletes all replicas of the records, "
-                        + "and so does the loss of the node")
+                    "if the PVC or its namespace is deleted, or the node is lost, all replicas of the records are lost")
                 .help(
                     isSingle
                         ? "set persistentVolumeReclaimPolicy: Retain on each PersistentVolume, and back up the records"

@@ -73,10 +73,10 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
             .severity(isDisk ? Severity.ERROR : WARNING)
             .impact(directory.usesDefaultStorageClass() ? Impact.IN_PRODUCTION : Impact.CANNOT_RUN)
             .related(directory.volumeLocation(), "the volume")
-            .consequence("on a block device the directory contains lost+found, and Kafka exits: "
-                + "'lost+found' is not in the form of topic-partition")
+            .consequence(
+                "on a block device, the root of a volume contains lost+found. Kafka then exits with \"'lost+found' is not in the form of topic-partition\"")
             .help(
-                "if the volume already has records, remove lost+found in an init container; otherwise, set log.dirs to a subdirectory: "
+                "remove lost+found in an init container if the volume already has records. Otherwise, set log.dirs to a subdirectory, such as "
                     + directory.path() + "/kraft")
             .about(directory.path());
       }

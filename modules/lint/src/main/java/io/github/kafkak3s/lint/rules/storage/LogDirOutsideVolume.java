@@ -42,9 +42,9 @@ public final class LogDirOutsideVolume implements ClusterRule {
                     .formatted(mount.volume(), mount.path(), directory.path()))
             .related(directory.property().keyLocation(), "the log directory")
             .consequence(
-                "Kafka starts without that data; without the metadata log, it discards every partition")
+                "Kafka starts without the hidden data. If the metadata log is hidden, Kafka discards every partition")
             .help(
-                "remove this mount; if Kafka has already run with it, first follow the page of KK6010")
+                "remove this mount. If Kafka has already run with it, first run mvn kafka-k3s:explain -Drule=KK6010 and follow its steps to keep your records")
             .about(mount.path());
       }
     }
@@ -66,20 +66,18 @@ public final class LogDirOutsideVolume implements ClusterRule {
     reporter
         .at(
             mount.node().locationOf("mountPath"),
-            ("the PVC is mounted at %s, but the image has a VOLUME %s, which hides the log "
-                    + "directory %s")
+            ("the PVC is mounted at %s, but the image declares a VOLUME at %s, which hides the log directory %s")
                 .formatted(mount.path(), volume, directory.path()))
         .related(directory.property().keyLocation(), "the log directory")
         .consequence(
-            "the container runtime mounts an empty directory at the VOLUME and deletes it with "
-                + "the container: every restart loses all records")
-        .help(("add a second mount of the PVC, {name: %s, mountPath: %s, %s: %s}, which keeps"
-                + " the existing data in place")
-            .formatted(
-                mount.volume(),
-                volume,
-                subPath.contains("$(") ? "subPathExpr" : "subPath",
-                subPath))
+            "the container runtime mounts an empty directory at the VOLUME path and deletes it with the container. Every restart therefore loses all records")
+        .help(
+            ("add a second mount of the PVC with {name: %s, mountPath: %s, %s: %s}. This keeps the existing data in place")
+                .formatted(
+                    mount.volume(),
+                    volume,
+                    subPath.contains("$(") ? "subPathExpr" : "subPath",
+                    subPath))
         .about(directory.path());
   }
 
@@ -91,11 +89,10 @@ public final class LogDirOutsideVolume implements ClusterRule {
             directory.mount().isPresent()
                 ? directory.volumeLocation()
                 : directory.property().keyLocation(),
-            "metadata.log.dir of %s, %s, is not on a persistent volume, unlike log.dirs"
+            "metadata.log.dir of %s (%s) is not on a persistent volume, although log.dirs is"
                 .formatted(node.workload().object().displayName(), directory.path()))
         .consequence(
-            "after a restart the directory has no meta.properties, and Kafka exits until it is "
-                + "formatted")
+            "after a restart, the directory has no meta.properties. Kafka exits at every start until the directory is formatted again")
         .help("remove metadata.log.dir, or set it to a directory on the PVC")
         .about(directory.path());
   }

@@ -26,13 +26,12 @@ public final class NetworkFilesystem implements TemplateRule {
           .ifPresent(found -> reporter
               .at(
                   found.location(),
-                  "the log directory %s is on a network filesystem: %s"
+                  "the log directory %s is on a network filesystem (%s)"
                       .formatted(directory.path(), found.description()))
               .related(directory.property().keyLocation(), "the log directory")
               .consequence(
-                  "a stale file handle takes the log directory offline, and the broker exits "
-                      + "when it has no other")
-              .help("use a block device or a local disk")
+                  "a stale file handle takes the log directory offline. The broker exits if it has no other log directory")
+              .help("put the log directory on a block device or a local disk")
               .movesData()
               .about(directory.path()));
     }

@@ -44,8 +44,8 @@ public final class NoFsGroup implements TemplateRule {
               node.workload().podSpecLocation(),
               "the pods of %s run as non-root without securityContext.fsGroup"
                   .formatted(node.workload().displayName()))
-          .consequence("a volume on a block device belongs to root: Kafka cannot write to its log "
-              + "directory. On local-path it can")
+          .consequence(
+              "Kafka cannot write to its log directory if the volume is a block device, because such a volume belongs to root. Volumes of the class local-path are not affected")
           .impact(
               node.logDirectories().stream().allMatch(LogDirectory::usesDefaultStorageClass)
                   ? Impact.IN_PRODUCTION
@@ -63,9 +63,9 @@ public final class NoFsGroup implements TemplateRule {
         .at(
             directory.volumeLocation(),
             "Kafka runs as user %s, but a new hostPath directory belongs to root".formatted(user))
-        .consequence("Kafka cannot write to it, and exits (AccessDeniedException); fsGroup does not"
-            + " change that")
-        .help("run chown -R %s on the directory, on the node or in an init container as root"
+        .consequence(
+            "Kafka cannot write to the directory and exits with AccessDeniedException. Setting fsGroup does not help for a hostPath volume")
+        .help("run chown -R %s on the directory as root, either on the node or in an init container"
             .formatted(user));
   }
 
@@ -89,9 +89,9 @@ public final class NoFsGroup implements TemplateRule {
                       + "user %s in %s")
                   .formatted(change.container(), owner, user, node.podName()))
           .consequence(
-              "Kafka cannot write to its log directory, and exits at startup. On local-path only "
-                  + "the first start works")
-          .help("use chown -R %s, or set securityContext.fsGroup instead".formatted(user));
+              "Kafka cannot write to its log directory and exits at startup. On a local-path volume, only the first start succeeds")
+          .help("change the command to chown -R %s, or set securityContext.fsGroup instead"
+              .formatted(user));
     }
   }
 }

@@ -31,17 +31,18 @@ public final class ReadWriteOnce implements WorkloadRule {
             .severity(Severity.ERROR)
             .consequence("the second pod stays Pending, so a backup or restore never runs")
             .related(other.get().podSpecLocation(), "the other pod")
-            .help("use ReadWriteOnce; existing PVCs keep their mode, so see the page of KK6007");
+            .help(
+                "use ReadWriteOnce. Existing PVCs keep their access mode, so run mvn kafka-k3s:explain -Drule=KK6007 to see how to replace them");
       } else if (other.isEmpty()
           && modes.contains("ReadWriteOnce")
           && !isNodeLocal(reporter.bundle(), claim.textAt("spec", "storageClassName"))) {
         reporter
             .at(
                 claim.keyLocationOf("spec", "accessModes"),
-                "the PVC template %s of %s is ReadWriteOnce"
+                "the PVC template %s of %s uses ReadWriteOnce, which does not restrict the volume to one pod"
                     .formatted(name, workload.displayName()))
-            .consequence("two pods on the same node can mount it; only Kafka's lock file prevents "
-                + "corruption")
+            .consequence(
+                "two pods on the same node can mount the volume at the same time. Only Kafka's lock file then prevents data corruption")
             .help(
                 "set accessModes: [ReadWriteOncePod] if the cluster is not deployed yet and the CSI driver supports it");
       }

@@ -38,11 +38,11 @@ public final class SharedClaim implements LintRule {
     Reporter.FindingBuilder report = reporter
         .at(
             location,
-            "%s and %s have the same log directory: %s"
+            "%s and %s use the same log directory on %s"
                 .formatted(otherNode.podName(), node.podName(), directory.displayName()))
-        .consequence("the second pod exits with \"Stored node id doesn't match previous node id\", "
-            + "or stays Pending on another node")
-        .help("use volumeClaimTemplates of a StatefulSet, which create a PVC for each pod")
+        .consequence(
+            "the second pod exits with \"Stored node id doesn't match previous node id\". If it is scheduled on another node, it stays Pending instead")
+        .help("use a StatefulSet with volumeClaimTemplates, so that each pod gets its own PVC")
         .movesData();
     if (!otherNode.workload().equals(node.workload())) {
       directory

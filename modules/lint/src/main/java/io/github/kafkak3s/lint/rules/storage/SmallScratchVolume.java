@@ -46,10 +46,10 @@ public final class SmallScratchVolume implements TemplateRule {
       reporter
           .at(
               limit.location(),
-              "%s is %s, but the GC log in %s grows to %s MiB"
+              "%s is %s, but the JVM's GC log in %s grows to %s MiB"
                   .formatted(description, limit.textAt(), log.directory(), log.maxSizeMebibytes()))
-          .consequence("the kubelet evicts the pod after some weeks"
-              + (node.workload().replicas() > 1 ? ", and the other pods soon after it" : ""))
+          .consequence("after some weeks, the log exceeds the limit, and the kubelet evicts the pod"
+              + (node.workload().replicas() > 1 ? ". The other pods follow soon after" : ""))
           .help((size == 0
                   ? ""
                   : "set KAFKA_GC_LOG_OPTS: -Xlog:gc*:file=%s/gc.log:time,tags:filecount=4,filesize=%sM, or "

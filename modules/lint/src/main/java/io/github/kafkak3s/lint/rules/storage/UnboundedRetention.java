@@ -22,7 +22,7 @@ public final class UnboundedRetention implements LintRule {
   private static final long BYTES_PER_MIB = 1L << 20;
 
   private static final String DELETION_WARNING =
-      "; Kafka then deletes the oldest records of larger partitions";
+      ". Warning: Kafka then deletes the oldest records of any partition that exceeds the limit";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -40,12 +40,11 @@ public final class UnboundedRetention implements LintRule {
         reporter
             .at(
                 options.locationOf(RETENTION_BYTES),
-                "log.retention.bytes is -1: partitions have no size limit")
-            .consequence("a topic that grows faster than expected fills the disk before "
-                + "log.retention.ms deletes old records: the broker exits, and on local-path the "
-                + "node's disk is full")
+                "log.retention.bytes is -1, so partitions have no size limit")
+            .consequence(
+                "a topic that grows faster than expected fills the disk before log.retention.ms deletes old records. The broker then exits. With local-path volumes, the whole disk of the node is full")
             .help(
-                "set log.retention.bytes and log.segment.bytes so that their sum is at most 0.8 × disk size / partitions per broker"
+                "set log.retention.bytes and log.segment.bytes. Their sum should be at most 80% of the disk size divided by the number of partitions per broker"
                     + DELETION_WARNING)
             .about(RETENTION_BYTES);
       }
@@ -100,10 +99,10 @@ public final class UnboundedRetention implements LintRule {
         reporter
             .at(
                 call.location(),
-                "retention.bytes of %s is -1: its partitions have no size limit"
+                "retention.bytes of %s is -1, so its partitions have no size limit"
                     .formatted(call.topic().orElse("a topic")))
             .consequence(
-                "if it grows faster than expected, it fills the disk, and the broker exits")
+                "if the topic grows faster than expected, it fills the disk, and the broker exits")
             .help("set retention.bytes to the maximum size of a partition" + DELETION_WARNING);
       }
     }
@@ -129,14 +128,15 @@ public final class UnboundedRetention implements LintRule {
       reporter
           .at(
               location,
-              "%s up to %s MiB with active segments and metadata, but the disk has %s MiB"
+              "%s up to %s MiB, including active segments and metadata, but the disk has only %s MiB"
                   .formatted(
                       onBroker == 1
                           ? "a partition needs"
                           : "the " + onBroker + " partitions of a broker need",
                       mebibytes,
                       size))
-          .consequence("the disk is full before the retention size applies, and the broker exits")
+          .consequence(
+              "the disk fills up before size-based retention deletes any records, and the broker exits")
           .help(
               (hasOwn ? fit.help("") + " in each topic whose limits are higher" : fit.help("log."))
                   + DELETION_WARNING)
@@ -161,10 +161,10 @@ public final class UnboundedRetention implements LintRule {
       reporter
           .at(
               node.logDirectories().get(0).volumeLocation(),
-              "the metadata log needs up to %s bytes, but the disk of %s has %s"
+              "the metadata log needs up to %s bytes, but the disk of %s has only %s bytes"
                   .formatted(needed.toPlainString(), node.podName(), disk.get().toPlainString()))
-          .consequence("the log grows by 12 MB a day in an idle cluster: the disk is full after "
-              + "some days, and the controller exits")
+          .consequence(
+              "the metadata log grows by 12 MB a day even in an idle cluster. After some days the disk is full, and the controller exits")
           .help("request a volume of at least 1Gi");
     }
   }

@@ -142,15 +142,13 @@ public final class UnusableVolume implements LintRule {
           .at(
               object,
               object.keyLocationOf("volumeBindingMode"),
-              ("%s provisions volumes on a single node (%s), but its volumeBindingMode is "
-                      + "Immediate%s")
+              ("%s provisions node-local volumes (%s), but its volumeBindingMode is Immediate%s")
                   .formatted(
                       object.displayName(),
                       storageClass.provisioner(),
-                      mode.isEmpty() ? ", the default" : ""))
+                      mode.isEmpty() ? " by default" : ""))
           .consequence(
-              "a PVC is bound before its pod is scheduled: local-path rejects it, and a local "
-                  + "volume may bind the pod to a node without free resources")
+              "a PVC is bound before its pod is scheduled. The local-path provisioner rejects such a PVC, and a local volume may tie the pod to a node that has no free resources")
           .help("set volumeBindingMode: WaitForFirstConsumer");
     }
   }
@@ -176,7 +174,7 @@ public final class UnusableVolume implements LintRule {
             .at(
                 claim.pvc(),
                 mode.location(),
-                "%s requests %s, but storage class %s provisions volumes on a single node"
+                "%s requests %s, but the storage class %s provides only node-local volumes"
                     .formatted(claim.displayName(), mode.textAt(), name))
             .consequence("the provisioner rejects the PVC, so the pod stays Pending")
             .help("set accessModes: [ReadWriteOnce]");
@@ -201,8 +199,8 @@ public final class UnusableVolume implements LintRule {
                   toleration.at("effect").location(),
                   "storage class %s cannot create volumes on nodes with the NoExecute taint %s"
                       .formatted(name, toleration.textAt("key")))
-              .consequence("the kubelet rejects the provisioner's helper pod, which lacks the"
-                  + " toleration: new PVCs on such a node stay Pending")
+              .consequence(
+                  "new PVCs on such a node stay Pending, because the provisioner's helper pod does not tolerate the taint")
               .help("change the effect of the taint and of the toleration to NoSchedule"));
     }
   }
@@ -241,7 +239,8 @@ public final class UnusableVolume implements LintRule {
     String fault;
     if (isShared) {
       at = asked.at("volumeName");
-      fault = "has volumeName %s, but creates %s claims".formatted(volume.name(), claim.pvcCount());
+      fault = "names the single volume %s in volumeName, but creates %s PVCs"
+          .formatted(volume.name(), claim.pvcCount());
     } else if (asked.at(STORAGE_CLASS_FIELD) != null
         && !asked.textAt(STORAGE_CLASS_FIELD).equals(storageClass)) {
       at = asked.at(STORAGE_CLASS_FIELD);
@@ -289,9 +288,9 @@ public final class UnusableVolume implements LintRule {
                 claim.object(),
                 claim.object().keyLocationOf("metadata", "name"),
                 "no pod mounts " + claim.displayName())
-            .consequence("the PVC occupies unused disk space, or stays Pending")
+            .consequence("the PVC either takes up disk space that nothing uses, or stays Pending")
             .help(
-                "mount the PVC; remove it only if you no longer need its data, which is deleted with it");
+                "mount the PVC in a pod. Remove the PVC only if you no longer need its data, because the data is deleted with it");
       }
     }
     for (K8sObject volume : volumes) {
@@ -303,7 +302,7 @@ public final class UnusableVolume implements LintRule {
                 "no PVC can bind to " + volume.displayName())
             .consequence("the volume stays unused, and the PVC gets a different volume")
             .help(
-                "set the same storageClassName in both, and a capacity of at least the PVC's request");
+                "set the same storageClassName in the PersistentVolume and the PVC. Make sure that the volume is at least as large as the PVC's request");
       }
     }
   }

@@ -73,13 +73,14 @@ public final class JobNotRerunnable implements LintRule {
     Reporter.FindingBuilder report = reporter
         .at(
             ignoredFailure.location(),
-            "the script ignores a failure of " + ignoredFailure.program() + ": "
+            "the script ignores a failure of " + ignoredFailure.program() + ", because "
                 + ignoredFailure.reason())
         .consequence(
             needsKafka
                 ? "if only this command fails, the Job still completes"
-                : "the Job completes although nothing was created")
-        .help("add set -e, and wait for each background command by its process id");
+                : "the Job is reported as complete even if nothing was created")
+        .help(
+            "add set -e to the script. If it runs commands in the background, wait for each one by its process id");
     if (script.mayWaitInLoop()) {
       report.severity(WARNING);
     } else if (needsKafka) {
@@ -99,7 +100,8 @@ public final class JobNotRerunnable implements LintRule {
               job.keyLocationOf("spec", "backoffLimit"),
               "%s is never retried (backoffLimit: 0), and its script does not wait for Kafka"
                   .formatted(job.displayName()))
-          .consequence("the Job starts together with the brokers, cannot connect, and stays Failed")
+          .consequence(
+              "the Job starts at the same time as the brokers, cannot connect to them, and stays Failed")
           .help("raise backoffLimit, or retry in the script until a broker responds");
     }
   }
@@ -124,11 +126,11 @@ public final class JobNotRerunnable implements LintRule {
               job,
               job.keyLocationOf("spec", "ttlSecondsAfterFinished"),
               job.displayName()
-                  + " has ttlSecondsAfterFinished: Kubernetes deletes it, but it is still in Git")
+                  + " has ttlSecondsAfterFinished, so Kubernetes deletes the finished Job although it is still in Git")
           .markLatent()
           .consequence(
-              "the application stays OutOfSync, or every sync creates and runs the Job again")
-          .help("remove ttlSecondsAfterFinished, or make the Job a hook");
+              "the Argo CD application stays OutOfSync, or every GitOps sync creates and runs the Job again")
+          .help("remove ttlSecondsAfterFinished, or make the Job an Argo CD hook");
     }
   }
 
@@ -141,14 +143,13 @@ public final class JobNotRerunnable implements LintRule {
               job,
               job.keyLocationOf("metadata", "name"),
               job.displayName()
-                  + " has a fixed name, but its commands are in its pod template, which is immutable")
+                  + " cannot be updated, because it has a fixed name and its commands are in the immutable pod template")
           .severity(WARNING)
           .consequence(
-              "the API server rejects the first change of a command or image (field is immutable),"
-                  + " and the sync fails")
+              "when you change a command or the image, the API server rejects the Job with \"field is immutable\", and the GitOps sync fails")
           .help(
-              "end the name with a hash of the content, make it a hook of Argo CD, or annotate it "
-                  + FLUX_FORCE_ANNOTATION + ": enabled for Flux");
+              "end the Job's name with a hash of its content. With Argo CD, you can make the Job a hook instead. With Flux, you can add the annotation "
+                  + FLUX_FORCE_ANNOTATION + ": enabled");
     }
   }
 }

@@ -77,11 +77,12 @@ record JobScript(String text, ScriptRun run) {
         if (command.launchMode() == Command.LaunchMode.BACKGROUND) {
           if (isBare) {
             return Optional.of(new IgnoredFailure(
-                program, command.location(), "wait without a process id always succeeds"));
+                program, command.location(), "wait always succeeds when it has no process id"));
           }
         } else if (command.failureHandling() == Command.FailureHandling.IGNORED
             && !isTopicVerifiedLater(command)) {
-          return Optional.of(new IgnoredFailure(program, command.location(), "there is no set -e"));
+          return Optional.of(
+              new IgnoredFailure(program, command.location(), "it does not use set -e"));
         }
       }
     }

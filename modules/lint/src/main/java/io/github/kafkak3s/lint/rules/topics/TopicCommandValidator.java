@@ -17,7 +17,7 @@ final class TopicCommandValidator {
 
   private static final String BOOTSTRAP_SERVER_OPTION = "--bootstrap-server";
   private static final String ADD_BOOTSTRAP_SERVER_HELP =
-      "add --bootstrap-server <service>:<port> with the Service of the brokers";
+      "add --bootstrap-server <service>:<port> to the command, using the brokers' Service";
 
   private TopicCommandValidator() {}
 
@@ -38,7 +38,8 @@ final class TopicCommandValidator {
       String word = arguments.get(i).renderWithPlaceholder("");
       if (UNSUPPORTED_OPTIONS.contains(word)) {
         return Optional.of(new Problem(
-            "kafka-topics has no option %s, only %s".formatted(word, BOOTSTRAP_SERVER_OPTION),
+            "kafka-topics has no option %s. Use %s instead"
+                .formatted(word, BOOTSTRAP_SERVER_OPTION),
             ADD_BOOTSTRAP_SERVER_HELP));
       }
       String before = i > 0 ? arguments.get(i - 1).renderWithPlaceholder("") : "";
@@ -69,7 +70,8 @@ final class TopicCommandValidator {
    */
   private static Optional<String> validateTopicArgument(String argument, List<KafkaNode> nodes) {
     if (argument.matches("--topic=(?![\\w.-]{1,249}$)[^${<%@]+")) {
-      return Optional.of("a topic name has only letters, digits, '.', '_' and '-', at most 249");
+      return Optional.of(
+          "a topic name may contain only letters, digits, '.', '_' and '-', and at most 249 characters");
     }
     boolean isOneRelease = nodes.stream()
         .allMatch(
@@ -84,7 +86,7 @@ final class TopicCommandValidator {
         ? status
             .option()
             .flatMap(each -> each.findProblem(parts[2]))
-            .map(why -> parts[1] + ": " + why)
+            .map(why -> parts[1] + " has an invalid value: " + why)
         : Optional.of(status.message());
   }
 }
