@@ -5,8 +5,8 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: streams}
 spec:
-  # The cluster gets a new id, because the old id Mk3OEYBSD34fcwNTJENDM2Qg is not 16 bytes in
-  # base64url (22 characters, no padding) (KK2111).
+  # The cluster gets a new id, because the old id Mk3OEYBSD34fcwNTJENDM2Qg is not a valid Kafka
+  # UUID, which is 16 bytes in base64url (22 characters, no padding) (KK2111).
   version: 3.9.0
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 5Gi}}

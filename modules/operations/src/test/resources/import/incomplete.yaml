@@ -22,8 +22,8 @@ spec:
     num.partitions: 6
     # Left out: num.io.threads (from a Secret)
     # Left out: background.threads (its value is computed when the pod starts)
-    # Left out: ssl.enabled.protocols: TLSv1.3 (KK0007: "ssl.enabled.protocols" cannot be set in
-    # config, because the plugin generates it)
+    # Left out: ssl.enabled.protocols: TLSv1.3 (KK0007: the Kafka property "ssl.enabled.protocols"
+    # cannot be set under config, because the plugin generates it)
   # The manifests do not show how clients authenticated, so every client has full access in the new
   # cluster. To restrict access, add the fields tls, authentication and users.
 # This file replaces these objects: StatefulSet events.

@@ -6,7 +6,7 @@ kind: KafkaCluster
 metadata: {name: kafka, namespace: data}
 # Could not evaluate the output of seq (own-image/configmap.yaml:16:5, KK1015). Compare it with this
 # file manually.
-# Could not evaluate all of the file /tmp/server.properties, which a script writes
+# Could not evaluate the whole content of the file /tmp/server.properties, which a script writes
 # (own-image/configmap.yaml:31:5, KK1015). Compare it with this file manually.
 spec:
   # The image registry.internal/team/kafka-kraft:1.4.2 was replaced, because it is not apache/kafka

@@ -46,8 +46,8 @@ spec:
     # Left out: log.retention.hour: 72 (KK3008: Kafka 4.2.0 has no setting log.retention.hour)
     # Left out: message.max.bytes: 10MB (KK3009: Kafka would not start, because the value of
     # message.max.bytes is invalid: "10MB" is not a whole number)
-    # Left out: unclean.leader.election.enable: true (KK3014: a replica that is out of sync may
-    # become leader)
+    # Left out: unclean.leader.election.enable: true (KK3014: unclean leader election is enabled, so
+    # an out-of-sync replica can become the leader)
   topics:
     orders.placed:
       partitions: 12
