@@ -25,7 +25,7 @@ public final class ShallowReadiness implements TemplateRule {
         reporter
             .at(
                 node.workload().locationOfPodSpecField("containers"),
-                object.displayName() + " has no readiness probe for Kafka")
+                "the pods of " + object.displayName() + " have no readiness probe")
             .consequence("Services route clients to a broker that is still starting")
             .help("add a readinessProbe with tcpSocket on the broker's port");
       }
