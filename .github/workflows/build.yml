@@ -44,6 +44,7 @@ jobs:
           - DedicatedE2E,GrowthE2E
           - ScalingE2E,BackupE2E
           - DisasterRecoveryE2E
+          - LostClusterE2E,CaRotationE2E
           - RestarterE2E
           - RestarterPoolsE2E,RestarterGrowthE2E
     env:
