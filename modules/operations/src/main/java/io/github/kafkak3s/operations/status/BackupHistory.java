@@ -39,8 +39,8 @@ record BackupHistory(StatusContext context, List<BackupJob> jobs) {
       return findJob("recover")
           .map(job -> withAutomaticRestoreAdvice(problem, job))
           .orElseGet(() -> problem.withHelp(
-              ("to get the records back, set restore: {before: %1$s}%2$s\nto abandon the"
-                      + " records and start with an empty cluster, set backup.startOver: %1$s instead")
+              ("to get the records back, set \"restore: {before: %1$s}\"%2$s\nto abandon the"
+                      + " records and start with an empty cluster, set backup.startOver to %1$s instead")
                   .formatted(point, CommittedManifests.APPLY_EDIT_ADVICE)));
     });
   }

@@ -56,13 +56,14 @@ final class BackupStatus {
     }
     return schedules.restorePoints().stream()
         .findFirst()
-        .map(newest -> ("to restore the records, set restore: {before: <time before the deletion>,"
-                + " topics: [%s]}%s. The newest restore point is %s. For details, run %s")
-            .formatted(
-                String.join(", ", topics),
-                CommittedManifests.APPLY_EDIT_ADVICE,
-                newest,
-                EXPLAIN_COMMAND));
+        .map(
+            newest -> ("to restore the records, set \"restore: {before: <time before the deletion>,"
+                    + " topics: [%s]}\"%s. The newest restore point is %s. For details, run %s")
+                .formatted(
+                    String.join(", ", topics),
+                    CommittedManifests.APPLY_EDIT_ADVICE,
+                    newest,
+                    EXPLAIN_COMMAND));
   }
 
   private boolean isRestoring() {

@@ -79,7 +79,7 @@ record ClientProblems(StatusContext context) {
             .filter(each -> each.hasKind("Deployment"))
             .findFirst()
             .map(each -> Help.steps(List.of(
-                "if you changed the password in the Secret, rerun the provisioner, which sets"
+                "if you changed the password in the Secret, rerun the provisioner of topics and users. It sets"
                     + " the new password in Kafka: "
                     + new PodDeletion(context).restartCommand(each),
                 "restart the client")))

@@ -63,7 +63,7 @@ record DiskDeletion(StatusContext context) {
         ? ""
         : Help.lines(
             deletionOf(brokers) + " loses the records of "
-                + NameLists.joinNames(Partition.names(only))
+                + NameLists.nounWithNames("partition", Partition.names(only))
                 + ", because no other broker has an in-sync replica. " + KEEP_RECORDS_ADVICE,
             backups.forLostRecords().orElse(""));
   }
@@ -103,7 +103,7 @@ record DiskDeletion(StatusContext context) {
     if (!single.isEmpty() && pod.isServing()) {
       return Optional.of(Help.lines(
           "do not stop " + pod.name() + " yet, because it has the only replica of "
-              + NameLists.joinNames(Partition.names(single)),
+              + NameLists.nounWithNames("partition", Partition.names(single)),
           replicaMoveAdvice(pod)));
     }
     return Optional.of(dataLossWarning(List.of(pod.name())))

@@ -83,7 +83,7 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
     if (context.committed().hasKind("ValidatingAdmissionPolicy")) {
       return Help.lines(
           "if the commit removes brokers, revert it. List those brokers under \"drain\""
-              + " in kafka.yaml and deploy that first. Remove them once they are empty",
+              + " in kafka.yaml and deploy that change first. Remove the brokers once they are empty",
           "accept the change (docs/protection.md) only if you need neither the records of"
               + " the removed pods nor their votes in the controller quorum");
     }

@@ -140,7 +140,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
         return directory.get() + file.substring(mount.path().length()) + " on " + node;
       }
     }
-    return "this file in the volume of " + pod.name() + " on " + node;
+    return "the damaged file in the volume of " + pod.name() + " on " + node;
   }
 
   String image() {

@@ -30,7 +30,7 @@ record FieldDifference(String kind, String name, String field, String live, Stri
     if (field.isEmpty()) {
       return kindAndName() + " does not exist";
     }
-    return "In " + kindAndName() + ", " + field
+    return "In " + kindAndName() + ", \"" + field + "\""
         + (live.isEmpty() && committed.isEmpty()
             ? " differs from the manifests"
             : " is " + orNotSet(live) + " in the cluster, but " + orNotSet(committed)

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 record KnownError(Pattern pattern, YamlNode row) {
   private static final Pattern NUMBERED_PLACEHOLDER = Pattern.compile("\\$([1-9])");
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}\"]+)}|\\$[1-9]");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}\"][^{}]*)}|\\$[1-9]");
   private static final Map<String, List<KnownError>> ERRORS_BY_SOURCE = loadKnownErrors();
 
   private static Map<String, List<KnownError>> loadKnownErrors() {

@@ -110,7 +110,7 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
         : Optional.of(Causes.of(
             context,
             "move waits for a broker",
-            NameLists.joinNames(Partition.names(waiting)),
+            NameLists.nounWithNames("partition", Partition.names(waiting)),
             names + (brokers.size() == 1 ? " is" : " are"),
             names));
   }
@@ -121,7 +121,10 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
         .map(kafka.logDirs()::largestReplicaBytes)
         .min(Comparator.naturalOrder())
         .map(size -> Causes.of(
-            context, "no room", NameLists.joinNames(Partition.names(stuck)), Sizes.format(size)));
+            context,
+            "no room",
+            NameLists.nounWithNames("partition", Partition.names(stuck)),
+            Sizes.format(size)));
   }
 
   private Optional<Problem> diagnoseTooFewBrokers() {
@@ -129,7 +132,7 @@ record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves)
     if (stuck.isEmpty()) {
       return Optional.empty();
     }
-    String names = NameLists.joinNames(Partition.names(stuck));
+    String names = NameLists.nounWithNames("partition", Partition.names(stuck));
     String leaving = formatBrokerNames(
         stuck,
         each ->

@@ -200,8 +200,8 @@ record NetworkProblems(StatusContext context) {
               .withPods(List.of(client.name())));
     }
     String namespace = client.object().namespace();
-    String what = " for clients in namespace " + namespace;
-    String add = "add {namespace: " + namespace + "} to networkPolicy.clients";
+    String what = " for clients in namespace \"" + namespace + "\"";
+    String add = "add \"{namespace: " + namespace + "}\" to networkPolicy.clients";
     return findBlockingPolicy(view, client.object(), service).map(block -> {
       Problem problem = createBlockedTrafficProblem(
               block, "port " + service.ports().get(0).port() + what)
@@ -210,8 +210,8 @@ record NetworkProblems(StatusContext context) {
           context.committed().isGenerated() && isCommitted(block.policy().object());
       return isOurs && block.direction().equals("ingress")
           ? problem.withHelp(Help.lines(
-              "if networkPolicy.clients lists namespace " + namespace
-                  + " with podLabels, give the client pod those labels",
+              "if networkPolicy.clients lists namespace \"" + namespace
+                  + "\" with podLabels, give the client pod those labels",
               "otherwise, " + add + CommittedManifests.APPLY_EDIT_ADVICE))
           : problem;
     });

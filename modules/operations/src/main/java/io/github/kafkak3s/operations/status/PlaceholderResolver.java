@@ -13,7 +13,7 @@ record PlaceholderResolver(StatusContext context) {
     CommittedManifests committed = context.committed();
     return switch (parts[0]) {
       case "correct" -> correctionAdvice(argument);
-      case "setting" -> correctionAdvice("the Kafka setting under config | the Kafka setting");
+      case "setting" -> correctionAdvice("the Kafka setting under \"config\" | the Kafka setting");
       case "accept" -> acceptedEditAdvice(argument);
       case "edit" ->
         chooseAlternative(argument)

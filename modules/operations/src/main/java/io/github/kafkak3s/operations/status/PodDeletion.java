@@ -54,7 +54,7 @@ record PodDeletion(StatusContext context) {
     String first = claims.isEmpty() ? "" : deletePvcsCommand(claims) + " --wait=false; ";
     return deletionImpact(pod)
         .map(loss -> waitAdvice(pod, loss))
-        .orElse("other Kafka nodes have a copy of all its data, so it is safe to run " + first
+        .orElse("other Kafka nodes have a copy of all the pod's data, so it is safe to run " + first
             + deletePodsCommand(List.of(pod)));
   }
 
@@ -165,8 +165,9 @@ record PodDeletion(StatusContext context) {
       return "the pods with the expired certificate must restart together, but their records would be deleted with them. Copy their log directories to persistent volumes first";
     }
     return Help.lines(
-        "new pods reject the expired certificate, so the pods that use it must restart together. Clients cannot connect until they are ready again",
-        "restart them by running " + deletePodsCommand(pods));
+        "restart all pods that use the expired certificate together, because a restarted pod rejects that certificate",
+        "clients cannot connect until the pods are ready again. To restart the pods, run "
+            + deletePodsCommand(pods));
   }
 
   /**
@@ -182,7 +183,7 @@ record PodDeletion(StatusContext context) {
         .filter(each -> !pod.hasOldRevision(each) && !outdatedPods(each).isEmpty())
         .isPresent()) {
       return problem.withMoreHelp(
-          "if the last commit caused this, revert it. Until then, do not delete any other"
+          "if the last commit caused this error, revert that commit. Until the error is fixed, do not delete any other"
               + " pod, because its replacement would get the same faulty revision");
     }
     // Warn about the impact of restarting the pod with the highest ordinal, because Kubernetes
@@ -256,8 +257,8 @@ record PodDeletion(StatusContext context) {
             && !each.outOfSyncReplicas().isEmpty()
             && each.inSync().size() <= each.minIsr());
     if (!needed.isEmpty()) {
-      return Optional.of(
-          "too few replicas of " + NameLists.joinNames(needed) + " would be in sync");
+      return Optional.of("too few replicas of " + NameLists.nounWithNames("partition", needed)
+          + " would be in sync");
     }
     return context.kafkaPods().stream()
         .filter(other -> context.kafka().leader().isEmpty() && !other.isReady())

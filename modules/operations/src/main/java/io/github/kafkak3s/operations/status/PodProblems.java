@@ -177,7 +177,7 @@ record PodProblems(StatusContext context) {
     }
     String what = last.startsWith(pod.name() + " ")
         ? last
-        : "Init container " + container.name() + " is still running";
+        : "Init container \"" + container.name() + "\" is still running";
     return Causes.of(context, "init container", what, pod.name(), container.name())
         .withSeverity(
             context.isOlderThan(container.runningSince(), 5) ? Severity.WARNING : Severity.INFO)
@@ -195,7 +195,7 @@ record PodProblems(StatusContext context) {
       return withAffectedPod(pod, problem, "cannot serve clients yet");
     }
     if (!problem.isInfo()) {
-      return withAffectedPod(pod, problem, "will stay unready until this is resolved");
+      return withAffectedPod(pod, problem, "will stay unready until the problem is fixed");
     }
     String serving = context.committed().isBrokerPod(pod.name()) ? "can serve clients, but " : "";
     return withAffectedPod(pod, problem, serving + "should not be stopped yet");

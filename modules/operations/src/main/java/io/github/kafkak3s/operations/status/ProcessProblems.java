@@ -70,7 +70,7 @@ record ProcessProblems(StatusContext context) {
     String name = container.name();
     Optional<KafkaNode> node = context.committed().node(pod.name());
     boolean isKafka = node.isPresent() && node.get().container().name().equals(name);
-    String effect = isKafka ? "Kafka does not start: " : "Container " + name + " fails: ";
+    String effect = isKafka ? "Kafka does not start: " : "Container \"" + name + "\" fails: ";
     return explainLogMessage(pod, name, reason, effect, "logs --previous ");
   }
 

@@ -151,7 +151,7 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
     if (report.hasFailed() && List.of("damage", "incomplete").contains(report.kind())) {
       String time =
           report.instant("lastRestorePoint").map(Object::toString).orElse("<time of the loss>");
-      return (isAutomatic() ? "add restore: {before: " + time + "}. Then " : "")
+      return (isAutomatic() ? "add \"restore: {before: " + time + "}\". Then " : "")
           + "either accept the missing data with restore.allowPartial, or set"
           + " restore.before to an earlier time"
           + CommittedManifests.APPLY_EDIT_ADVICE;

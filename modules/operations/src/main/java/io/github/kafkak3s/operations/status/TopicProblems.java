@@ -46,8 +46,9 @@ record TopicProblems(
       }
     }
     if (!missing.isEmpty()) {
-      String subject =
-          NameLists.nounWithNames("topic", missing) + (missing.size() == 1 ? " does" : " do");
+      String subject = NameLists.nounWithNames(
+              "topic", missing.stream().map(name -> '"' + name + '"').toList())
+          + (missing.size() == 1 ? " does" : " do");
       Problem problem = Causes.of(context, "missing topic", subject, provisionerRerunCommand());
       problems.add(
           0, backups.helpForMissingTopics(missing).map(problem::withHelp).orElse(problem));

@@ -136,7 +136,7 @@ record VolumeProblems(StatusContext context) {
         : context.wasCreatedWithin(claim, 1)) {
       return Optional.of(Causes.of(context, "provisioning", name, log));
     }
-    String who = (provisioner + " of storage class " + name).strip();
+    String who = (provisioner + " of class \"" + name + "\"").strip();
     String absent = who.contains("local-path") ? "no local-path provisioner" : "no provisioner";
     Problem problem =
         Causes.of(context, begun.isPresent() ? "hanging provisioner" : absent, who, log);

@@ -51,43 +51,41 @@ slow:
   warning: Kafka did not answer the status queries in time, so this report may be incomplete
   help: 'look for the reason in the log of a Kafka pod: {kubectl} logs $1'
 overridden setting:
-  warning: The broker setting $1 was changed dynamically to $2, which overrides the value $3 in the committed manifests
+  warning: The broker setting $1 was changed dynamically to "$2", which overrides the value "$3" in the committed manifests
   help:
   - $4
   - to go back to the value in the manifests, run $5
 
 # TopicProblems
 missing topic:
-  error: The $1 not exist in Kafka, although declared in kafka.yaml. Clients can neither produce nor consume there
-  help: create the topic again by rerunning the provisioner. This does not bring back the records of a deleted topic. Run $2
+  error: The $1 not exist in Kafka, although declared in kafka.yaml. Clients cannot produce to or consume from a missing topic
+  help: 'recreating a deleted topic does not bring back its records. To recreate the topic, rerun the topic provisioner: $2'
 topic not deleted:
-  warning: 'Topic $1 still exists, although kafka.yaml declares it with state: absent'
+  warning: 'Topic "$1" still exists, although kafka.yaml declares it with "state: absent"'
   help:
   - to keep the topic, remove the declaration from kafka.yaml
-  - 'to delete the topic and all its records, first stop any client that recreates it. Then rerun the provisioner: $2'
+  - 'to delete the topic and all its records, first stop any client that recreates it. Then rerun the topic provisioner: $2'
 more partitions:
-  warning: Topic $1 has $2 partitions, but kafka.yaml declares $3. The provisioner, which applies the topics of kafka.yaml,
-    will fail at its next run
+  warning: Topic "$1" has $2 partitions, but kafka.yaml declares $3. The topic provisioner will fail at its next run
   help:
   - keep the extra partitions, because Kafka cannot remove them
   - '{edit set topics.$1.partitions to $2}'
 fewer partitions:
-  warning: Topic $1 has only $2 of the $3 partitions that kafka.yaml declares. It was probably deleted and then recreated by a client
-  help: 'add the partitions by rerunning the provisioner, which applies the topics of kafka.yaml: $4'
+  warning: Topic "$1" has only $2 of the $3 partitions that kafka.yaml declares. It was probably deleted and then recreated by a client
+  help: 'add the partitions by rerunning the topic provisioner: $4'
 more replicas:
-  warning: Topic $1 has $2 replicas, but kafka.yaml declares $3. The provisioner, which applies the topics of kafka.yaml,
-    will fail at its next run
+  warning: Topic "$1" has $2 replicas, but kafka.yaml declares $3. The topic provisioner will fail at its next run
   help:
   - '{edit set topics.$1.replicationFactor to $2}'
   - to remove replicas, lower replicationFactor again in a later commit
 topic config:
-  warning: The setting $2 of topic $1 was changed by hand. Its value is "$3", but kafka.yaml declares "$4"
+  warning: The setting $2 of topic "$1" was changed by hand. Its value is "$3", but kafka.yaml declares "$4"
   help:
   - $5
   - to keep the current value, write it into kafka.yaml
-  - 'to go back to the value in kafka.yaml, rerun the provisioner: $6'
+  - 'to go back to the value in kafka.yaml, rerun the topic provisioner: $6'
 lost records:
-  warning: '$1 started with an empty disk. The records of these partitions are lost, because no other broker had a replica: $2'
+  warning: 'The records of these partitions are lost, because $1 had their only replica and started with an empty disk: $2'
   help:
   - $3
   - restart the consumers of these partitions, because the offsets begin at 0 again
@@ -101,8 +99,8 @@ moving:
 stalled move:
   warning: Replicas still have to move to other brokers, but no reassignment is running ($1)
   help:
-  - read the log of the provisioner, which starts the reassignments, and fix the error that it reports
-  - 'then rerun the provisioner: $2'
+  - read the log of the topic provisioner, which starts the reassignments, and fix the error that it reports
+  - 'then rerun the topic provisioner: $2'
 slow move:
   info: Partitions are being reassigned between brokers, with $1. The current batch has been running for several minutes
   help:
@@ -113,21 +111,22 @@ move waits for a broker:
   warning: Replicas of $1 cannot move to other brokers while $2 out of sync
   help: bring $3 back in sync. The reassignment then continues by itself
 failing mover:
-  warning: The provisioner cannot reassign some replicas to other brokers ($1)
+  warning: The topic provisioner cannot reassign some replicas to other brokers ($1)
   help:
-  - fix the error that the provisioner reports above. The provisioner then tries again by itself
-  - if a broker is cordoned, remove its setting cordoned.log.dirs, or add another broker
+  - fix the error shown above. The reassignment is then retried automatically
+  - Kafka places no new replicas on a cordoned broker. If only cordoned brokers are left, remove cordoned.log.dirs from
+    one of them, or add a broker
 no room:
   error: Replicas cannot move, because no broker has enough disk space for $1
   help:
   - add a broker or free disk space. A lower retention also frees space, but deletes the oldest records
-  - the smallest of these replicas needs $2. A reassignment may use only half of a broker's free space, and must leave 10% of
+  - the smallest replica that has to move needs $2. A reassignment may use only half of a broker's free space, and must leave 10% of
     its disk free
 cannot drain:
   warning: $1 cannot be drained, because every other broker already has a replica of $2
   help:
   - before you remove the broker, add another broker or lower the replicationFactor of the topic
-  - if you only want to replace its Kubernetes node or disk, wait until no partition is moving or under-replicated
+  - to replace only the broker's Kubernetes node or disk, just wait until no partition is moving or under-replicated
 too few brokers:
   warning: Too few brokers are left to hold all replicas of $1
   help:
@@ -140,7 +139,7 @@ removed too early:
   steps:
   - revert the commit that removed the broker, and deploy the revert
   - drain the broker (docs/scaling.md, "Remove brokers")
-  - remove the broker when the status goal shows it as empty
+  - remove the broker when the status goal shows it as "empty, safe to remove"
   rule: KK9505
 still registered:
   warning: Kafka still has a registration for the removed $1, which blocks the next upgrade of the metadata version
@@ -156,20 +155,20 @@ corrected Secret:
   - wait up to five minutes until the failed pod tries again. A new pod would start sooner
   - $1
 killed:
-  error: Container $1 was killed (exit code 137), but not by Kubernetes
+  error: Container "$1" was killed (exit code 137), but not by Kubernetes
   help: 'on node $2, check whether Linux ran out of memory: dmesg | grep -i oom'
   rule: KK7016
 exit:
-  error: Container $2 exited with code $3$4
+  error: Container "$2" exited with code $3$4
   help: 'look for the reason in the container''s log: {kubectl} logs --previous $1 -c $2'
 OOMKilled:
-  error: Container $1 was OOMKilled, because it used more memory than $2
+  error: Container "$1" was OOMKilled, because it used more memory than $2
   help:
   - keep the heap at no more than about half of the memory limit
-  - '{correct the node pool''s heap and resources fields | the heap size and the memory limit}'
+  - '{correct the node pool''s heap size and memory limit | the heap size and the memory limit}'
   rule: KK7010
 killed by a probe:
-  error: The kubelet kills container $1, because its $2 probe fails
+  error: The kubelet kills container "$1", because its $2 probe fails
   help: check why the container does not respond in time. If a broker needs longer to recover its logs, raise
     failureThreshold of the startup probe
   rule: KK7001
@@ -197,7 +196,7 @@ no longer ready:
   help: 'look for the reason in the pod''s log: {kubectl} logs $1'
 failing probe:
   error: Kafka is running, but the readiness probe of its pod fails
-  help: '{correct the entry in spec.patches that changes the probe | the port and command of the probe}'
+  help: '{correct the spec.patches entry for the probe | the port and command of the probe}'
   rule: KK7020
 
 # PodProblems
@@ -230,7 +229,7 @@ deleted claim:
   - the pod has to be recreated with a new, empty disk
   - $1
 unknown class:
-  error: Storage class $1 does not exist$2
+  error: Storage class "$1" does not exist$2
   help: 'install the storage class. To use another class instead, follow these steps:'
   steps: &change-class
   - '{accept KK9506 correct the node pool''s storage.class | correct storageClassName}'
@@ -247,21 +246,21 @@ class of a reserved volume:
   - keep the PVC, because the volume may hold records
   - 'compare the storage class and the claimRef of the volume with the PVC: kubectl describe pv $2'
 failing provisioner:
-  error: The provisioner of storage class $1 cannot create the volume
+  error: The storage provisioner of class "$1" cannot create the volume
   help: read the log of the storage provisioner$2
 provisioning:
-  info: The provisioner of storage class $1 is creating the volume
+  info: The storage provisioner of class "$1" is creating the volume
   help: if this takes longer than two minutes, read the log of the storage provisioner$2
 hanging provisioner:
-  error: No PersistentVolume was created, because the provisioner $1 does not respond
+  error: No PersistentVolume was created, because the storage provisioner $1 does not respond
   help: read the log of the storage provisioner$2
 no local-path provisioner:
-  error: No PersistentVolume was created, because the provisioner $1 does not respond
+  error: No PersistentVolume was created, because the storage provisioner $1 does not respond
   help:
-  - 'check that the provisioner is running: kubectl -n kube-system get deployment local-path-provisioner'
-  - K3s does not install this provisioner if the server was started with --disable=local-storage
+  - 'check that the storage provisioner is running: kubectl -n kube-system get deployment local-path-provisioner'
+  - K3s does not install local-path-provisioner if the server was started with --disable=local-storage
 no provisioner:
-  error: No PersistentVolume was created, because the provisioner $1 does not respond
+  error: No PersistentVolume was created, because the storage provisioner $1 does not respond
   help: 'check that the storage driver is installed and running: kubectl get csidrivers; kubectl get pods -A'
 
 # StaleRevisions
@@ -319,7 +318,7 @@ no scheduler:
   help: check that K3s is running on the servers, and that spec.schedulerName of the pod is correct
 scheduling gate:
   error: A scheduling gate blocks the pods
-  help: remove spec.schedulingGates from the pod, or check the controller that set it
+  help: remove spec.schedulingGates from the pod, or check the Kubernetes controller that set the gate
 new pod:
   info: The pod is waiting for the scheduler
   help: wait a few seconds
@@ -348,19 +347,19 @@ removed node:
   - if the node is gone for good, follow docs/replace-a-disk.md
   traits: [REPLACES_DISK]
 renamed node:
-  error: Node $1 is now called $2, but the volumes on it are bound to the old name
+  error: Node "$1" was renamed to "$2", but the volumes on it are bound to the old name
   happens: cannot run until the node has its old name again
   help: keep the PVCs, because the records are intact (docs/kubernetes-nodes.md, "A node was renamed")
   steps:
-  - 'on that node, set node-name: $1 in /etc/rancher/k3s/config.yaml, or set --node-name or K3S_NODE_NAME'
+  - 'on that node, set "node-name: $1" in /etc/rancher/k3s/config.yaml, or pass that name in --node-name or K3S_NODE_NAME'
   - restart K3s on that node
   - 'remove the Node object with the new name: kubectl delete node $2'
 unreachable node:
   warning: $1 not respond to the API server
   happens: may be down
   help:
-  - check that the node has power and network. Kubernetes needs up to a minute to report a failed node
-  - if the node is running, allow connections from the K3s servers to its port 10250
+  - check that each node named above has power and network. Kubernetes needs up to a minute to report a failed node
+  - if a node is running, allow connections from the K3s servers to its port 10250
 node down:
   error: $1 down
   happens: cannot run until $4 back
@@ -383,7 +382,7 @@ CPU limit:
 busy nodes:
   warning: Kafka gets too little CPU time on $1
   happens: cannot respond in time
-  help: stop or move other workloads that use much CPU. To find them, run top on the node, or run kubectl top pods -A --sort-by=cpu
+  help: stop or move other workloads that use much CPU. To find them, run "top" on the node, or run kubectl top pods -A --sort-by=cpu
 
 # NetworkProblems
 no endpoints:
@@ -398,13 +397,13 @@ no external IP:
   - 'check whether the pods named svclb-$1 are Pending: kubectl -n kube-system get pods'
   rule: KK5009
 blocked host network:
-  warning: NetworkPolicy $1 does not admit pods that use the host network
+  warning: NetworkPolicy "$1" does not admit pods that use the host network
   happens: can connect only to brokers on the same Kubernetes node
   help: remove hostNetwork from the client, or allow the addresses of the Kubernetes nodes (docs/network-policies.md,
     "Clients on the host network")
   rule: KK5014
 blocked:
-  error: NetworkPolicy $1 blocks $2
+  error: NetworkPolicy "$1" blocks $2
   help: add an $3 rule that allows this traffic. To see the current rules, run {kubectl} describe networkpolicy $1
   rule: KK5014
 unreachable:
@@ -422,7 +421,7 @@ finalizer:
   happens: cannot restart until the finalizer is removed
   help:
   - $4
-  - repair the controller that is responsible for removing the finalizer
+  - repair the Kubernetes controller that is responsible for removing the finalizer
   - 'if that is not possible, remove the finalizer yourself: {kubectl} patch $5 $2 -p
     ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["$3"]}}'''
 
@@ -436,28 +435,28 @@ too few pods:
 
 # MissingObjectProblems
 exists by now:
-  info: $1 $2 was missing, but exists now
+  info: $1 "$2" was missing, but exists now
   help: no action is needed. Kubernetes tries again within two minutes
 not base64:
-  error: $1 $2 does not exist, because the API server rejects data that is not base64
-  help: in $3, rename data to stringData. Then apply the file
+  error: $1 "$2" does not exist, because the API server rejects data that is not base64
+  help: in $3, rename the field "data" to "stringData". Then apply the file
   rule: KK1001
 not applied:
-  error: $1 $2 does not exist
+  error: $1 "$2" does not exist
   help: 'create it from $3 by applying the manifests again: {apply}'
   rule: KK1002
 not created:
-  error: $1 $2 does not exist
-  help: 'find out why $3 $4 has not created $1 $2: {kubectl} describe $3 $4'
+  error: $1 "$2" does not exist
+  help: 'find out why $3 "$4" has not created the $1: {kubectl} describe $3 $4'
   rule: KK1002
 missing certificate:
-  error: $1 $2 does not exist
+  error: $1 "$2" does not exist
   help:
   - '{backups}'
   - 'create the Secret with the certificate of its listener: {kubectl} create secret tls $2 --cert=tls.crt --key=tls.key'
   rule: KK1002
 missing Secret:
-  error: $1 $2 does not exist
+  error: $1 "$2" does not exist
   help:
   - '{backups}'
   - if the Secret existed before, recreate it from your saved copy
@@ -465,25 +464,25 @@ missing Secret:
   - the pods start by themselves within two minutes after the Secret is created
   rule: KK1002
 missing object:
-  error: $1 $2 does not exist
-  help: create $1 $2, or remove the reference to it from the pod template
+  error: $1 "$2" does not exist
+  help: create $1 "$2", or remove the reference to it from the pod template
   rule: KK1002
 missing PVC:
-  error: $1 $2 does not exist
+  error: $1 "$2" does not exist
   help:
   - if the old volume still exists, bind the PVC to it (docs/taking-over-disks.md). A new PVC would otherwise get an empty disk
   - if there is no old volume, create the PVC
   rule: KK1002
 missing key:
-  error: $2 $3 has no key $1
-  help: add the key $1, or correct the key name that the pod refers to
+  error: $2 $3 has no key "$1"
+  help: add the key "$1", or correct the key name that the pod refers to
   rule: KK8018
 
 # ProvisionProblems
 provisioning fails:
   error: The provisioner cannot apply the declared topics and users$1
   happens: will keep retrying
-  help: fix the error shown above. To read the provisioner's full log, run {kubectl} logs deployment/$2 -c $3
+  help: fix the error shown above. To read the pod's full log, run {kubectl} logs deployment/$2 -c $3
 failed Job:
   error: Job $1 failed$2
   help: 'fix the error that made the Job fail. Then run the Job again: $3'
@@ -571,7 +570,7 @@ changed CA:
   rule: KK5020
 short-lived CA:
   warning: The CA $1 expires on $2. Clients cannot connect once it has expired, or once cert-manager has renewed it with a new key
-  help: 'in the Certificate of the CA, set duration: 87600h and privateKey.rotationPolicy: Never (docs/cert-manager.md,
+  help: 'in the Certificate of the CA, set duration to "87600h" (ten years) and privateKey.rotationPolicy to "Never" (docs/cert-manager.md,
     "Extend a short-lived CA")'
   rule: KK5020
 
@@ -626,7 +625,7 @@ refused certificate:
   rule: KK5020
 older certificate:
   warning: Kafka uses an older certificate than the certificate in its Secret
-  happens: started before the certificate was renewed
+  happens: cannot use the renewed certificate without a restart
   help:
   - restart the pods before the older certificate expires
   - '{restart}'
@@ -643,12 +642,12 @@ expired certificate:
   rule: KK5020
 expiring in pods:
   warning: Kafka uses a certificate that expires around $1
-  happens: started before $2 was renewed on $3
+  happens: cannot use the new certificate without a restart ($2 was renewed on $3)
   help: '{restart}'
   rule: KK5020
 expired in pods:
   error: Kafka uses a certificate that expired around $1
-  happens: started before $2 was renewed on $3
+  happens: cannot use the new certificate without a restart ($2 was renewed on $3)
   help: $4
   rule: KK5020
 
@@ -659,12 +658,11 @@ API server timeout:
     context (kubectl config current-context). Running pods keep working while the API server is unavailable
 no kubectl:
   error: '{message}'
-  help: install kubectl. Without kubectl, the status goal can only read saved kubectl output from the directory that
-    -Dkafka-k3s.status names
+  help: install kubectl. Without kubectl, the status goal can only read saved kubectl output (-Dkafka-k3s.status=<directory>)
 
 # Diagnosis
 not yet provisioned:
-  info: The provisioner has not yet applied the topics of kafka.yaml to the cluster
+  info: The topic provisioner has not yet applied the topics of kafka.yaml to the cluster
   help: *wait-for-rollout
 outage:
   error: 'Outage: $1'

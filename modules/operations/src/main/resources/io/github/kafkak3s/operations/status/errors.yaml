@@ -38,17 +38,17 @@ api server:  # reasons for rejecting pods
   what: 'The Pod Security level "$1" of the namespace rejects the pods: $2'
   help:
   - set a less strict Pod Security level for the namespace
-  - to keep the level instead, {correct the entry in spec.patches that violates it | the securityContext}
+  - to keep the level instead, {correct the offending spec.patches entry | the securityContext}
   rule: KK8009
 - sign: 'exceeded quota: ([^,]+)'
-  what: The pods exceed the ResourceQuota $1 of the namespace
+  what: The pods exceed the ResourceQuota "$1" of the namespace
   help: raise the quota, or stop other pods in the namespace. To see the usage, run {kubectl} describe resourcequota $1
 - sign: 'failed quota: ([^:]+):'
-  what: The ResourceQuota $1 of the namespace requires every container to set requests and limits
-  help: '{correct the node pool''s resources field | the requests and limits}'
+  what: The ResourceQuota "$1" of the namespace requires every container to set requests and limits
+  help: '{correct the node pool''s resource requests and limits | the requests and limits}'
   rule: KK7009
 - sign: being terminated
-  what: Namespace {namespace} is being deleted, so the API server rejects new objects in it
+  what: Namespace "{namespace}" is being deleted, so the API server rejects new objects in it
   help:
   - to keep the records, set the reclaim policy of the PersistentVolumes to Retain now (docs/taking-over-disks.md, step 2)
   - '{backups}'
@@ -71,7 +71,7 @@ api server:  # reasons for rejecting pods
   what: The LimitRange of the namespace rejects the pods
   steps:
   - 'look up the allowed values: {kubectl} describe limitrange'
-  - '{correct the node pool''s resources field | the requests and limits}'
+  - '{correct the node pool''s resource requests and limits | the requests and limits}'
 - sign: ''
   what: The API server rejects the pods
 
@@ -94,7 +94,7 @@ node:  # node conditions and taints, and eviction messages
   rule: KK7016
 - sign: EmptyDir|ephemeral local storage usage
   what: The pod was evicted, because it exceeded its limit of ephemeral storage
-  help: '{edit raise the limit with an entry in spec.patches | raise the sizeLimit of the emptyDir, or the ephemeral-storage limit}'
+  help: '{edit raise the limit with a spec.patches entry | raise the sizeLimit of the emptyDir, or the ephemeral-storage limit}'
   rule: KK6017
 - sign: 'low on resource: (memory)'
   what: The Kubernetes node evicted the pod, because the node was low on $1
@@ -114,7 +114,7 @@ scheduler:
   help: bring the node back. To see which node is down, run kubectl get nodes
 - sign: node.cloudprovider.kubernetes.io/uninitialized
   what: The Kubernetes nodes still have the taint node.cloudprovider.kubernetes.io/uninitialized
-  help: check that K3s is running on the servers, because its cloud controller removes this taint
+  help: check that K3s is running on the servers, because the K3s cloud controller removes this taint
 - sign: volume node affinity conflict|PersistentVolume's node affinity
   what: '{Node} holds the pod''s volume, but the pod cannot be scheduled there{other reason}'
   help:
@@ -126,7 +126,7 @@ scheduler:
   what: No Kubernetes node has enough free $1{sizes $1}
   help:
   - stop other pods, or add a larger Kubernetes node
-  - to make Kafka request less instead, {edit lower the node pool's resources and heap fields | lower the requests}
+  - to make Kafka request less instead, {edit lower the node pool's resource requests and heap size | lower the requests}
   rule: KK7016
 - sign: Too many pods
   what: The Kubernetes nodes already run their maximum number of pods
@@ -141,7 +141,7 @@ scheduler:
   what: No PersistentVolume is available for the PVCs
   help:
   - if the pods had volumes with records before, bind the PVCs to those volumes (docs/taking-over-disks.md)
-  - for a new cluster, create a PersistentVolume for each PVC, or use a storage class with a provisioner, such as local-path
+  - for a new cluster, create a PersistentVolume for each PVC, or use a storage class that creates volumes, such as "local-path"
   rule: KK6014
 - sign: untolerated taint(?:\(s\))? ?\{?([^}]*)
   what: The pods do not tolerate a taint of the Kubernetes nodes ($1)
@@ -154,10 +154,10 @@ scheduler:
   help: add the required labels to the Kubernetes nodes, or {correct the node pool's nodeSelector | the nodeSelector}
   rule: KK7015
 - sign: 0/([0-9]+) nodes.*(?:anti-affinity|topology spread)
-  what: Each of the {replicas} pods needs its own Kubernetes node (anti-affinity), but the cluster has only $1
+  what: Each of the {replicas} pods needs its own Kubernetes node (anti-affinity), but the number of nodes is only $1
   help:
   - add a Kubernetes node
-  - 'to let pods share a node instead, {edit set spread: preferred for the node pools | make the anti-affinity preferred}'
+  - to let pods share a node instead, {edit set "spread" to "preferred" for the node pools | make the anti-affinity preferred}
   rule: KK7006
 - sign: free ports
   what: The hostPort of the pods is already in use on the Kubernetes nodes
@@ -192,7 +192,7 @@ kubelet:  # pod events, prefixed with their reason, and container creation error
   what: *mount-failure
   help: *storage-driver
 - sign: failed to reserve container name
-  what: Container {container} is still being created. An earlier attempt took too long, which often means a slow disk
+  what: Container "{container}" is still being created. An earlier attempt took too long, which often means a slow disk
   help: wait a few minutes. If this persists, restart K3s on the pod's node
 - sign: runAsNonRoot
   what: runAsNonRoot is set, but the image runs as root or as a user without a numeric id
@@ -200,11 +200,11 @@ kubelet:  # pod events, prefixed with their reason, and container creation error
   rule: KK8009
   traits: [OF_POD_TEMPLATE]
 - sign: no such file|not found|not a directory|permission denied
-  what: Container {container} cannot start, because its command or a mounted file does not exist
-  help: &command '{correct the image, or the entry in spec.patches that changes the container, | the command and the volume mounts}'
+  what: Container "{container}" cannot start, because its command or a mounted file does not exist
+  help: &command '{correct the image or the container''s spec.patches entry | the command and the volume mounts}'
   rule: KK1014
 - sign: ''
-  what: Container {container} cannot start
+  what: Container "{container}" cannot start
   help: *command
 
 registry:  # order matters: the message for an unreachable registry may contain "not found"
@@ -217,8 +217,8 @@ registry:  # order matters: the message for an unreachable registry may contain 
   help: &image '{correct spec.image or spec.version | the image}'
   rule: KK1004
 - sign: ^ErrImageNeverPull
-  what: Image {image} is not on the Kubernetes node, and imagePullPolicy is Never
-  help: 'import the image into K3s, or set imagePullPolicy: IfNotPresent'
+  what: Image {image} is not on the Kubernetes node, and imagePullPolicy is "Never"
+  help: 'import the image into K3s, or set imagePullPolicy to "IfNotPresent"'
 - sign: (?i)no space left on device
   what: The Kubernetes node has no disk space left for the image {image}
   help: free disk space on the node, but never delete Kafka's files. To remove unused images, run k3s crictl rmi --prune
@@ -283,7 +283,7 @@ kafka:  # Kafka, its JVM and start scripts
 - sign: *read-only
   when: DIRECTORY_HOLDS_NO_DATA
   what: The container cannot write {path}, because its root file system is read-only
-  help: '{edit mount an emptyDir at that directory by adding an entry in spec.patches | mount an emptyDir at that directory}'
+  help: '{edit mount an emptyDir at that directory with a spec.patches entry | mount an emptyDir at that directory}'
   rule: KK4012
 - sign: *read-only
   what: The container cannot write a file, because a file system is read-only
@@ -321,7 +321,7 @@ kafka:  # Kafka, its JVM and start scripts
 - sign: *cluster-id
   what: The disk has the cluster id $2, but the manifests have $1
   help:
-  - 'to keep the records on the disk, {accept KK9502 set clusterId: $2 | set the cluster id to $2}'
+  - 'to keep the records on the disk, {accept KK9502 set clusterId to $2 | set the cluster id to $2}'
   - to discard the records and start with an empty disk instead, follow docs/replace-a-disk.md
   rule: KK9502
   traits: [OF_POD_TEMPLATE, REPLACES_DISK]
@@ -368,11 +368,13 @@ kafka:  # Kafka, its JVM and start scripts
 - sign: has an empty metadata disk
   what: 'The controller''s disk is empty, and the setting "bootstrap: false" in kafka.yaml forbids formatting it'
   help:
-  - continue only if all other controllers are healthy, because two controllers with empty disks can erase the cluster metadata
+  - 'keep "bootstrap: false", and continue only if all other controllers are healthy. Two controllers with empty disks can
+    erase the cluster metadata'
   - '{backups}'
-  - 'with Kafka 3.9 or 4.0, add reformat: [{pod}] to kafka.yaml (docs/replace-a-disk.md). Later Kafka releases do not need
-    this setting'
-  - run mvn kafka-k3s:generate, commit the result and deploy it
+  - with Kafka 4.1 or later, update the script that formats the disk. To do so, run mvn kafka-k3s:generate, commit the
+    result and deploy it
+  - 'with Kafka 3.9 or 4.0, add "reformat: [{pod}]" to kafka.yaml. Then run mvn kafka-k3s:generate, commit the result and
+    deploy it. Remove "reformat" once the pod is ready (docs/replace-a-disk.md)'
 - sign: 'has a disk with records of another installation: (\S+)\. '
   what: The disk holds records of another Kafka installation ($1)
   help:
@@ -384,22 +386,22 @@ kafka:  # Kafka, its JVM and start scripts
   what: Kafka finds no meta.properties in its log directory
   help:
   - if the pod had records before, do not format the disk. Check that the right volume is mounted, and that log.dirs has not changed
-  - if the disk is new, run kafka-storage format --ignore-formatted in an init container
+  - if the disk is new, run "kafka-storage format --ignore-formatted" in an init container
   rule: KK3004
 # Kafka rebuilds a broker's checkpoint files. The quorum depends on those of the metadata log.
 - sign: '(?:Malformed line|entries|version: \d+) in checkpoint file(?: at:)? \[?(/(?!\S*__cluster_metadata)[^\s\]]+/(?:leader-epoch|[a-z-]+-offset)-checkpoint)(?![^\s\]]*/)'
   what: The checkpoint file $1 is damaged, which can happen after a power cut
   help:
   - keep the PVC, because the records are intact
-  - remove {file $1}, and no other file. Kafka recreates it at its next start, within five minutes
+  - remove {file $1}, and no other file. Kafka recreates the checkpoint at its next start, within five minutes
 # Without this file, Kafka takes the directory for that of a deleted topic.
 - sign: '(?:Malformed line|File ended prematurely|Unrecogni[sz]ed version)[^/]*(/\S+/partition\.metadata)\b'
   what: The file $1, which holds the topic id of a partition, is damaged
   help:
   - do not remove or empty the file, because Kafka would then discard the records of the partition
   - overwrite {file $1} with the partition.metadata of another partition or replica of the same topic
-  - 'if no such file exists, write the two lines "version: 0" and "topic_id: <id>" into the damaged file. The id is in the
-    TOPIC_RECORD that kafka-dump-log.sh --cluster-metadata-decoder prints'
+  - 'if no such file exists, write the two lines "version: 0" and "topic_id: <id>" into the damaged file. To find the id, look for the
+    topic''s TOPIC_RECORD in the output of kafka-dump-log.sh --cluster-metadata-decoder'
 - sign: File ended prematurely|checkpoint file.*__cluster_metadata|node ID not found in
   what: A file on the disk is damaged
   help: do not delete individual files. Replace the whole disk by following docs/replace-a-disk.md
@@ -409,7 +411,7 @@ kafka:  # Kafka, its JVM and start scripts
   help: on the node, run sysctl -w vm.max_map_count=262144. To keep the value after a reboot, add it to /etc/sysctl.d
 - sign: 'OutOfMemoryError: (Java heap space|GC overhead)|OutOfMemoryError$'
   what: Kafka ran out of heap memory
-  help: &heap '{correct the node pool''s heap and resources fields | the heap size and the memory limit}'
+  help: &heap '{correct the node pool''s heap size and memory limit | the heap size and the memory limit}'
   rule: KK7010
 - sign: insufficient memory for the Java|Could not reserve enough space|Cannot allocate memory
   what: The JVM cannot allocate its heap, because the memory limit is too low
@@ -430,7 +432,7 @@ kafka:  # Kafka, its JVM and start scripts
   help: '{delete}'
 - sign: 'JwtValidator .* on configure\(\): (java|org\.jose4j)|initializing the VerificationKeyResolver'
   what: Kafka cannot start, because it needs the signing keys of the OAuth provider, which does not respond
-  help: start the provider whose URL is in sasl.oauthbearer.jwks.endpoint.url. The pods then start by themselves
+  help: start the OAuth provider whose URL is in sasl.oauthbearer.jwks.endpoint.url. The pods then start by themselves
 - sign: Failed to acquire lock
   what: Another Kafka process uses the same log directory
   help: stop the other process, and give each pod its own volume. Do not delete the .lock file, because two processes
@@ -459,7 +461,7 @@ kafka:  # Kafka, its JVM and start scripts
   rule: KK5020
 - sign: 'NotBefore: (.*?)(?: for configuration.*)?$'
   what: The certificate of Kafka is not valid before $1, so the clock of a Kubernetes node is probably wrong
-  help: check the clocks of the Kubernetes nodes, and correct any that is wrong
+  help: check and correct the clocks of the Kubernetes nodes
   rule: KK5020
 - sign: PKIX path building failed|does not chain with any of the trust anchors
   what: The certificate of Kafka is not signed by the CA in ca.crt
@@ -552,38 +554,38 @@ probe:  # the output of the generated readiness probe
 
 authorizer:  # lines from kafka.authorizer.logger; a certificate principal starts with CN=
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = (\S+) .* resource = (\w+):\w+:(.+) for request.*permissionType=DENY
-  what: An ACL denies user $1 the operation $2 on $3 $4
+  what: An ACL denies user "$1" the operation $2 on $3 "$4"
   help:
   - if the client should not send this request, correct the client
-  - 'to allow the request, {edit remove the entry with type: deny from users.$1.acls | remove the ACL with kafka-acls}'
+  - 'to allow the request, {edit remove the entry with "type: deny" from users.$1.acls | remove the ACL with kafka-acls}'
 - sign: Principal = User:(?:CN=)?(.+) is Denied .* resource = Group:\w+:(.+) for request
-  what: No ACL allows user $1 to use the group $2
+  what: No ACL allows user "$1" to use the group "$2"
   help:
   - check that the client's group.id is right
-  - to grant the access, {edit add $2 to users.$1.groups | allow the group with kafka-acls}
+  - to grant the access, {edit add "$2" to users.$1.groups | allow the group with kafka-acls}
 - sign: Principal = User:(?:CN=)?(.+) is Denied .* resource = TransactionalId:\w+:(.+) for request
-  what: No ACL allows user $1 to use the transactional id $2
+  what: No ACL allows user "$1" to use the transactional id "$2"
   help:
   - check that the client's transactional.id is right
-  - to grant the access, {edit add $2 to users.$1.transactions | allow the id with kafka-acls}
+  - to grant the access, {edit add "$2" to users.$1.transactions | allow the id with kafka-acls}
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = WRITE .* resource = Topic:\w+:(.+) for request
-  what: No ACL allows user $1 to write to the topic $2
+  what: No ACL allows user "$1" to write to the topic "$2"
   help:
   - check that the client uses the right topic name
-  - to grant the access, {edit add $2 to users.$1.writes | allow the topic with kafka-acls}
+  - to grant the access, {edit add "$2" to users.$1.writes | allow the topic with kafka-acls}
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = READ .* resource = Topic:\w+:(.+) for request
-  what: No ACL allows user $1 to read the topic $2
+  what: No ACL allows user "$1" to read the topic "$2"
   help:
   - check that the client uses the right topic name
-  - to grant the access, {edit add $2 to users.$1.reads | allow the topic with kafka-acls}
+  - to grant the access, {edit add "$2" to users.$1.reads | allow the topic with kafka-acls}
 # Both producers and consumers request topic metadata first.
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = DESCRIBE .* resource = Topic:\w+:(.+) for request
-  what: No ACL allows user $1 to access the topic $2
+  what: No ACL allows user "$1" to access the topic "$2"
   help:
   - check that the client uses the right topic name
-  - to grant the access, {edit add $2 to users.$1.reads or users.$1.writes | allow the topic with kafka-acls}
+  - to grant the access, {edit add "$2" to users.$1.reads or users.$1.writes | allow the topic with kafka-acls}
 - sign: Principal = User:(?:CN=)?(.+) is Denied operation = (\S+) .* resource = (\w+):\w+:(.+) for request
-  what: No ACL allows user $1 to perform the operation $2 on $3 $4
+  what: No ACL allows user "$1" to perform the operation $2 on $3 "$4"
   help:
   - if the client should not send this request, correct the client
   - to allow the request, {edit add the operation to users.$1.acls | allow the operation with kafka-acls}
@@ -604,7 +606,7 @@ kubectl:  # order matters: errors from a busy server can mention timeouts and ce
   help: ask the cluster administrator for permission to read this Secret
 - sign: (?i)forbidden
   help: ask the cluster administrator for the role "view" in this namespace. Without that role, the status goal can read
-    saved kubectl output from the directory that -Dkafka-k3s.status names
+    saved kubectl output (-Dkafka-k3s.status=<directory>)
 - sign: (?i)unauthorized|must be logged in|getting credentials|asked for the client to provide
   help: authenticate again, because the credentials of the context are wrong or have expired. If they came from
     /etc/rancher/k3s/k3s.yaml, copy that file again, since K3s renews it at startup
@@ -614,7 +616,7 @@ kubectl:  # order matters: errors from a busy server can mention timeouts and ce
   help: check the clock of this computer. If it is right, restart K3s on the server (systemctl restart k3s), which renews its
     certificates. Running pods keep working while the API server is unavailable
 - sign: (?i)certificate is (not )?valid for
-  help: connect to a name or address that is in the server's certificate, or add this address to tls-san of K3s
+  help: connect to a name or address that is in the server's certificate, or add the address that you use to the K3s option tls-san
 - sign: (?i)x509|certificate
   help: download the kubeconfig of the cluster again, because its CA does not match the server's certificate
 - sign: (?i)^Error from server|doesn't have a resource type

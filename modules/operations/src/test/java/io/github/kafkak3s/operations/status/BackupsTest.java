@@ -167,8 +167,8 @@ class BackupsTest {
         statusOutput(committed, NO_TOPICS + finishedPod(committed, "check", 0, PREDECESSOR));
     assertContains(
         "error: This cluster is empty, but its backup repository has the backups", output);
-    assertContains("set restore: {before: 2026-12-20T17:00:04Z}", output);
-    assertContains("set backup.startOver: 2026-12-20T17:00:04Z", output);
+    assertContains("set \"restore: {before: 2026-12-20T17:00:04Z}\"", output);
+    assertContains("set backup.startOver to 2026-12-20T17:00:04Z", output);
     assertFalse(output.contains("creates it empty"), output);
   }
 

@@ -47,7 +47,7 @@ class DataSafetyTest {
 
   /** Matches advice that hides, deletes or overwrites files without a further step. */
   private static final Pattern DIRECT_DAMAGE = Pattern.compile(
-      "(?im)mounts? an emptyDir|mount it at|delete (pvc|pv) |^(remove|overwrite) (/|this file)|^run kafka-storage format");
+      "(?im)mounts? an emptyDir|mount it at|delete (pvc|pv) |^(remove|overwrite) (/|the damaged file)|^run \"?kafka-storage format");
 
   /** Matches the words of advice that may affect data. */
   private static final Pattern DATA_VERB = Pattern.compile(
@@ -264,8 +264,8 @@ class DataSafetyTest {
    */
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      Invalid cluster.id in: /d/meta.properties. Expected NEW, but read OLD | set clusterId: OLD in kafka.yaml | KK9502
-      Expected the cluster ID to be NEW, but the stored one was OLD         | set clusterId: OLD in kafka.yaml | KK9502
+      Invalid cluster.id in: /d/meta.properties. Expected NEW, but read OLD | set clusterId to OLD in kafka.yaml | KK9502
+      Expected the cluster ID to be NEW, but the stored one was OLD         | set clusterId to OLD in kafka.yaml | KK9502
       Stored node id 7 doesn't match previous node id 0 in /d              | set the node pool's firstNodeId to 7 | KK9503
       Configured node.id 0 doesn't match stored node.id 7 in meta.properties | set the node pool's firstNodeId to 7 | KK9503
       dev-0 has a disk with records of another installation: /d/meta.properties. To | docs/taking-over-disks.md | KK9506

@@ -56,11 +56,11 @@ class SavedStatesTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-          acl-group-denied       | ERROR   | No ACL allows user ledger to use the group reports | add reports to users.ledger.groups
+          acl-group-denied       | ERROR   | No ACL allows user "ledger" to use the group "reports" | add "reports" to users.ledger.groups
           finalizer              | ERROR   | the finalizer backup.example.org/hold has not been removed | patch pod pay-2
           image-tag              | ERROR   | 4.3.1-hotfix cannot be pulled | do not delete any other pod
-          networkpolicy-clients  | ERROR   | NetworkPolicy pay blocks port 9095 | add {namespace: pay} to networkPolicy.clients
-          provisioner-down       | ERROR   | the provisioner rancher.io/local-path | get deployment local-path-provisioner
+          networkpolicy-clients  | ERROR   | NetworkPolicy "pay" blocks port 9095 | add "{namespace: pay}" to networkPolicy.clients
+          provisioner-down       | ERROR   | the storage provisioner rancher.io/local-path | get deployment local-path-provisioner
           restart-without-leader | INFO    | Pods are terminating | wait
           starved-2min           | WARNING | too little CPU time | kubectl top pods
           two-disks-lost         | ERROR   | 2 of 3 controllers have lost their disks | docs/replace-a-disk.md
