@@ -124,11 +124,11 @@ final class CompilationBuilder {
             .ifPresent(each -> findings.add(
                 CompilerRules.VERSION_MISMATCH,
                 each.location(),
-                ("environments that ask for Kafka %s and Kafka %s share this image digest. The digest "
-                        + "selects the image, so they would all run the same version")
+                ("environments that use Kafka %s and Kafka %s share this image digest. The "
+                        + "digest selects the image, so they would all run the same version")
                     .formatted(
                         pinned.get(digest).tag().orElse(""), reference.tag().orElse("")),
-                "set image.digest next to version in each environment, or remove the digest"));
+                "set a separate spec.image.digest in each environment, or remove the digest"));
       }
     }
   }

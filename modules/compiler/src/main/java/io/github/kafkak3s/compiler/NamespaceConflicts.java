@@ -27,11 +27,10 @@ final class NamespaceConflicts {
     if (first != null
         && !first.cluster().equals(owner.cluster())
         && !first.text().equals(text)) {
-      notes.add(
-          ("the environments %s and %s both generate the Namespace %s, with different labels. In"
-                  + " one Kubernetes cluster, they would overwrite each other's labels at every sync. Set"
-                  + " \"namespace: {create: false}\" in one of them")
-              .formatted(first.directory(), owner.directory(), namespace));
+      notes.add(("the environments \"%s\" and \"%s\" both generate the Namespace \"%s\", with "
+              + "different labels. In one Kubernetes cluster, they would overwrite each other's"
+              + " labels at every sync. Set \"namespace: {create: false}\" in one of them")
+          .formatted(first.directory(), owner.directory(), namespace));
     }
   }
 

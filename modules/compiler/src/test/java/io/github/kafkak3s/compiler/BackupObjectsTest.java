@@ -219,8 +219,9 @@ class BackupObjectsTest {
   void namesImagesThatDoNotFollowTheMirror() {
     String mirror = "image: {repository: registry.example.net/mirror/apache/kafka}";
     String notes = compile(S3, mirror, "metrics: {}").notes().toString();
-    assertTrue(notes.contains("backup.image: registry.example.net/mirror/restic/restic:"), notes);
-    assertTrue(notes.contains("metrics.exporter: registry.example.net/mirror/otel/"), notes);
+    assertTrue(
+        notes.contains("backup.image to \"registry.example.net/mirror/restic/restic:"), notes);
+    assertTrue(notes.contains("metrics.exporter to \"registry.example.net/mirror/otel/"), notes);
     String own = ", image: 'registry.example.net/restic:0.18.1'";
     assertFalse(compile(S3 + own, mirror).notes().toString().contains("docker.io"));
     assertFalse(compile(S3, "metrics: {}").notes().toString().contains("docker.io"));

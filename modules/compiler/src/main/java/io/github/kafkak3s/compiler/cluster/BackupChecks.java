@@ -34,8 +34,8 @@ record BackupChecks(Cluster cluster, Findings findings) {
           MISSING_FIELD,
           cluster.spec().get(KafkaSpec.RESTORE).location(),
           "spec.restore needs a backup repository to read from, but spec.backup is missing",
-          "add backup: {repository: …} to spec. If this cluster should only restore and never "
-              + "write backups, also set backup.every to never");
+          "add \"backup: {repository: …}\" to spec. If this cluster should only restore "
+              + "and never write backups, also set backup.every to \"never\"");
     }
   }
 
@@ -64,12 +64,12 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           WRONG_TYPE,
           backup.spec().get(BackupSpec.WHEN_LOST).location(),
-          "whenLost: restore cannot work together with bootstrap: false. After the loss of all "
-              + "disks, the cluster must start from empty disks before it can restore a backup, and "
-              + "bootstrap: false forbids that",
+          "\"whenLost: restore\" cannot be combined with \"bootstrap: false\". After the "
+              + "loss of all disks, the cluster must start from empty disks to restore a "
+              + "backup, which \"bootstrap: false\" forbids",
           cluster.release().isAtLeast(Threshold.GUARDED_FORMAT)
-              ? "set whenLost: wait, or remove bootstrap: false"
-              : "set whenLost: wait, or upgrade to Kafka %s and then remove bootstrap: false"
+              ? "set \"whenLost: wait\", or remove \"bootstrap: false\""
+              : "set \"whenLost: wait\", or upgrade to Kafka %s and then remove \"bootstrap: false\""
                   .formatted(Threshold.GUARDED_FORMAT.since()));
     }
     if ((backup.restoresAutomatically() || backup.restore().isPresent())
@@ -81,7 +81,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
           ("Kafka %s can drop the last batch of a restored compacted topic (KAFKA-17076). "
                   + "Consumers then never reach the end offset of that topic")
               .formatted(cluster.release().version()),
-          "set version: %s or later. That version can also restore backups that earlier versions made"
+          "set spec.version to %s or later. That version can also restore backups that earlier versions made"
               .formatted(Threshold.CLEANER_KEEPS_LAST_BATCH.since()));
     }
   }
@@ -126,9 +126,9 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           WRONG_TYPE,
           cluster.spec().get(KafkaSpec.BACKUP).location(),
-          ("backups need a working directory next to Kafka's log directory, but the pool %s uses"
-                  + " the whole volume as its log directory (logDir: \".\"). Kafka would not start with "
-                  + "the working directory among its partition directories")
+          ("backups need a working directory next to Kafka's log directory, but the pool "
+                  + "\"%s\" uses the whole volume as its log directory (logDir: \".\"). Kafka would"
+                  + " not start with the working directory among its partition directories")
               .formatted(pool.name()),
           "remove spec.backup until you have replaced these brokers with a pool that does not "
               + "set logDir");
@@ -155,9 +155,9 @@ record BackupChecks(Cluster cluster, Findings findings) {
       findings.add(
           WRONG_TYPE,
           cluster.spec().value(KafkaSpec.TOPICS).get(topic.name()).location(),
-          "topic \"%s\" has state: absent, so it would be deleted right after it is restored"
+          "topic \"%s\" has \"state: absent\", so it would be deleted right after it is restored"
               .formatted(topic.name()),
-          "remove state: absent from the topic");
+          "remove \"state: absent\" from the topic");
     }
   }
 }

@@ -58,8 +58,8 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     } else if (maxUnavailable > 0) {
       return List.of(new ResolvedDisruptionBudget(name, role, maxUnavailable));
     } else if (pods == 1) {
-      notes.add(("no PodDisruptionBudget is generated for %s, because there is only one pod, and a "
-              + "budget would block every kubectl drain of its node")
+      notes.add(("no PodDisruptionBudget is generated for %s, because there is only one pod, and"
+              + " a budget would block every \"kubectl drain\" of its node")
           .formatted(name));
     } else if (voters > 0 && toleratedVoterFailures(voters) == 0) {
       findings.add(
@@ -69,7 +69,7 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
                   + "runs a controller takes the quorum down")
               .formatted(voters, voters == 1 ? "controller" : "controllers"),
           voters == 1
-              ? "set podDisruptionBudget: 1 to accept that outage, or run 3 controllers"
+              ? "set \"podDisruptionBudget: 1\" to accept that outage, or run 3 controllers"
               : "run an odd number of controllers, such as 3 or 1");
     } else {
       reportNoToleratedFailure();

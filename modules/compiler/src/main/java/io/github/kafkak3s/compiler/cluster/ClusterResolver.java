@@ -161,7 +161,7 @@ public final class ClusterResolver {
     noteUserBlockedByNetworkPolicy(cluster);
     if (spec.value(KafkaSpec.NAMESPACE).value(KafkaSpec.NamespaceSpec.CREATE)
         && !cluster.includesNamespaceObject()) {
-      notes.add("the Namespace %s is not generated, because it belongs to Kubernetes"
+      notes.add("the Namespace \"%s\" is not generated, because it belongs to Kubernetes"
           .formatted(cluster.namespace()));
     }
     if (spec.value(KafkaSpec.STOPPED)) {
@@ -226,8 +226,8 @@ public final class ClusterResolver {
           clusterId.location(),
           "the cluster id \"%s\" %s"
               .formatted(Texts.shortenForDisplay(clusterId.value()), problem.get()),
-          "remove clusterId so that the plugin derives an id, or generate an id with "
-              + "kafka-storage.sh random-uuid");
+          "remove clusterId so that the plugin derives an id, or create an id with "
+              + "\"kafka-storage.sh random-uuid\"");
     }
   }
 
@@ -305,9 +305,9 @@ public final class ClusterResolver {
         })
         .findFirst()
         .ifPresent(user -> notes.add(
-            ("the NetworkPolicy blocks clients in namespace %1$s, where the application of user "
-                    + "%2$s is assumed to run. If the application runs there, add %1$s to "
-                    + "networkPolicy.clients. Otherwise, set users.%2$s.namespace")
+            ("the NetworkPolicy blocks clients in namespace \"%1$s\", where the application "
+                    + "of user \"%2$s\" is assumed to run. If the application runs there, add "
+                    + "\"%1$s\" to networkPolicy.clients. Otherwise, set users.%2$s.namespace")
                 .formatted(cluster.namespace(), user.getKey())));
   }
 }

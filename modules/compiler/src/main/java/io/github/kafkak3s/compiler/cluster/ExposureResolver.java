@@ -48,9 +48,9 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
       findings.add(
           WRONG_TYPE,
           located.location(),
-          "this listener has an expose field, but only client listeners can be exposed outside "
-              + "Kubernetes",
-          "set \"for: clients\" on the listener, or remove its expose field");
+          "this listener has an \"expose\" field, but only client listeners can be "
+              + "exposed outside Kubernetes",
+          "set \"for: clients\" on the listener, or remove its \"expose\" field");
     }
     if (type == ExposureType.TRAEFIK && !isEncrypted) {
       findings.add(

@@ -48,7 +48,7 @@ final class ImageResolver {
           MISSING_FIELD,
           spec.location(),
           "spec.image needs a tag, because Confluent's version numbers differ from Kafka's",
-          "set tag to the Confluent Platform version that contains your Kafka version");
+          "set spec.image.tag to the Confluent Platform version that contains your Kafka version");
       return Optional.empty();
     }
     String tag = spec.optionalValue(ImageSpec.TAG).orElse(release.version());

@@ -94,8 +94,8 @@ final class ListenerResolver {
           ("listener %s has its own certificate (tls.secret), but only a listener that is "
                   + "exposed outside Kubernetes can have one")
               .formatted(name),
-          "add an expose field to the listener, or remove its tls field. Listeners inside "
-              + "Kubernetes use the certificate from spec.tls");
+          "add an \"expose\" field to the listener, or remove its \"tls\" field. "
+              + "Listeners inside Kubernetes use the certificate from spec.tls");
     }
     Optional<Exposure> exposure = listener
         .find(ListenerSpec.EXPOSE)
@@ -107,7 +107,7 @@ final class ListenerResolver {
       findings.add(
           MISSING_FIELD,
           listener.get(ListenerSpec.TLS).location(),
-          "listener %s has tls: true, but the cluster has no certificate".formatted(name),
+          "listener %s has \"tls: true\", but the cluster has no certificate".formatted(name),
           "add spec.tls");
     }
     if (!isEncrypted && isBetweenKafkaNodes(purpose) && !hasPlaintext()) {
@@ -125,14 +125,14 @@ final class ListenerResolver {
           WRONG_TYPE,
           listener.get(ListenerSpec.AUTHENTICATION).location(),
           isEncrypted
-              ? "listener %s cannot set authentication, because %s always authenticate with their certificate"
+              ? "listener %s cannot have an \"authentication\" field, because %s always authenticate with their certificate"
                   .formatted(name, purpose.name().toLowerCase(Locale.ROOT))
               : "listener %s uses OAuth without TLS, so anyone on the network could copy"
                       .formatted(name)
                   + " the tokens",
           isEncrypted
               ? "remove the authentication field from this listener"
-              : "enable TLS with spec.tls, and remove tls: false from this listener");
+              : "enable TLS with spec.tls, and remove \"tls: false\" from this listener");
     }
     return new DeclaredListener(
         createListener(

@@ -24,9 +24,9 @@ record MetricsResolver(Findings findings) {
         findings.add(
             MISSING_FIELD,
             located.location(),
-            "no metrics would be exported, because metrics.exporter is none and metrics.jmxPort "
-                + "is not set",
-            "set jmxPort to the port of the JMX exporter agent, or remove metrics");
+            "no metrics would be exported, because metrics.exporter is \"none\" and "
+                + "metrics.jmxPort is not set",
+            "set metrics.jmxPort to the port of the JMX exporter agent, or remove spec.metrics");
       }
       for (Located<Boolean> needing :
           List.of(metrics.get(MetricsSpec.ALERTS), metrics.get(MetricsSpec.DASHBOARD))) {
@@ -34,7 +34,7 @@ record MetricsResolver(Findings findings) {
           findings.add(
               WRONG_TYPE,
               needing.location(),
-              "metrics.alerts and metrics.dashboard need the metrics exporter, but metrics.exporter is none",
+              "metrics.alerts and metrics.dashboard need the metrics exporter, but metrics.exporter is \"none\"",
               "remove \"exporter: none\" from spec.metrics");
         }
       }

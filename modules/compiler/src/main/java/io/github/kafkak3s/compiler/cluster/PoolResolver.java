@@ -107,8 +107,8 @@ record PoolResolver(
         findings.add(
             WRONG_TYPE,
             role.location(),
-            "the role %s is listed twice".formatted(role.value().configValue()),
-            "remove the duplicate from roles");
+            "the role \"%s\" is listed twice".formatted(role.value().configValue()),
+            "remove the duplicate from \"roles\"");
       }
     }
     if (roles.isEmpty()) {
@@ -134,7 +134,7 @@ record PoolResolver(
           findings.add(
               CompilerRules.NODE_ID_OVERLAP,
               pool.spec().get(PoolSpec.FIRST_NODE_ID).location(),
-              ("the node ids of pool %s (%s to %s) overlap those of pool %s (%s to %s)")
+              ("the node ids of pool \"%s\" (%s to %s) overlap those of pool \"%s\" (%s to %s)")
                   .formatted(
                       pool.name(),
                       pool.firstNodeId(),

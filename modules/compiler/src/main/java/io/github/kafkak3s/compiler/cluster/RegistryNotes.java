@@ -39,9 +39,9 @@ final class RegistryNotes {
   }
 
   private static String describe(String program, String field, String image, String mirror) {
-    return ("the image of %s is still pulled from %s, although the Kafka image comes from another"
-            + " registry. If the Kubernetes nodes cannot reach %2$s, mirror the image and set %s: "
-            + "%s")
+    return ("the image of %s is still pulled from %s, although the Kafka image comes from "
+            + "another registry. If the Kubernetes nodes cannot reach %2$s, mirror the image "
+            + "and set %s to \"%s\"")
         .formatted(program, DOCKER_HUB, field, mirror + image.substring(DOCKER_HUB.length()));
   }
 }

@@ -109,7 +109,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
           cpu.location(),
           "the CPU value %s has no unit, so it means %s cores"
               .formatted(cpu.value().toCanonicalForm(), cores),
-          "add the unit m for millicores, such as 500m for half a core");
+          "add the unit \"m\" for millicores, such as 500m for half a core");
     }
   }
 
@@ -124,7 +124,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
               .formatted(
                   text,
                   isMilli
-                      ? "tiny, because the unit m means thousandths of a byte"
+                      ? "tiny, because the unit \"m\" means thousandths of a byte"
                       : "less than 1 MiB, which is too small for memory or storage"),
           "write the size with a binary unit, such as %s"
               .formatted(isMilli ? text.substring(0, text.length() - 1) + "Mi" : "512Mi or 10Gi"));
@@ -143,7 +143,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
             option.location(),
             "the JVM option \"%s\" conflicts with the heap size that the plugin sets"
                 .formatted(option.value()),
-            "remove this option, and set the pool's heap field instead");
+            "remove this option, and set the pool's \"heap\" field instead");
       }
     }
   }

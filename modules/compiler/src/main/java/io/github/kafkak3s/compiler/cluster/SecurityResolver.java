@@ -85,7 +85,7 @@ final class SecurityResolver {
           authentication.location(),
           "%s authentication requires TLS, but spec.tls is not set"
               .formatted(authentication.value().yamlValue()),
-          "add tls: {secret: %s%s}, and create that Secret with mvn kafka-k3s:secrets"
+          "add \"tls: {secret: %s%s}\" to spec, and create that Secret with mvn kafka-k3s:secrets"
               .formatted(cluster, TLS_SECRET_SUFFIX));
     }
     if (!spec.value(KafkaSpec.USERS).isEmpty() && authentication.value() == Authentication.NONE) {
@@ -94,7 +94,7 @@ final class SecurityResolver {
           spec.value(KafkaSpec.USERS).values().iterator().next().location(),
           "spec.users has no effect, because authentication is not enabled. Every client has "
               + "full access",
-          "set authentication: scram-sha-512, or remove users");
+          "set \"authentication: scram-sha-512\", or remove spec.users");
     }
     Optional<OAuth> oauth = resolveOAuth();
     List<User> users = new ArrayList<>();
@@ -116,11 +116,12 @@ final class SecurityResolver {
         .filter(each -> each.value() == Authentication.OAUTH)
         .findFirst();
     if (spec.find(KafkaSpec.OAUTH).isEmpty()) {
-      wanted.ifPresent(each -> findings.add(
-          MISSING_FIELD,
-          each.location(),
-          "OAuth authentication requires an identity provider in spec.oauth",
-          "add spec.oauth: {issuer: <URL>, audience: <name of this cluster at the provider>}"));
+      wanted.ifPresent(
+          each -> findings.add(
+              MISSING_FIELD,
+              each.location(),
+              "OAuth authentication requires an identity provider in spec.oauth",
+              "add \"oauth: {issuer: <URL>, audience: <name of this cluster at the provider>}\" to spec"));
       return Optional.empty();
     }
     Located<OAuthSpec> provider = spec.find(KafkaSpec.OAUTH).get();
@@ -137,7 +138,7 @@ final class SecurityResolver {
       findings.add(
           WRONG_TYPE,
           provider.location(),
-          "oauth cannot be combined with mutual-tls authentication, because a user has different principals in certificates (CN=shop) and in tokens (shop)",
+          "OAuth cannot be combined with mutual TLS, because a user would have two principals, such as \"CN=shop\" with a certificate and \"shop\" with a token",
           "set spec.authentication to oauth. If some clients need passwords, set it to "
               + "scram-sha-512, which accepts both passwords and tokens");
     } else if (authentication == Authentication.OAUTH && MetricsResolver.needsExporterUser(spec)) {
@@ -146,8 +147,8 @@ final class SecurityResolver {
           spec.find(KafkaSpec.METRICS).get().location(),
           "the cluster accepts only OAuth tokens, but the metrics exporter cannot authenticate "
               + "with a token",
-          "set spec.authentication to scram-sha-512, which accepts both passwords and tokens. "
-              + "Alternatively, set metrics.exporter to none");
+          "set spec.authentication to scram-sha-512, which accepts both passwords and "
+              + "tokens. Alternatively, set metrics.exporter to \"none\"");
     }
     Optional<OAuth> oauth = OAuth.of(provider.value());
     Located<String> issuer = provider.value().get(OAuthSpec.ISSUER);
@@ -182,10 +183,10 @@ final class SecurityResolver {
           secret.isPresent() ? WRONG_TYPE : MISSING_FIELD,
           tls.location(),
           secret.isPresent()
-              ? "spec.tls sets both secret and certManager, but only one of them can provide the certificate"
-              : "spec.tls sets neither secret nor certManager, so the brokers have no certificate",
-          "set exactly one of the two fields. Use secret for an existing certificate, or "
-              + "certManager to have cert-manager issue the certificate");
+              ? "spec.tls sets both \"secret\" and \"certManager\", but only one of them can provide the certificate"
+              : "spec.tls sets neither \"secret\" nor \"certManager\", so the brokers have no certificate",
+          "set exactly one of the two fields. Use \"secret\" for an existing certificate,"
+              + " or \"certManager\" to have cert-manager issue the certificate");
       return Optional.empty();
     }
     return Optional.of(new Security(
@@ -204,7 +205,7 @@ final class SecurityResolver {
           MISSING_FIELD,
           issuer.get(TlsSpec.CertManager.KIND).location(),
           "cert-manager has no issuers of the kind " + kind,
-          "set kind to Issuer or ClusterIssuer. For an external issuer, also set group to its API group");
+          "set \"kind\" to Issuer or ClusterIssuer. For an external issuer, also set \"group\" to its API group");
     }
     return new Security.Issuer(
         issuer.value(TlsSpec.CertManager.GROUP), kind, issuer.value(TlsSpec.CertManager.ISSUER));
@@ -223,9 +224,9 @@ final class SecurityResolver {
         .ifPresent(clients -> findings.add(
             BLOCKED_NAMESPACE,
             namespace.location(),
-            "pods in namespace %s cannot connect, because that namespace is not in networkPolicy.clients"
+            "pods in namespace \"%s\" cannot connect, because that namespace is not in networkPolicy.clients"
                 .formatted(namespace.value()),
-            "add {namespace: %s} to networkPolicy.clients".formatted(namespace.value())));
+            "add \"{namespace: %s}\" to networkPolicy.clients".formatted(namespace.value())));
   }
 
   private User resolveUser(String name, Located<UserSpec> located) {
@@ -282,7 +283,7 @@ final class SecurityResolver {
           findings.add(
               INVALID_ACL,
               operation.location(),
-              "the ACL operation \"%s\" does not exist for the resource type %s in Kafka %s"
+              "the ACL operation \"%s\" does not exist for the resource type \"%s\" in Kafka %s"
                   .formatted(
                       toKebabCase(operation.value()),
                       toKebabCase(resource),
@@ -328,10 +329,11 @@ final class SecurityResolver {
           .forEach(pattern -> findings.add(
               STREAMS_WITHOUT_CREATE,
               pattern.location(),
-              ("user \"%s\" may write to the topics %s, but may not create them, and they are not in"
-                      + " spec.topics. Kafka Connect source connectors need permission to create their topics")
+              ("user \"%s\" may write to the topics \"%s\" but may not create them, and "
+                      + "spec.topics does not declare them. Kafka Connect source connectors need "
+                      + "permission to create their topics")
                   .formatted(name, pattern.value()),
-              "add acls: [{operations: [create], resource: topic, name: \"%s\"}] to the user"
+              "add this field to the user: acls: [{operations: [create], resource: topic, name: \"%s\"}]"
                   .formatted(pattern.value())));
       return;
     }
@@ -348,8 +350,8 @@ final class SecurityResolver {
         findings.add(
             STREAMS_WITHOUT_CREATE,
             pattern.location(),
-            ("user \"%s\" may read and write the topics %s but may not create them. A Kafka "
-                    + "Streams application needs permission to create its internal topics")
+            ("user \"%s\" may read and write the topics \"%s\" but may not create them. A "
+                    + "Kafka Streams application needs permission to create its internal topics")
                 .formatted(name, pattern.value()),
             ("set \"streams: %s\" on the user. This grants access to the application's topics, "
                     + "group and transactions")

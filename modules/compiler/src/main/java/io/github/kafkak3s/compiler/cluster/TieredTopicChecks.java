@@ -46,7 +46,7 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
               RETENTION_WITHOUT_EFFECT,
               declaredOptions.get(option).keyLocation(),
               "topic \"%s\" has no tiered storage, so its %s has no effect".formatted(name, option),
-              "add %s: true to the topic's config, or use %s instead"
+              "add \"%s: true\" to the topic's config, or use %s instead"
                   .formatted(REMOTE_STORAGE_ENABLE, option.replace("local.", "")));
         }
       }
@@ -59,11 +59,11 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
         findings.add(
             UNKNOWN_OPTION,
             enable.keyLocation(),
-            "topic \"%s\" has %s=true, but %s is not true in the node pool %s"
+            "topic \"%s\" has %s=true, but %s is not true in the node pool \"%s\""
                     .formatted(
                         name, REMOTE_STORAGE_ENABLE, REMOTE_STORAGE_SYSTEM_ENABLE, pool.name())
                 + REJECTION_SUFFIX,
-            "set %s: true in spec.config, for brokers and controllers"
+            "set \"%s: true\" in spec.config, for brokers and controllers"
                 .formatted(REMOTE_STORAGE_SYSTEM_ENABLE));
         return;
       }
@@ -77,7 +77,7 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
           "topic \"%s\" has %s=true and cleanup.policy=%s"
                   .formatted(name, REMOTE_STORAGE_ENABLE, policy)
               + REJECTION_SUFFIX,
-          "write cleanup.policy: delete, or remove %s. Compacted topics cannot use tiered storage"
+          "write \"cleanup.policy: delete\", or remove %s. Compacted topics cannot use tiered storage"
               .formatted(REMOTE_STORAGE_ENABLE));
     }
     long millis = controller.longValue(config, "retention.ms");

@@ -214,7 +214,7 @@ final class PatchApplier {
         YamlWriter.write(operation.value());
       } catch (IllegalArgumentException e) {
         throw new JsonPatch.Failure(
-            "its value cannot be written to a manifest (%s). To delete a field, use op: remove"
+            "its value cannot be written to a manifest (%s). To delete a field, use \"op: remove\""
                 .formatted(e.getMessage()));
       }
     }

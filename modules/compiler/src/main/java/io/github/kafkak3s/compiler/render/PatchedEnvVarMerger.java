@@ -88,7 +88,7 @@ record PatchedEnvVarMerger(boolean appendsListValues, Findings findings) {
         Severity.WARNING,
         location,
         ("the patched environment variable %s has no effect, because the command of the "
-                + "container %s overrides it")
+                + "container \"%s\" overrides it")
             .formatted(name, container),
         LIST_SEPARATORS.containsKey(name)
             ? help

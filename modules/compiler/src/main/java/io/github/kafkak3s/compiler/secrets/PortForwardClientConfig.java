@@ -120,8 +120,8 @@ public record PortForwardClientConfig(ClientOptions client, Map<String, String> 
     }
     if (!key.get().contains("BEGIN PRIVATE KEY")) {
       throw new IOException("the key in the Secret " + name
-          + " is not in PKCS#8 format, which Java requires\n  help: set privateKey: {encoding: "
-          + "PKCS8} in the cert-manager Certificate for that Secret");
+          + " is not in PKCS#8 format, which Java requires\n  help: set \"privateKey: "
+          + "{encoding: PKCS8}\" in the cert-manager Certificate for that Secret");
     }
     tls.remove("ssl.keystore.location");
     tls.put("ssl.keystore.type", "PEM");

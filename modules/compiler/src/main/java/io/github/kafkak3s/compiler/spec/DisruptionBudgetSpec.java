@@ -49,7 +49,7 @@ public record DisruptionBudgetSpec(Kind kind, OptionalInt number) {
           scalar,
           description(),
           text.equals("0")
-              ? "write none if you want no PodDisruptionBudget. A budget of 0 would block every node drain"
+              ? "write \"none\" if you want no PodDisruptionBudget. A budget of 0 would block every node drain"
               : "",
           WRONG_TYPE,
           findings);

@@ -140,7 +140,7 @@ final class FieldTypes {
             scalar,
             description(),
             scalar.text().endsWith("i")
-                ? "use the unit m or g, because the JVM does not accept Mi or Gi"
+                ? "use the unit \"m\" or \"g\", because the JVM does not accept \"Mi\" or \"Gi\""
                 : "",
             WRONG_TYPE,
             findings);

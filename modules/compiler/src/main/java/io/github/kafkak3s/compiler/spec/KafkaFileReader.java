@@ -110,7 +110,7 @@ public final class KafkaFileReader {
         findings.add(
             WRONG_TYPE,
             named.location(),
-            "the environments field is present, but lists no environment",
+            "the \"environments\" field is empty",
             "add an environment, or remove the field");
       }
     } else {

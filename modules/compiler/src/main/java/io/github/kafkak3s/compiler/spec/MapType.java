@@ -94,10 +94,9 @@ record MapType<T>(ValueType<String> key, ValueType<T> value)
         findings.add(
             WRONG_TYPE,
             entry.keyLocation(),
-            ("the field \"%s\" is directly under %s, but that level must hold names of your "
-                    + "choice, each with its own fields")
+            ("the field \"%s\" is directly under %s, but it belongs inside a named entry")
                 .formatted(entry.name(), SectionType.dottedPathOf(map)),
-            "add a line with a name above this field, and indent the fields under that name");
+            "add a line with a name of your choice above this field, and indent the fields under that name");
         return true;
       } else {
         String name = Texts.shortenForDisplay(named.name());
@@ -105,7 +104,7 @@ record MapType<T>(ValueType<String> key, ValueType<T> value)
             WRONG_TYPE,
             entry.keyLocation(),
             "the field \"%s\" is not indented under \"%s\"".formatted(entry.name(), name),
-            "indent all fields of \"%s\" further than that name".formatted(name));
+            "indent all fields of \"%s\" one level deeper than that name".formatted(name));
         return true;
       }
     }

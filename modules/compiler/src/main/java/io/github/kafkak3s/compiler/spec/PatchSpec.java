@@ -78,7 +78,7 @@ public final class PatchSpec extends SpecSection<PatchSpec> {
         findings.add(
             WRONG_TYPE,
             map.get("op").orElse(map).location(),
-            "the op field of a patch operation must be one of %s, but it is \"%s\""
+            "the \"op\" field of a patch operation must be one of %s, but it is \"%s\""
                 .formatted(String.join(", ", OPS), Texts.shortenForDisplay(op)),
             NearestName.didYouMeanHint(op, OPS));
       }

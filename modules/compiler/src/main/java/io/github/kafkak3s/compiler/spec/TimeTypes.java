@@ -185,7 +185,7 @@ final class TimeTypes {
             scalar,
             "is not a whole number of " + (isDays ? "days" : "seconds"),
             DurationText.mayMeanMonths(scalar.text())
-                ? "write a number of days, such as 90d for three months. The unit m means minutes"
+                ? "write a number of days, such as 90d for three months. The unit \"m\" means minutes"
                 : "round it to whole " + (isDays ? "days" : "seconds"),
             findings);
       }

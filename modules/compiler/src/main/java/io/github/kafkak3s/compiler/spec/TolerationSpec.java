@@ -40,20 +40,20 @@ public final class TolerationSpec extends SpecSection<TolerationSpec> {
     if (find(KEY).isEmpty() && !exists) {
       reportInvalidToleration(
           "that has no key, unless its operator is Exists",
-          "add a key, or set operator: Exists",
+          "add a key, or set \"operator: Exists\"",
           findings);
     }
     if (exists && find(VALUE).isPresent()) {
       reportInvalidToleration(
           "that has both the operator Exists and a value",
-          "remove the value, or set operator: Equal",
+          "remove the value, or set \"operator: Equal\"",
           findings);
     }
     if (find(SECONDS).isPresent()
         && optionalValue(EFFECT).filter("NoExecute"::equals).isEmpty()) {
       reportInvalidToleration(
           "that has tolerationSeconds, unless its effect is NoExecute",
-          "set effect: NoExecute, or remove tolerationSeconds",
+          "set \"effect: NoExecute\", or remove tolerationSeconds",
           findings);
     }
   }

@@ -208,7 +208,7 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
       return Optional.empty();
     }
     return Optional.of(
-        "set this Kubernetes field with a patch in spec.patches that adds the path %s/%s."
+        "to set this Kubernetes field, add a patch to spec.patches with the path %s/%s."
                 .formatted(path, name)
             + " The patch replaces any generated value at that path");
   }

@@ -91,8 +91,9 @@ final class BreakingChanges {
    */
   void reportStoredValueChange(
       Rule rule, SourceLocation location, String message, String help, String value) {
-    String condition = "Keep your change only if %s shows that the disks already have the new %s"
-        .formatted(statusCommand(), value);
+    String condition =
+        "Keep your change only if \"%s\" shows that the disks already have the new %s"
+            .formatted(statusCommand(), value);
     report(rule, location, message, help, condition + ". " + acceptSentence("In that case", rule));
   }
 
@@ -105,11 +106,11 @@ final class BreakingChanges {
         location,
         message,
         help,
-        accept + ". This command changes the running cluster: " + command);
+        accept + ". The command for the running cluster is: " + command);
   }
 
   private static String acceptSentence(String condition, Rule rule) {
-    return condition + ", run generate with -Dkafka-k3s.accept=" + rule.id();
+    return condition + ", run the generate goal with -Dkafka-k3s.accept=" + rule.id();
   }
 
   private boolean report(
@@ -123,7 +124,7 @@ final class BreakingChanges {
     }
     String advice = environment.isEmpty()
         ? help
-        : help + ". This concerns environments." + environment + " in kafka.yaml";
+        : help + ". This applies to the environment \"" + environment + "\" in kafka.yaml";
     findings.add(rule, location, message, isError ? advice + ". " + howToAccept : advice);
     return isError;
   }

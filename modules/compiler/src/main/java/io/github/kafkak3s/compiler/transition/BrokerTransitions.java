@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
   private static final int MAX_LISTED_NAMES = 4;
   private static final String RESTARTER_ADVICE =
-      "set spec.restarter to true. This adds a Deployment that restarts the Kafka pods one "
-          + "at a time, and only while all other pods are ready";
+      "set spec.restarter to true to add a Deployment that restarts the Kafka pods "
+          + "one at a time, and only while all other pods are ready";
 
   void checkChanges() {
     checkStaleImageDigests();
@@ -81,11 +81,11 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     if (!excluded.isEmpty()) {
       breaking.addStep(
           ROLLING_RESTART,
-          ("before you deploy this change, make sure that a Kubernetes node is free for %s. The "
-                  + "running pods still have the anti-affinity rules of an older plugin version, which "
-                  + "keep new pods off their nodes regardless of the spread field. If no node is free, "
-                  + "undo this change and first deploy a new value of spec.restart, which updates those "
-                  + "rules. Then repeat the change")
+          ("before you deploy this change, make sure that a Kubernetes node is free for "
+                  + "%s. The running pods still have the anti-affinity rules of an older plugin "
+                  + "version, which keep new pods off their nodes regardless of the \"spread\" "
+                  + "field. If no node is free, postpone this change until you have deployed a new "
+                  + "value of spec.restart, which updates those rules")
               .formatted(joinAbbreviated(excluded)));
     }
   }
@@ -153,7 +153,7 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
                     + "cluster metadata in the format of a newer release")
                 .formatted(was.release().minorVersion(), now.release().minorVersion()),
             ("set spec.version back to its previous value. A downgrade is possible only if "
-                    + "kafka-features.sh describe shows metadata version %s or older")
+                    + "\"kafka-features.sh describe\" shows metadata version %s or older")
                 .formatted(now.release().minorVersion()));
         return;
       }
@@ -178,7 +178,9 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
       return;
     }
     String restart = "this change restarts the pods of the StatefulSet%s %s"
-        .formatted(sets.size() == 1 ? "" : "s", joinAbbreviated(sets));
+        .formatted(
+            sets.size() == 1 ? "" : "s",
+            joinAbbreviated(sets.stream().map(set -> "\"" + set + "\"").toList()));
     if (after.hasRestarter()) {
       breaking.addStep(ROLLING_RESTART, restart + ", one pod at a time");
       return;

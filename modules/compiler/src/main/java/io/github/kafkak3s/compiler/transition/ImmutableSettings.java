@@ -60,9 +60,9 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
           TIERED_STORAGE_ENABLE
               + " is no longer true, but existing topics still use tiered storage. The brokers will "
               + "not start while any topic has remote.storage.enable=true",
-          "keep tiered storage if you need the uploaded records, because turning it off deletes them."
-              + " Otherwise, first deploy remote.storage.enable: false and"
-              + " remote.log.delete.on.disable: true in the config of each tiered topic");
+          "keep tiered storage if you need the uploaded records, because turning it off "
+              + "deletes them. Otherwise, first deploy \"remote.storage.enable: false\" and "
+              + "\"remote.log.delete.on.disable: true\" in the config of each tiered topic");
     }
   }
 
@@ -92,8 +92,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
                 + " Since Kafka 4.1, this setting is stored in the cluster metadata, which overrides "
                 + "the config file")
             .formatted(MIN_ISR, retainedMinIsr, now),
-        "first change min.insync.replicas in the running cluster with the command at the end "
-            + "of this message",
+        "first change min.insync.replicas in the running cluster",
         command);
   }
 
@@ -112,8 +111,8 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
                       settingValue(before, partitions),
                       settingValue(after, partitions),
                       topic),
-              "set the property back to its previous value. Kafka uses this partition count to find"
-                  + " the coordinator of each group or transaction"));
+              "set the property back to its previous value, because Kafka uses this partition"
+                  + " count to find the coordinator of each group or transaction"));
     }
     compareInternalTopicSetting(prefix + "min.isr", topic, MIN_ISR);
     compareInternalTopicSetting(prefix + "segment.bytes", topic, "segment.bytes");
@@ -195,27 +194,34 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
         && isChanged(DEFAULT_REPLICATION_FACTOR)) {
       return;
     }
-    List<String> kept = new ArrayList<>();
+    Map<String, List<String>> topicsByKeptFactor = new LinkedHashMap<>();
     Map<String, String> factors = new LinkedHashMap<>();
     INTERNAL_TOPICS_BY_PREFIX.forEach(
         (prefix, topic) -> factors.put(prefix + "replication.factor", topic));
-    factors.put(DEFAULT_REPLICATION_FACTOR, "each topic created with default settings");
+    factors.put(DEFAULT_REPLICATION_FACTOR, "existing topics with default settings");
     factors.forEach((option, topics) -> {
       boolean isRaised = isUpdatedByProvisioner(topics, StateLine.REPLICAS)
           && Digits.parseOrMinusOne(settingValue(after, option), 4)
               > Digits.parseOrMinusOne(settingValue(before, option), 4);
       if (isChanged(option) && !isRaised) {
-        kept.add("%s (stays at %s instead of %s)"
-            .formatted(topics, settingValue(before, option), settingValue(after, option)));
+        topicsByKeptFactor
+            .computeIfAbsent(
+                "%s instead of %s"
+                    .formatted(settingValue(before, option), settingValue(after, option)),
+                any -> new ArrayList<>())
+            .add(topics);
       }
     });
-    if (!kept.isEmpty()) {
+    if (!topicsByKeptFactor.isEmpty()) {
+      List<String> kept = new ArrayList<>();
+      topicsByKeptFactor.forEach(
+          (factor, topics) -> kept.add("The replication factor stays at %s for %s"
+              .formatted(factor, Texts.joinWithAnd(topics))));
       breaking.addStep(
           REPLICATION_CHANGED,
-          "the new replication factor applies only to new topics. An existing topic keeps its "
-              + "replication factor unless you set its replicationFactor in spec.topics. This affects"
-              + " "
-              + Texts.joinWithAnd(kept));
+          "the new replication factor applies only to new topics. To change an existing "
+              + "topic, set its replicationFactor in spec.topics. "
+              + String.join(". ", kept));
     }
   }
 

@@ -59,17 +59,18 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
     breaking.reportChange(
         TWO_PHASE_LISTENER_CHANGE,
         was.location(),
-        ("the %s listener changes from %s to %s in one step. During the rolling restart, Kafka"
-                + " nodes that have restarted cannot connect to those that have not")
+        ("the %s listener changes from %s to %s in one step. During the rolling restart,"
+                + " the restarted Kafka nodes cannot connect to the other Kafka nodes")
             .formatted(
                 role == Role.BROKER ? "inter-broker" : "controller",
                 was.describeListener(old),
                 now.describeListener(next)),
         isToTls == was.listenersByName().get(old).protocol().isEncrypted()
             ? "in spec.listeners, go back to the previous name and port of the listener " + old
-            : ("set spec.tls.plaintext to \"%s\" in this commit. A migration to TLS goes through the"
-                    + " values used, open and closed, and a migration back reverses that order. Deploy each"
-                    + " value only after every pod has restarted with the previous one")
+            : ("set spec.tls.plaintext to \"%s\" in this commit. Enabling TLS takes three "
+                    + "deployments: \"used\" adds the TLS listeners, \"open\" switches the Kafka "
+                    + "nodes to TLS, and \"closed\" removes the plaintext listeners. To disable TLS, "
+                    + "reverse the order. Let every pod restart before you deploy the next value")
                 .formatted(step));
     return true;
   }
@@ -92,20 +93,18 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
       breaking.reportChange(
           CLIENT_LISTENER_CHANGED,
           was.location(),
-          "the listener " + was.describeListener(first)
-              + next.map(to -> (to.isEmpty()
-                          ? " loses its external address"
-                          : " gets the external address " + to)
-                      + ". Clients that use the old address can no longer connect")
-                  .orElse(
-                      " is removed or changed. Clients that use this listener can no longer connect to a "
-                          + "broker once that broker has restarted"),
+          next.map(to -> describeAddressChange(first, known, to)
+                  + ". Clients that use the old address can no longer connect")
+              .orElse("the listener " + was.describeListener(first)
+                  + " is removed or changed. Clients that use this listener can no longer"
+                  + " connect to a broker once that broker has restarted"),
           kept.stream()
               .filter(name ->
                   was.listenersByName().get(name).externalAddress().isEmpty() == known.isEmpty())
               .findFirst()
-              .map(name -> "before you deploy this change, switch those clients to the listener "
-                  + was.describeListener(name))
+              .map(name ->
+                  "before you deploy this change, switch the affected clients to the listener "
+                      + was.describeListener(name))
               .orElseGet(() -> helpForKeepingListener(first, was, now)));
     }
     checkCertificateHostNames(was, now);
@@ -142,9 +141,19 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
     if (!names.isEmpty() && !secrets.isEmpty()) {
       breaking.addStep(
           SECRET_NEEDED,
-          ("before you deploy this change, renew the certificate in the Secret %s so that it "
-                  + "includes %s. Otherwise, external clients fail to verify the host name")
+          ("before you deploy this change, renew the certificate in the Secret \"%s\" so "
+                  + "that it includes %s. Otherwise, external clients fail to verify the host name")
               .formatted(String.join(", ", secrets), String.join(", ", names)));
     }
+  }
+
+  private static String describeAddressChange(String listener, String from, String to) {
+    if (to.isEmpty()) {
+      return "the listener %s loses its external address %s".formatted(listener, from);
+    }
+    return from.isEmpty()
+        ? "the listener %s moves from its internal address to the external address %s"
+            .formatted(listener, to)
+        : "the external address of listener %s changes from %s to %s".formatted(listener, from, to);
   }
 }

@@ -75,10 +75,10 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     boolean isRejected = breaking.reportChange(
         QUORUM_CHANGE,
         changed.get().property().keyLocation(),
-        ("this change alters controller.quorum.voters (%s), but the cluster has a static "
-                + "quorum. During the rolling restart, controllers with different voter lists can elect"
-                + " different leaders. New controllers with empty disks can even erase the cluster "
-                + "metadata")
+        ("a static quorum cannot change its voters, but this change %s in "
+                + "controller.quorum.voters. During the rolling restart, controllers with "
+                + "different voter lists can elect different leaders. New controllers with empty "
+                + "disks can even erase the cluster metadata")
             .formatted(describeVoterChanges(added, gone)),
         gone.isEmpty()
             ? scaleUpInstruction(now.size(), added.size())
@@ -96,11 +96,10 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
       breaking.reportChange(
           QUORUM_CHANGE,
           voters.property().keyLocation(),
-          ("this change gives the controllers other node ids in controller.quorum.voters (%s), "
-                  + "but the voters of a static quorum must not change")
+          ("the node ids of the voters in a static quorum must not change, but this change"
+                  + " %s in controller.quorum.voters")
               .formatted(describeVoterChanges(added, gone)),
-          ("fix the error %s about the changed node ids first. This error disappears once you "
-                  + "undo or accept that change")
+          ("undo or accept the change of node ids (error %s), which also resolves this " + "error")
               .formatted(NODE_ID_CHANGE.id()));
     }
   }
@@ -123,16 +122,16 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
           .formatted(firstNodeIdHelp(), brokerPoolSnippet(added), controllers + 1);
     }
     if (after.isReleaseBefore(Threshold.QUORUM_UPGRADE)) {
-      return "first upgrade to Kafka 4.1 or later, and add the controllers afterwards. The plugin "
-          + "can add controllers to a running cluster only from that version on";
+      return "first upgrade to Kafka 4.1 or later, and add the controllers afterwards. With "
+          + "older Kafka versions, the plugin cannot add controllers to a running cluster";
     }
     if (!before.release().equals(after.release())) {
       return "deploy the new spec.version first, in a commit of its own. Add the controllers afterwards";
     }
     return after.nodes().values().stream()
             .anyMatch(node -> node.formatCommand().guard() == EmptyDiskGuard.OPEN_POLICY)
-        ? "set bootstrap: false in spec, so that the new controllers join the running cluster "
-            + "instead of forming a new one"
+        ? "set \"bootstrap: false\" in spec, so that the new controllers join the running"
+            + " cluster instead of forming a new one"
         : "first deploy any change to the image or to the listeners between Kafka nodes, in a "
             + "commit of its own. Add the controllers afterwards";
   }
@@ -144,7 +143,7 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
   private String firstNodeIdHelp() {
     return after.statefulSets().size() > 1
         ? ""
-        : " and set firstNodeId: %s in the existing pool"
+        : " and set \"firstNodeId: %s\" in the existing pool"
             .formatted(after.nodes().values().stream()
                 .flatMap(node -> node.nodeId().stream())
                 .reduce(Math::min)
@@ -197,8 +196,8 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
                 BrokerTransitions.joinAbbreviated(pods),
                 hasMajority ? "" : ". The remaining controllers would not be a majority"),
         hasMajority
-            ? "keep these controllers. If you do remove them, you must also remove them from the "
-                + "quorum, with a command that generate then prints"
+            ? "keep these controllers, or remove them from the quorum as well. If you accept "
+                + "the change, the plugin prints the command that removes them from the quorum"
             : "keep at least %s controllers".formatted(voters / 2 + 1 | 1));
     if (hasMajority) {
       breaking.addStep(
@@ -236,8 +235,8 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
   }
 
   private static String describeVoterChanges(Set<String> added, Set<String> removed) {
-    String plus = added.isEmpty() ? "" : "it adds " + String.join(", ", added);
-    String minus = removed.isEmpty() ? "" : "it removes " + String.join(", ", removed);
+    String plus = added.isEmpty() ? "" : "adds " + String.join(", ", added);
+    String minus = removed.isEmpty() ? "" : "removes " + String.join(", ", removed);
     return plus + (plus.isEmpty() || minus.isEmpty() ? "" : " and ") + minus;
   }
 }

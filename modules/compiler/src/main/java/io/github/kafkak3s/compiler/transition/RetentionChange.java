@@ -83,7 +83,7 @@ record RetentionChange(IndexedBundle before, IndexedBundle after, BreakingChange
         location,
         what
             + ". Soon after they restart, the brokers delete the records that exceed the new limit",
-        "to keep these records, set %s: %s in spec.config".formatted(option, was));
+        "to keep these records, set \"%s: %s\" in spec.config".formatted(option, was));
   }
 
   private static long retentionBytesOf(IndexedBundle facts) {

@@ -58,8 +58,8 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
       breaking.reportChange(
           BROKER_REMOVED,
           location,
-          ("%s before their replicas were moved away with spec.drain. Partitions without another"
-                  + " replica would lose their records")
+          ("%s without first moving their replicas away with spec.drain. Partitions "
+                  + "without another replica would lose their records")
               .formatted(describeRemoval(undrained)),
           drainHelp(undrained));
     } else if (before.isStopped()) {
@@ -69,8 +69,8 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
           ("%s while the cluster is stopped, so spec.drain may not have moved their replicas "
                   + "away yet. Partitions without another replica would lose their records")
               .formatted(describeRemoval(gone)),
-          ("first start the cluster, by removing spec.stopped in a commit of its own. Remove the"
-                  + " brokers once %s shows them as %s")
+          ("first start the cluster, by removing spec.stopped in a commit of its own. "
+                  + "Remove the brokers once \"%s\" shows them as %s")
               .formatted(breaking.statusCommand(), EMPTY_STATUS));
     } else {
       if (after.hasAdmissionPolicy()) {
@@ -78,8 +78,9 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
       }
       breaking.addStep(
           BROKER_REMOVED,
-          ("deploy this change only after the commit with spec.drain has been deployed and %s "
-                  + "has shown %s as %s. Otherwise, you remove brokers that still hold replicas")
+          ("deploy this change only after the commit with spec.drain has been deployed and"
+                  + " \"%s\" has shown %s as %s. Otherwise, you remove brokers that still hold "
+                  + "replicas")
               .formatted(
                   breaking.statusCommand(), BrokerTransitions.joinAbbreviated(gone), EMPTY_STATUS));
     }
@@ -96,12 +97,12 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     List<String> deleted =
         gone.stream().filter(pod -> !after.nodes().containsKey(pod)).toList();
     if (deleted.stream().anyMatch(before.nodes(Role.CONTROLLER)::containsKey)) {
-      return "give the node pool its previous name again. A pool with controllers cannot be "
+      return "restore the previous name of the node pool. A pool with controllers cannot be "
           + "renamed or replaced";
     }
     boolean mayBeRenamed = !deleted.isEmpty() && controllersThatBecomeBrokers().isEmpty();
     return (mayBeRenamed
-            ? "if you only renamed the node pool, give it its previous name again. Otherwise, "
+            ? "if you only renamed the node pool, restore its previous name. Otherwise, "
             : "")
         + drainHelp(gone);
   }
@@ -112,7 +113,7 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     List<String> promoted = controllersThatBecomeBrokers();
     String keep = "Keep the old brokers in spec.nodePools, and add ";
     String spread =
-        ". Set spread: preferred on both pools, unless each broker has its own Kubernetes node";
+        ". Set \"spread: preferred\" on both pools, unless each broker has its own Kubernetes node";
     if (!promoted.isEmpty()) {
       steps.add(
           keep + "the broker role to " + BrokerTransitions.joinAbbreviated(promoted) + spread);
@@ -123,14 +124,14 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
       steps.add(keep + "the new brokers" + spread);
     }
     steps.add((steps.isEmpty() ? keep : "Add ")
-        + "drain: [%s] to spec, which moves the replicas of these pods to the other brokers"
-            .formatted(String.join(", ", leaving)));
+        + "\"drain: [%s]\" to spec".formatted(String.join(", ", leaving)));
     steps.add(
-        "Once %s shows the old brokers as %s, remove them from both spec.nodePools and spec.drain"
+        "Once \"%s\" shows the old brokers as %s, remove them from both spec.nodePools and spec.drain"
             .formatted(breaking.statusCommand(), EMPTY_STATUS));
     return IntStream.range(0, steps.size())
         .mapToObj(index -> "(%s) %s".formatted(index + 1, steps.get(index)))
-        .collect(Collectors.joining(". ", "deploy each of these steps as a separate commit. ", ""));
+        .collect(Collectors.joining(
+            ". ", "move the replicas first, with one deployment per step. ", ""));
   }
 
   private List<String> controllersThatBecomeBrokers() {
@@ -154,10 +155,9 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
               + "replicas are copied to them automatically. The existing pods restart if their config"
               + " changes");
     } else if (!added.isEmpty()) {
-      addWaitStep(
-          "after you deploy this change, a share of the existing partition replicas and leaders"
-              + " is moved automatically to "
-              + BrokerTransitions.joinAbbreviated(added));
+      addWaitStep("after you deploy this change, some of the existing partition replicas and "
+          + "leaders are moved automatically to "
+          + BrokerTransitions.joinAbbreviated(added));
     }
     if (!drained.isEmpty()) {
       addWaitStep(

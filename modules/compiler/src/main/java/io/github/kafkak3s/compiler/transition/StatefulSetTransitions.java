@@ -45,7 +45,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         reportImmutableChange(
             was,
             was.locationOf("spec", field),
-            "spec.%s of StatefulSet %s changes".formatted(field, name));
+            "spec.%s of StatefulSet \"%s\" changes".formatted(field, name));
       }
     }
   }
@@ -57,7 +57,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       reportImmutableChange(
           was,
           was.locationOf("spec", "volumeClaimTemplates"),
-          "the volumes of StatefulSet %s change from [%s] to [%s]"
+          "the volumes of StatefulSet \"%s\" change from [%s] to [%s]"
               .formatted(
                   name, String.join(", ", claims.keySet()), String.join(", ", newClaims.keySet())));
     }
@@ -66,7 +66,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         breaking.reportChange(
             STORAGE_SHRINK,
             old.location(),
-            "this change removes the volume \"%s\" from StatefulSet %s. The cluster would lose the data on that volume"
+            "this change removes the volume \"%s\" from StatefulSet \"%s\". The cluster would lose the data on that volume"
                 .formatted(claim, name),
             "add the volume back to the storage field of the node pool");
       } else if (!Transitions.haveEqualValuesAt(old, newClaims.get(claim), "metadata")
@@ -94,8 +94,8 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         breaking.reportStoredValueChange(
             STORAGE_SHRINK,
             directories.get(i).location(),
-            ("the log directory of StatefulSet %s changes from %s to %s. Kafka will exit at the "
-                    + "next restart if its records are still in the old directory")
+            ("the log directory of StatefulSet \"%s\" changes from %s to %s. Kafka will exit"
+                    + " at the next restart if its records are still in the old directory")
                 .formatted(name, directory, newDirectory),
             "set storage.logDir of the node pool back to its previous value",
             "log directory");
@@ -108,8 +108,8 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       breaking.reportStoredValueChange(
           STORAGE_SHRINK,
           was.locationOf(RUN_AS_USER_PATH),
-          ("the user id (runAsUser) of StatefulSet %s changes from %s to %s. Kafka will exit at "
-                  + "the next restart if its files still belong to the old user")
+          ("the user id (runAsUser) of StatefulSet \"%s\" changes from %s to %s. Kafka "
+                  + "will exit at the next restart if its files still belong to the old user")
               .formatted(name, user, newUser),
           "set runAsUser back to its previous value",
           "file owner");
@@ -144,13 +144,13 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       reportStorageClassChange(
           set,
           was.locationOf("spec"),
-          "the storage class of the volume \"%s\" of StatefulSet %s changes from \"%s\" to \"%s\", but an existing PVC cannot change its class"
+          "the storage class of volume \"%s\" in StatefulSet \"%s\" changes from \"%s\" to \"%s\", but an existing PVC cannot change its class"
               .formatted(claim, set.name(), oldClass, newClass));
     } else if (isSmallerQuantity(newSize, size)) {
       breaking.reportChange(
           STORAGE_SHRINK,
           was.locationOf("spec", "resources", "requests", "storage"),
-          "the volume \"%s\" of StatefulSet %s shrinks from %s to %s, but an existing PVC cannot shrink"
+          "the volume \"%s\" of StatefulSet \"%s\" shrinks from %s to %s, but an existing PVC cannot shrink"
               .formatted(claim, set.name(), size, newSize),
           "set storage.size of the node pool back to its previous value");
       addRecreateStep(set);
@@ -158,9 +158,9 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
       reportImmutableChange(
           set,
           was.location(),
-          "the PVC template \"%s\" of StatefulSet %s changes".formatted(claim, set.name()));
+          "the PVC template \"%s\" of StatefulSet \"%s\" changes".formatted(claim, set.name()));
     } else {
-      String change = "the size of the volume \"%s\" of StatefulSet %s changes from %s to %s"
+      String change = "the size of volume \"%s\" in StatefulSet \"%s\" changes from %s to %s"
           .formatted(claim, set.name(), size, newSize);
       if (before.storageClass(was).isNodeLocal()) {
         reportLocalVolumeResize(set, was, change);
@@ -168,10 +168,10 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         reportImmutableChange(set, was.location(), change);
         breaking.addStep(
             IMMUTABLE_CHANGE,
-            ("expand the existing PVCs yourself, because Kubernetes applies the new size only to "
-                    + "new PVCs. If storage class %s cannot expand volumes, go back to the previous "
-                    + "storage.size instead. The plugin raises log.retention.bytes along with the size, so "
-                    + "the old volumes would fill up")
+            ("expand the existing PVCs yourself, because Kubernetes applies the new size "
+                    + "only to new PVCs. If storage class \"%s\" cannot expand volumes, go back to "
+                    + "the previous storage.size instead. The plugin raises log.retention.bytes along"
+                    + " with the size, so the old volumes would fill up")
                 .formatted(oldClass),
             "for pod in %s; do kubectl -n %s patch pvc %s-$pod -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"%s\"}}}}'; done"
                 .formatted(joinPodNames(set), set.namespace(), claim, newSize));
@@ -186,24 +186,25 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         STORAGE_SHRINK,
         location,
         message,
-        "set storage.class of the node pool back to its previous value. The new class applies"
-            + " only to new PVCs, and "
+        "set storage.class of the node pool back to its previous value. "
             + onlyCopy
-                .map(data -> "the existing PVCs hold the only copy of " + data)
-                .orElse("you would have to replace the disk of each pod"));
+                .map(data ->
+                    "Do not delete the existing PVCs, because they hold the only copy of " + data)
+                .orElse("To use the new class, you would have to replace the PVC of each pod"));
     addRecreateStep(set);
     breaking.addStep(
         STORAGE_SHRINK,
         onlyCopy
             .map(data ->
-                ("do not delete the PVCs of StatefulSet %s, because they hold the only copy of %s. "
-                        + "Before you replace these PVCs, add more Kafka nodes, as docs/scaling.md describes")
+                ("do not delete the PVCs of StatefulSet \"%s\", because they hold the only copy "
+                        + "of %s. Before you replace these PVCs, add more Kafka nodes, as docs/scaling.md"
+                        + " describes")
                     .formatted(set.name(), data))
             .orElse(
-                ("to use the new storage class, replace the PVCs of StatefulSet %s, one pod at a time."
-                        + " Deleting a PVC destroys the partitions that have no other replica, so first move "
-                        + "them away by listing the pod in spec.drain. Then replace the PVC as "
-                        + "docs/replace-a-disk.md describes")
+                ("to use the new storage class, replace the PVCs of StatefulSet \"%s\", one pod "
+                        + "at a time. Deleting a PVC destroys the partitions that have no other replica, "
+                        + "so first move those partitions away by listing the pod in spec.drain. Then "
+                        + "replace the PVC as docs/replace-a-disk.md describes")
                     .formatted(set.name())));
   }
 
@@ -228,7 +229,7 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
   private void reportLocalVolumeResize(K8sObject set, YamlMap claim, String change) {
     String retention = before.explicitSetting(RETENTION_BYTES, "-1");
     String newRetention = after.explicitSetting(RETENTION_BYTES, "-1");
-    String effect = "Storage class %s does not expand existing volumes"
+    String effect = "Storage class \"%s\" does not expand existing volumes"
         .formatted(claim.textAt("spec", "storageClassName"));
     if (!retention.equals(newRetention)) {
       effect += ". The brokers would still restart, and %s would change from %s to %s per partition"
@@ -245,8 +246,8 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
             .formatted(RETENTION_BYTES));
     breaking.addStep(
         IMMUTABLE_CHANGE,
-        ("before you deploy this change, check that the Kubernetes nodes that run StatefulSet "
-                + "%s have enough free disk space. %s")
+        ("before you deploy this change, check that the Kubernetes nodes that run "
+                + "StatefulSet \"%s\" have enough free disk space. %s")
             .formatted(set.name(), effect));
     addRecreateStep(set);
   }
@@ -270,8 +271,9 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         location,
         what + ". The API server rejects this change to an existing StatefulSet, so applying the "
             + "manifests will fail",
-        "undo the change. If you keep it, you must recreate the StatefulSet, and generate "
-            + "then prints a command that does not stop the pods");
+        "undo the change, or recreate the StatefulSet. If you accept the change, the "
+            + "plugin prints a command that recreates the StatefulSet while its pods keep "
+            + "running");
     addRecreateStep(set);
   }
 
@@ -282,10 +284,11 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
   private void addRecreateStep(K8sObject set) {
     breaking.addStep(
         IMMUTABLE_CHANGE,
-        ("right after you push this change to Git, delete StatefulSet %s with "
-                + "--cascade=orphan, which keeps its pods running. Then sync again. Until you do, the "
-                + "API server rejects the new StatefulSet, but Argo CD still applies the new ConfigMap."
-                + " A pod that restarts in the meantime gets the new configuration with its old volumes")
+        ("right after you push this change to Git, delete StatefulSet \"%s\" with the "
+                + "command below, which keeps its pods running. Then sync again. While the old "
+                + "StatefulSet exists, Argo CD can apply the new ConfigMap but not the new "
+                + "StatefulSet. A pod that restarts during that time gets the new configuration "
+                + "with its old volumes")
             .formatted(set.name()),
         "kubectl -n %s delete statefulset %s --cascade=orphan"
             .formatted(set.namespace(), set.name()));
@@ -301,10 +304,10 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
     if (hasNodeLocalVolume(was) && !labels.isEmpty()) {
       breaking.addStep(
           ROLLING_RESTART,
-          ("the pods of StatefulSet %s can run only on the Kubernetes nodes that hold their "
-                  + "local volumes. Before you deploy this change, give those nodes the labels %s, or the"
-                  + " pods become Pending. To move the pods instead, follow \"Moving to other nodes\" in "
-                  + "docs/kubernetes-nodes.md")
+          ("the pods of StatefulSet \"%s\" can run only on the Kubernetes nodes that hold "
+                  + "their local volumes. Before you deploy this change, give those nodes the "
+                  + "labels \"%s\", or the pods become Pending. To move the pods instead, follow "
+                  + "\"Moving to other nodes\" in docs/kubernetes-nodes.md")
               .formatted(name, String.join(", ", labels)));
     }
   }

@@ -42,13 +42,13 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
         TOPIC_DROPPED,
         "Removing a topic from kafka.yaml does not delete it, so it stays in the cluster with"
             + " all its records",
-        "to keep the records, do nothing. To delete a topic and its records permanently, list"
-            + " it in spec.topics with state: absent");
+        "to keep the records, do nothing. To delete a topic and its records "
+            + "permanently, list it in spec.topics with \"state: absent\"");
     reportRemovedDeclarations(
         Kind.USER,
         USER_DROPPED,
         "Removing a user from kafka.yaml does not delete it, so its credentials and ACLs still work",
-        "to delete a user, list it in spec.users with state: absent");
+        "to delete a user, list it in spec.users with \"state: absent\"");
   }
 
   /** Returns the committed topics or users that are not declared absent, sorted by name. */
@@ -76,7 +76,7 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
                   kind.token(),
                   dropped.size() == 1 ? "" : "s",
                   BrokerTransitions.joinAbbreviated(
-                      dropped.stream().map(StateLine::name).toList()),
+                      dropped.stream().map(line -> "\"" + line.name() + "\"").toList()),
                   consequence),
           help);
     }
@@ -89,10 +89,10 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
       breaking.reportChange(
           PARTITIONS_DECREASED,
           was.location(),
-          "the partition count of topic %s drops from %s to %s, but Kafka cannot remove partitions"
+          "the partition count of topic \"%s\" drops from %s to %s, but Kafka cannot remove partitions"
               .formatted(name, partitions.getAsInt(), fewer.getAsInt()),
-          ("set partitions back to %s. If you need fewer partitions, declare a new topic with "
-                  + "another name and copy the records to it")
+          ("set the topic's \"partitions\" field back to %s. If you need fewer partitions,"
+                  + " declare a new topic with another name and copy the records to it")
               .formatted(partitions.getAsInt()));
     }
     int present = partitions.orElse(defaultPartitionCount(before));
@@ -107,8 +107,8 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
       breaking.reportChange(
           REPLICATION_CHANGED,
           was.location(),
-          ("the replication factor of topic %s drops from %s to %s. The surplus replicas are "
-                  + "deleted when you deploy this change, so %s")
+          ("the replication factor of topic \"%s\" drops from %s to %s. The surplus "
+                  + "replicas are deleted when you deploy this change, so %s")
               .formatted(
                   name,
                   replicas,
@@ -128,15 +128,16 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
   private Optional<String> checkPartitionIncrease(
       String name, int partitions, int newPartitions, StateLine was, StateLine now) {
     if (!isCompacted(was, before) && !isCompacted(now, after)) {
-      return Optional.of("topic %s (from %s to %s)".formatted(name, partitions, newPartitions));
+      return Optional.of(
+          "topic \"%s\" (from %s to %s partitions)".formatted(name, partitions, newPartitions));
     }
     breaking.reportChange(
         PARTITIONS_INCREASED,
         was.location(),
-        "the partition count of the compacted topic %s rises from %s to %s. Most keys move to another partition, and their outdated values stay in the old partition forever"
+        "the partition count of the compacted topic \"%s\" rises from %s to %s. Most keys move to another partition, and their outdated values stay in the old partition forever"
             .formatted(name, partitions, newPartitions),
-        ("set partitions back to %s. If you need more partitions, declare a new topic with "
-                + "another name and copy the records to it")
+        ("set the topic's \"partitions\" field back to %s. If you need more partitions, "
+                + "declare a new topic with another name and copy the records to it")
             .formatted(partitions));
     return Optional.empty();
   }

@@ -34,11 +34,12 @@ import java.util.stream.Stream;
  */
 public final class Transitions {
   private static final String MOVED_DIRECTORY_MESSAGE =
-      "the manifests of this cluster have moved from %s to a new directory. If you delete "
-          + "the old Argo CD Application or Flux Kustomization too early, the brokers are deleted"
-          + " with it, so keep to this order. (1) %s the old directory, and commit. (2) Create an"
-          + " Application or Kustomization for the new directory. (3) Once the new one is Synced "
-          + "or Ready, delete the old one";
+      "the manifests of this cluster have moved from %s to a new directory. If you "
+          + "delete the old Argo CD Application or Flux Kustomization too early, the "
+          + "brokers are deleted with it, so follow these steps in order. (1) %s the old "
+          + "directory, and commit. (2) Create an Application or Kustomization for the new "
+          + "directory. (3) Once it is Synced or Ready, delete the old Application or "
+          + "Kustomization";
   private static final String EXPLAIN_ENVIRONMENTS_COMMAND =
       "mvn kafka-k3s:explain -Dpage=environments";
 
@@ -158,8 +159,8 @@ public final class Transitions {
     for (String secret : issued) {
       breaking.addStep(
           SECRET_NEEDED,
-          ("%screate the Secret %s with the TLS certificate and key of the external listener, "
-                  + "unless that Secret already exists")
+          ("%screate the Secret \"%s\" with the TLS certificate and key of the external "
+                  + "listener, unless that Secret already exists")
               .formatted(when, secret),
           "kubectl -n %s create secret tls %s --cert=tls.crt --key=tls.key"
               .formatted(after.namespacedClusterName().replaceFirst("/.*", ""), secret));
@@ -167,7 +168,7 @@ public final class Transitions {
     if (!secrets.isEmpty()) {
       breaking.addStep(new ManualStep(
           SECRET_NEEDED,
-          "%screate any of these Secrets that do not exist yet, because the pods need them to start: %s"
+          "%screate the Secrets that the pods need to start (%s), unless they already exist"
               .formatted(when, String.join(", ", secrets)),
           "mvn kafka-k3s:secrets" + breaking.environmentOption(),
           !existingSecrets.isEmpty()));
@@ -238,7 +239,7 @@ public final class Transitions {
       breaking.reportChange(
           BROKER_REMOVED,
           before.statefulSets().values().iterator().next().location(),
-          "renaming cluster %s to %s creates a new cluster with empty disks. All records stay on the old disks"
+          "renaming cluster \"%s\" to \"%s\" creates a new cluster with empty disks. All records stay on the old disks"
               .formatted(before.namespacedClusterName(), after.namespacedClusterName()),
           "set metadata.name and metadata.namespace back to their previous values. If you want "
               + "a second cluster, use a separate kafka.yaml and outputDirectory");
@@ -305,9 +306,10 @@ public final class Transitions {
       String[] identity = after.namespacedClusterName().split("/", 2);
       breaking.addStep(
           ROLLING_RESTART,
-          ("if you deploy with kubectl apply, delete the finished Job that applied the previous "
-                  + "topics and users. Otherwise, that Job would not run again if you revert this change."
-                  + " To delete it, run kubectl -n %s delete job -l kafka-k3s/cluster=%s")
+          ("if you deploy with \"kubectl apply\", delete the finished Job that applied the"
+                  + " previous topics and users. Otherwise, that Job would not run again if you "
+                  + "revert this change. To delete it, run kubectl -n %s delete job -l "
+                  + "kafka-k3s/cluster=%s")
               .formatted(identity[0], identity[1]));
     }
   }
@@ -328,7 +330,7 @@ public final class Transitions {
             ("the cluster id changes from %s to %s. Kafka does not start on a disk that was "
                     + "formatted with another cluster id")
                 .formatted(was.text(), String.join(", ", now)),
-            "if the cluster has already run with the old id, keep that id by setting clusterId: "
+            "if the cluster has already run with the old id, keep that id by setting spec.clusterId to "
                 + was.text(),
             "cluster id"));
   }
@@ -353,9 +355,9 @@ public final class Transitions {
       if (!before.podsAllowedToReformat().containsKey(pod)) {
         breaking.addStep(
             REFORMAT_LEFT_ON,
-            ("once the replicas of pod %s are in sync, remove the pod from spec.reformat and run "
-                    + "generate again. While it is listed there, the pod formats any empty disk without "
-                    + "warning")
+            ("once the replicas of pod %s are in sync, remove the pod from spec.reformat and"
+                    + " run the generate goal again. While the pod is listed there, it formats any "
+                    + "empty disk without warning")
                 .formatted(pod));
       }
     });

@@ -120,7 +120,8 @@ class PatchApplierTest {
     render(parsePatch("Service", "kafka", operation));
     Finding finding = onlyFinding();
     assertEquals("KK0011", finding.rule().id());
-    assertTrue(finding.message().contains("To delete a field, use op: remove"), finding.message());
+    assertTrue(
+        finding.message().contains("To delete a field, use \"op: remove\""), finding.message());
   }
 
   @Test

@@ -92,7 +92,7 @@ class TimeTypesTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       14              | write 14d for 14 days
-      3m              | The unit m means minutes
+      3m              | The unit "m" means minutes
       36h             | is not a whole number of days
       1 month         | months and years vary in length
       P1M             | months and years vary in length

@@ -141,8 +141,7 @@ class TransitionsTest {
     BundleChanges changes = Transitions.compareBundles(
         CommittedBundles.of(output, "deploy"), bundles, Set.of(), new Findings());
     assertEquals(
-        "create any of these Secrets that do not exist yet, because the pods need them to start: "
-            + "kafka-tls, kafka-user-reports, kafka-user-shop",
+        "create the Secrets that the pods need to start (kafka-tls, kafka-user-reports, kafka-user-shop), unless they already exist",
         changes.steps().get("kafka").get(0).instruction());
   }
 
@@ -196,7 +195,7 @@ class TransitionsTest {
         findingsFor(output, change.compileRevert(), Set.of("KK9505")).get(0);
     assertEquals(TransitionRules.QUORUM_CHANGE, refused.rule());
     assertEquals(
-        "keep at least 3 controllers. To continue anyway, run generate with -Dkafka-k3s.accept=KK9504",
+        "keep at least 3 controllers. To continue anyway, run the generate goal with -Dkafka-k3s.accept=KK9504",
         refused.help());
   }
 
@@ -215,7 +214,8 @@ class TransitionsTest {
     writeCommittedBundles(output, change);
     List<Bundle> after = change.compileAfterChange();
     String help = findingsFor(output, after, Set.of()).get(0).help();
-    assertTrue(help.endsWith("In that case, run generate with -Dkafka-k3s.accept=" + rule), help);
+    assertTrue(
+        help.endsWith("In that case, run the generate goal with -Dkafka-k3s.accept=" + rule), help);
     assertEquals(List.of(), findingsFor(output, after, Set.of(rule)));
   }
 
