@@ -130,7 +130,7 @@ class GenerateMojoTest {
     assertTrue(
         message.endsWith("\nIf " + bundle
             + " was never applied to a cluster, delete it, or restore from Git the version"
-            + " that was last applied. Then run generate again"),
+            + " that was last applied. Then run the generate goal again"),
         message);
   }
 

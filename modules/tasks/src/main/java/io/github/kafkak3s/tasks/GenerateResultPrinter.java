@@ -132,7 +132,7 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation, BundleCh
     return directories.isEmpty()
         ? ""
         : ("\nIf %s was never applied to a cluster, delete it, or restore from Git the"
-                + " version that was last applied. Then run generate again")
+                + " version that was last applied. Then run the generate goal again")
             .formatted(directories);
   }
 
