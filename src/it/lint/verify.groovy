@@ -11,7 +11,7 @@ assert log =~ /(?m)^::warning file=manifests\/kafka\.yaml,line=14,col=16,title=K
 assert new File(basedir, 'baseline.txt').text.contains('KK9001 apps StatefulSet kafka ')
 assert log =~ /manifests: no findings .* in the baseline/
 assert log.contains('## When to suppress')
-assert log.contains('Fixed KK7004 short-grace: StatefulSet kafka gives Kafka only 9 s to shut down')
+assert log.contains('Fixed KK7004 short-grace: StatefulSet "kafka" gives Kafka only 9 s to shut down')
 assert new File(basedir, 'fix.yaml').text.contains('terminationGracePeriodSeconds: 120} # soon')
 assert log.contains('+++ fix.yaml (fixed)')
 assert log.contains('  7 |     kafka: {replics: 3, storage: {size: 10Gi}}')

@@ -36,7 +36,7 @@ final class FieldHelpApplier {
             + "(?:, and a memory limit of (\\w+))?",
         FieldHelpApplier::setVariable);
     EDITS.put(
-        "^set (\\w+): (\\w+) in the (Service) ([\\w-]+)(, and add another Service)?",
+        "^set (\\w+): (\\w+) in the (Service) \"([\\w-]+)\"(, and add another Service)?",
         (object, help) -> {
           getOrCreateNestedMap(object.findObject(help.group(3), help.group(4)), "spec")
               .put(help.group(1), parseValue(help.group(2)));
@@ -82,7 +82,7 @@ final class FieldHelpApplier {
         "^remove (?:this (?:setting|variable|field)|one of the two \\w+)" + CLAUSE_END_REGEX,
         (object, help) -> object.removeValue());
     EDITS.put(
-        "^write (\\w+): (\\S+)(?: in the volume claim template)?$",
+        "^write (\\w+): (\\S+)(?: in the PVC template)?$",
         (object, help) -> object
             .mapWithField(help.group(1))
             .map(each -> each.put(help.group(1), parseValue(help.group(2))) != help)

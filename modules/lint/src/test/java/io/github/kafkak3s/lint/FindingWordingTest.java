@@ -28,7 +28,7 @@ class FindingWordingTest {
       KK2101 | bad-deployment-of-brokers | only one of the pods can register
       KK3503 | bad-short-name-alone | set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=3
       KK3503 | bad-short-name-before-the-usual-one | set KAFKA_DEFAULT_REPLICATION_FACTOR=3
-      KK1002 | bad-misspelt-volume | mount data instead
+      KK1002 | bad-misspelt-volume | mount "data" instead
       KK5017 | bad-port-of-kafka-behind-traefik | advertise kafka.example.com:443
       KK6002 | bad-limit-of-a-topic | set retention.bytes=2576351232 and segment.bytes=858783744
       """)

@@ -39,6 +39,6 @@ class NetworkPolicyImpactTest {
 
     assertEquals(1, findings.size(), findings::toString);
     String message = findings.get(0).finding().message();
-    assertTrue(message.contains("blocks the pods of StatefulSet kafka"), message);
+    assertTrue(message.contains("blocks the pods of StatefulSet \"kafka\""), message);
   }
 }

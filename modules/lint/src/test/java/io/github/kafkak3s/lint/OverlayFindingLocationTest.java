@@ -218,7 +218,8 @@ class OverlayFindingLocationTest {
         List.of("base/kafka.yaml:13:7 KK7003", "base/kafka.yaml:17:11 KK2101"),
         formatFindings(found));
     assertEquals(
-        "the pods of StatefulSet kafka have no readiness probe", found.get(0).message());
+        "the pods of StatefulSet \"kafka\" have no readiness probe",
+        found.get(0).message());
     assertEquals(
         "the pods kafka-0 and kafka-1 both have the node id 0 (in the output of the kustomization in overlays/live)",
         found.get(1).message());

@@ -58,7 +58,7 @@ class ExposedLocalhostTest {
       throws IOException {
     assertEquals(
         List.of(
-            "error KK5017 Service kafka-0-laptop exposes the listener LAPTOP of kafka-0 to external clients, but that listener is advertised as "
+            "error KK5017 Service \"kafka-0-laptop\" exposes the listener LAPTOP of kafka-0 to external clients, but that listener is advertised as "
                 + host + ":30001; " + HELP),
         externalAccessFindings(directory, KAFKA_YAML.formatted(1, "NodePort", host, 30000)));
   }

@@ -61,11 +61,11 @@ class GuaranteesTest {
   void reportsSmallestFailureAndFix() throws IOException {
     assertEquals(
         List.of(
-            "kafka.yaml:9:29: error KK3508 guarantee-broken: guarantees.writes.nodeFailures is 2,"
+            "kafka.yaml:9:29: error KK3508 guarantee-broken: guarantees.writes.nodeFailures promises to tolerate 2 node failures,"
                 + " but writes stop when 2 nodes that run kafka-0 and kafka-1 fail"
                 + " | the quorum has no majority, so Kafka cannot elect leaders or create topics"
                 + " | run 5 controllers, each on its own node",
-            "kafka.yaml:11:32: error KK3508 guarantee-broken: guarantees.durability.nodeFailures is 3, but acknowledged records are lost when 3 nodes that run kafka-0, kafka-1 and kafka-2 fail (default topics) | each partition of default topics has only 3 replicas | raise the replication factor of default topics to 4, and run at least that many brokers"),
+            "kafka.yaml:11:32: error KK3508 guarantee-broken: guarantees.durability.nodeFailures promises to tolerate 3 node failures, but acknowledged records are lost when 3 nodes that run kafka-0, kafka-1 and kafka-2 fail (default topics) | each partition of default topics has only 3 replicas | raise the replication factor of default topics to 4, and run at least that many brokers"),
         guaranteeFindings("""
             bootstrap: false
             nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}""", """

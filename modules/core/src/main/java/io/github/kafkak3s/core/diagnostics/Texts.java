@@ -1,5 +1,6 @@
 package io.github.kafkak3s.core.diagnostics;
 
+import java.util.Collection;
 import java.util.List;
 
 /** Formats untrusted input for display in messages. */
@@ -46,6 +47,16 @@ public final class Texts {
     return last < 1
         ? String.join("", names)
         : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+  }
+
+  /** Puts a name or value in double quotes, without escaping it. */
+  public static String quote(String text) {
+    return '"' + text + '"';
+  }
+
+  /** Quotes each name and joins the names as {@link #joinWithAnd} does. */
+  public static String quoteAll(Collection<String> names) {
+    return joinWithAnd(names.stream().map(Texts::quote).toList());
   }
 
   /** Appends the Unicode escape of a code point. */

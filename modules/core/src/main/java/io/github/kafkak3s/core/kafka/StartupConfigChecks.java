@@ -70,7 +70,7 @@ public final class StartupConfigChecks {
     long larger = numberOrDefault(order.larger(), Long.MAX_VALUE);
     if (smaller > larger && !(order.isUnboundedBelowOne() && larger <= 0)) {
       recordFailureIfExplicit(
-          "lower the first setting in the message, or raise the second",
+          "lower %s, or raise %s".formatted(order.smaller(), order.larger()),
           order.smaller(),
           order.larger());
     }
@@ -95,7 +95,7 @@ public final class StartupConfigChecks {
     String delay = "connection.failed.authentication.delay.ms";
     if (numberOrDefault(idle, -1) >= 0 && numberOrDefault(delay, -1) >= numberOrDefault(idle, -1)) {
       recordFailureIfExplicit(
-          "set the first setting in the message to a lower value than the second", delay, idle);
+          "set %s to a lower value than %s".formatted(delay, idle), delay, idle);
     }
     String connections = "max.connections.per.ip";
     if (numberOrDefault(connections, 1) == 0 && !written.test(connections + ".overrides")) {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.proof;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
@@ -71,8 +72,9 @@ public record TopicGroup(String name, int replicas, int minIsr) {
         // rule KK3006 reports them.
         if (replicas > 0 && replicas <= cluster.brokers().size()) {
           long own = Math.min(call.minIsr().orElse((long) least.get()), replicas);
-          String name =
-              call.topic().map(topic -> "topic " + topic).orElse("topics created by a script");
+          String name = call.topic()
+              .map(topic -> "topic " + Texts.quote(topic))
+              .orElse("topics created by a script");
           addIfDistinct(new TopicGroup(name, (int) replicas, (int) own), topics.get());
         }
       }

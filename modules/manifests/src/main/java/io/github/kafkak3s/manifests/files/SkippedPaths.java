@@ -54,12 +54,12 @@ final class SkippedPaths {
   void add(String name, Path path) {
     if (TEMPLATE_NAME.matcher(name).matches()) {
       skipped.add(new SkippedPath(
-          path, name, "lint does not render templates", "run lint on the rendered files"));
+          path, name, "lint does not render templates", "run the lint goal on the rendered files"));
     } else if (Files.isDirectory(path) && !path.endsWith(".git")) {
       String reason = Files.isSymbolicLink(path)
           ? "lint does not follow links to directories"
           : "lint skips hidden directories";
-      skipped.add(new SkippedPath(path, name, reason, "run lint on this directory too"));
+      skipped.add(new SkippedPath(path, name, reason, "run the lint goal on this directory too"));
     }
   }
 
@@ -75,7 +75,7 @@ final class SkippedPaths {
         hasBroker ? Severity.WARNING : Severity.INFO,
         SourceLocation.ofFile(name),
         "this Helm chart is not checked, because lint does not render templates",
-        "run lint on the output of helm template"));
+        "run the lint goal on the output of helm template"));
   }
 
   /**

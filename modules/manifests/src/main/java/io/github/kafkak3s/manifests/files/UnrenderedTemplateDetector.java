@@ -42,8 +42,8 @@ final class UnrenderedTemplateDetector {
             "the file is a %s (it has %s in line %s), and kubectl does not render templates"
                 .formatted(isHelm ? "Helm template" : "template", start.group(), number),
             isHelm
-                ? "move the file into its chart, and run lint on the output of helm template"
-                : "run lint on the rendered files");
+                ? "move the file into its chart, and run the lint goal on the output of helm template"
+                : "run the lint goal on the rendered files");
       }
     }
     return parseError;

@@ -268,7 +268,7 @@ public final class KustomizeBuild {
       if (isSame || other != null && (resource.isHashed || !other.id().equals(object.id()))) {
         notes.recordBuildError(
             object.node(),
-            "the kustomization contains %s twice".formatted(object.displayName()),
+            "the kustomization contains %s twice".formatted(object.quotedName()),
             isSame
                 ? "list the object's file or base only once"
                 : "remove or rename one of the two objects");
@@ -295,7 +295,9 @@ public final class KustomizeBuild {
         KustomizeFiles.itemsOfFields(fields, "helmCharts", "helmChartInflationGenerator")) {
       String name = chart.textAt("name") + chart.textAt("chartName");
       layer.addExternalSource(
-          chart, "the output of the chart " + name, new KustomizeOutcome.ExternalSource(name, ""));
+          chart,
+          "the output of the chart " + Texts.quote(name),
+          new KustomizeOutcome.ExternalSource(name, ""));
     }
     for (YamlNode path : fields.itemsAt("generators")) {
       boolean isOfSecrets = FileNames.isManifest(path.textAt())

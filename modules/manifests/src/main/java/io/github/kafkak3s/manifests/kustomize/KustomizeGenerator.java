@@ -121,7 +121,7 @@ final class KustomizeGenerator {
   private void addDataEntry(YamlScalar key, YamlScalar value, byte[] bytes) {
     if (texts.containsKey(key.text()) || binaries.containsKey(key.text())) {
       recordGeneratorError(
-          "has the key %s twice".formatted(Texts.shortenForDisplay(key.text())),
+          "has the key \"%s\" twice".formatted(Texts.shortenForDisplay(key.text())),
           "remove one of the two keys");
     }
     if (!isSecret && Arrays.equals(value.text().getBytes(UTF_8), bytes)) {
@@ -136,7 +136,8 @@ final class KustomizeGenerator {
   }
 
   private void recordGeneratorError(String problem, String help) {
-    layer.notes.recordBuildError(name, "the generator %s %s".formatted(name.text(), problem), help);
+    layer.notes.recordBuildError(
+        name, "the generator \"%s\" %s".formatted(name.text(), problem), help);
   }
 
   /**
@@ -201,7 +202,7 @@ final class KustomizeGenerator {
         layer.reportNoMatch(
             BuildEffect.REJECTED,
             entry.at("behavior"),
-            "the kustomization contains no %s to %s".formatted(object.displayName(), behavior),
+            "the kustomization contains no %s to %s".formatted(object.quotedName(), behavior),
             "use the name and namespace that the object has in the base, or remove behavior");
       }
     } else if (isNew || found.size() > 1) {

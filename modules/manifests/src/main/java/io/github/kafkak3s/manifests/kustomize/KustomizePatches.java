@@ -1,5 +1,6 @@
 package io.github.kafkak3s.manifests.kustomize;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.JsonPatch;
 import io.github.kafkak3s.core.yaml.JsonPointer;
 import io.github.kafkak3s.core.yaml.YamlList;
@@ -123,8 +124,10 @@ record KustomizePatches(
     String namespace = patch.namespace();
     String what = "the patch is for %s %s, which the kustomization "
         .formatted(
-            patch.displayName(),
-            namespace.isEmpty() ? "without namespace" : "in the namespace " + namespace);
+            patch.quotedName(),
+            namespace.isEmpty()
+                ? "without namespace"
+                : "in the namespace " + Texts.quote(namespace));
     if (found.isEmpty()) {
       layer.notes.unmatchedPatches.add(patch);
       layer.reportNoMatch(
@@ -193,7 +196,7 @@ record KustomizePatches(
               operation,
               "the patch of %s fails: %s"
                   .formatted(
-                      resource.object().displayName(),
+                      resource.object().quotedName(),
                       operation.textAt("op").equals("test")
                           ? "its test operation does not match"
                           : e.getMessage()),

@@ -117,7 +117,7 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
       layer.notes.recordBuildError(
           node,
           "%s has no field %s"
-              .formatted(resource.object().displayName(), Texts.shortenForDisplay(path)),
+              .formatted(resource.object().quotedName(), Texts.shortenForDisplay(path)),
           path.matches(".*\\w\\[.*")
               ? "refer to a list item by index or name, as in containers.0 or containers.[name=kafka]"
               : "correct the path");

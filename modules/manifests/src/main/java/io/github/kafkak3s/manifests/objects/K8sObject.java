@@ -1,6 +1,7 @@
 package io.github.kafkak3s.manifests.objects;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.Collections;
@@ -141,6 +142,14 @@ public final class K8sObject {
   /** Returns the kind and name for messages, such as {@code StatefulSet kafka}. */
   public String displayName() {
     return name.isEmpty() ? "the " + kind : kind + " " + name;
+  }
+
+  /**
+   * Returns the kind and the quoted name, such as {@code StatefulSet "node"}. Findings use this
+   * form, because a name can look like a word of the sentence.
+   */
+  public String quotedName() {
+    return name.isEmpty() ? "the " + kind : kind + " " + Texts.quote(name);
   }
 
   /** Returns the location of the object's first line. */

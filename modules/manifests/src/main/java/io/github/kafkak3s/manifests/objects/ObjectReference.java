@@ -1,6 +1,7 @@
 package io.github.kafkak3s.manifests.objects;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ public record ObjectReference(
     for (YamlNode claim : workload.claimTemplates()) {
       collector.addFieldReference(
           ReferencePurpose.STORAGE_CLASS,
-          "the claim template " + claim.textAt("metadata", "name"),
+          "the PVC template " + Texts.quote(claim.textAt("metadata", "name")),
           "StorageClass",
           claim.at("spec"),
           "storageClassName");
@@ -111,7 +112,7 @@ public record ObjectReference(
     }
 
     void addVolumeReferences(YamlNode volume) {
-      String by = "the volume " + volume.textAt("name");
+      String by = "the volume " + Texts.quote(volume.textAt("name"));
       addFileReferences(by, volume, "ConfigMap", volume.at("configMap"), "name");
       addFileReferences(by, volume, "Secret", volume.at("secret"), "secretName");
       for (YamlNode source : volume.itemsAt("projected", "sources")) {

@@ -289,4 +289,9 @@ public record Workload(
   public String displayName() {
     return object.displayName();
   }
+
+  /** Returns the kind and the quoted name, such as {@code StatefulSet "node"}. */
+  public String quotedName() {
+    return object.quotedName();
+  }
 }

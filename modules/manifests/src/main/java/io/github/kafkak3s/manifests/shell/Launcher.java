@@ -1,5 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.manifests.shell.Command.FailureHandling;
 import io.github.kafkak3s.manifests.shell.Command.LaunchMode;
 import java.util.ArrayList;
@@ -213,7 +214,8 @@ final class Launcher {
           run.state.files.put(path, StreamContent.REMOVED);
         }
       } else if (isWritten) {
-        run.recordUnresolved(name + ", which may change " + ShellText.ofRaw(word.raw()));
+        run.recordUnresolved("the command " + Texts.quote(name) + ", which may change "
+            + ShellText.ofRaw(word.raw()));
         run.state.files.put(path, StreamContent.unknown(run.currentScriptLine()));
       }
     }

@@ -24,7 +24,7 @@ public final class BudgetBlocksDrain implements LintRule {
                 disruption.location(),
                 "%s has %s for %s, so no pod can ever be evicted"
                     .formatted(
-                        budget.object().displayName(),
+                        budget.object().quotedName(),
                         disruption.displayName(),
                         isOne ? "one pod" : disruption.pods() + " pods"))
             .consequence("kubectl drain never completes, and node upgrades stop")

@@ -56,7 +56,7 @@ public final class BudgetBreaksQuorum implements LintRule {
               plan.keyLocationOf("spec", "drain", "disableEviction"),
               "%s sets disableEviction, so its drains ignore Kafka's PodDisruptionBudget and delete the pods%s"
                   .formatted(
-                      plan.displayName(),
+                      plan.quotedName(),
                       concurrency > 1 ? " on %s nodes at once".formatted(concurrency) : ""))
           .consequence(
               concurrency > 1
@@ -134,7 +134,7 @@ public final class BudgetBreaksQuorum implements LintRule {
             "%s in %s allows drains to evict %s pods%s, but %s tolerates the loss of only %s"
                 .formatted(
                     disruption.displayName(),
-                    disruption.budget().object().displayName(),
+                    disruption.budget().object().quotedName(),
                     evicted,
                     earlierBudgets.isEmpty()
                         ? " at once"

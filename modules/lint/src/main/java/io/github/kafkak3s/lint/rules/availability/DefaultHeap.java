@@ -3,6 +3,7 @@ package io.github.kafkak3s.lint.rules.availability;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -61,7 +62,7 @@ public final class DefaultHeap implements TemplateRule {
     reporter
         .at(
             limit.location(),
-            "the memory limit of %s in container %s is less than 1 MiB"
+            "the memory limit of %s in container \"%s\" is less than 1 MiB"
                 .formatted(text, node.container().name()))
         .severity(Severity.ERROR)
         .consequence("the container is OOMKilled before Kafka starts")
@@ -112,7 +113,8 @@ public final class DefaultHeap implements TemplateRule {
     Reporter.FindingBuilder report = reporter
         .at(
             node.container().envLocation(),
-            HEAP_VARIABLE + " is not set in container " + node.container().name()
+            HEAP_VARIABLE + " is not set in container "
+                + Texts.quote(node.container().name())
                 + (isKilled
                     ? ", and the default of 1 GiB does not fit into the memory limit of %sMi"
                         .formatted(limit)

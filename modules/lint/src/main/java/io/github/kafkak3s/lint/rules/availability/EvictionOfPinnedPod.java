@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint.rules.availability;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
@@ -45,9 +46,9 @@ public final class EvictionOfPinnedPod implements TemplateRule {
             location,
             ("the pods of %s are evicted %s s after their node becomes unreachable, but their volumes of the")
                     .formatted(
-                        workload.displayName(),
+                        workload.quotedName(),
                         toleration.map(each -> each.textAt(TOLERATION_SECONDS)).orElse("300"))
-                + " storage class " + directory.storageClass().orElse("")
+                + " storage class " + Texts.quote(directory.storageClass().orElse(""))
                 + " exist only on that node")
         .related(directory.volumeLocation(), "the volume")
         .consequence(

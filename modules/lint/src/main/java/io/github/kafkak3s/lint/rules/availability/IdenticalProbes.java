@@ -23,7 +23,7 @@ public final class IdenticalProbes implements TemplateRule {
       reporter
           .at(
               readiness.get().location(),
-              "the readinessProbe and the livenessProbe of container %s are identical"
+              "the readinessProbe and the livenessProbe of container \"%s\" are identical"
                   .formatted(container.name()))
           .related(liveness.get().location(), "the liveness probe")
           .consequence("the kubelet restarts a broker that is slow for a moment, instead of only "

@@ -14,7 +14,7 @@ public final class ImplicitProbeTiming implements TemplateRule {
         reporter
             .at(
                 probe.location(),
-                ("%s of container %s does not set timeoutSeconds, periodSeconds or "
+                ("%s of container \"%s\" does not set timeoutSeconds, periodSeconds or "
                         + "failureThreshold")
                     .formatted(probe.field(), node.container().name()))
             .consequence(

@@ -19,7 +19,7 @@ public final class ImplicitUpdateStrategy implements WorkloadRule {
     }
     if (object.node().at("spec", "updateStrategy") == null) {
       reporter
-          .at(object.keyLocationOf("spec"), object.displayName() + " has no updateStrategy")
+          .at(object.keyLocationOf("spec"), object.quotedName() + " has no updateStrategy")
           .consequence("Kubernetes uses the default strategy, RollingUpdate")
           .help("set updateStrategy: {type: RollingUpdate}");
     } else if (object.node().textAt("spec", "updateStrategy", "type").equals("OnDelete")
@@ -27,7 +27,7 @@ public final class ImplicitUpdateStrategy implements WorkloadRule {
       reporter
           .at(
               object.keyLocationOf("spec", "updateStrategy"),
-              object.displayName() + " has the updateStrategy OnDelete")
+              object.quotedName() + " has the updateStrategy OnDelete")
           .severity(Severity.WARNING)
           .consequence(
               "a change of the pod template reaches a pod only after someone deletes that pod")

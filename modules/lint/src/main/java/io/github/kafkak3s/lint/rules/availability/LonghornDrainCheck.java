@@ -33,7 +33,7 @@ final class LonghornDrainCheck {
                     object,
                     object.keyLocationOf("parameters"),
                     ("%s gives Kafka's volumes only one Longhorn replica. By default, Longhorn blocks the drain of a node that holds the last replica of a volume")
-                        .formatted(object.displayName()))
+                        .formatted(object.quotedName()))
                 .consequence("kubectl drain never completes, and node upgrades stop")
                 .help(
                     "set Longhorn's node-drain-policy to allow-if-replica-is-stopped. Do not remove a drained node, because it still holds the only copy of its volumes"));

@@ -44,7 +44,7 @@ public final class NoDisruptionBudget implements ClusterRule {
               "no PodDisruptionBudget selects %s of %s"
                   .formatted(
                       first.replicas() == 1 ? "the pod" : "the %s pods".formatted(first.replicas()),
-                      object.displayName()))
+                      object.quotedName()))
           .markLatent()
           .consequence((mustRunOnSeparateNodes(cluster, uncovered)
                   ? "if several nodes are drained at the same time, their Kafka pods are evicted together. Then "
@@ -54,7 +54,7 @@ public final class NoDisruptionBudget implements ClusterRule {
       for (Workload other : uncovered.subList(1, uncovered.size())) {
         report.related(
             other.object().location(),
-            other.object().displayName() + " has no PodDisruptionBudget either");
+            other.object().quotedName() + " has no PodDisruptionBudget either");
       }
     }
   }

@@ -12,7 +12,7 @@ public final class NoPriority implements WorkloadRule {
       reporter
           .at(
               workload.podSpecLocation(),
-              workload.displayName() + " does not set a priorityClassName")
+              workload.quotedName() + " does not set a priorityClassName")
           .consequence(
               "when a node runs out of memory, the kubelet gives Kafka's pods no priority over other pods, and may evict them")
           .help(

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint.rules.availability;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
@@ -36,16 +37,17 @@ public final class NoResources implements TemplateRule {
       reporter
           .at(
               workload.locationOfPodSpecField("containers"),
-              "%s has containers without a memory %s: %s"
+              "%s sets no memory %s for the %s %s"
                   .formatted(
-                      workload.displayName(),
+                      workload.quotedName(),
                       isFirst ? "request or limit" : "limit",
-                      String.join(", ", unlimited)))
+                      unlimited.size() == 1 ? "container" : "containers",
+                      Texts.quoteAll(unlimited)))
           .severity(isFirst ? Severity.WARNING : Severity.INFO)
           .consequence(
               isFirst
                   ? "when the node runs out of memory, these pods are killed first"
-                  : "these containers can use up the memory of their node")
+                  : "a container without a limit can use up the memory of its node")
           .help(
               "set resources.requests.memory and resources.limits.memory. For the Kafka container, use twice the heap size");
     }

@@ -80,7 +80,7 @@ public final class NoSpareNode implements LintRule {
                 .formatted(
                     pods,
                     group.stream()
-                        .map(node -> node.workload().displayName())
+                        .map(node -> node.workload().quotedName())
                         .collect(Collectors.joining(" and ")),
                     nodes == 1 ? "one node" : nodes + " nodes"))
         .severity(tooMany ? Severity.ERROR : areBound ? Severity.INFO : WARNING)
@@ -96,7 +96,7 @@ public final class NoSpareNode implements LintRule {
                         ? "set spread: preferred on these pools"
                         : "make the anti-affinity preferred instead of required")
                 : areBound
-                    ? "leave this as it is, because node-local volumes keep the pods on their nodes anyway"
+                    ? "no change is needed, because node-local volumes keep the pods on their nodes anyway"
                     : "add a spare Kubernetes node");
   }
 

@@ -3,6 +3,7 @@ package io.github.kafkak3s.lint.rules.availability;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -129,9 +130,13 @@ public final class NoSpread implements ClusterRule {
         Reporter.FindingBuilder report = reporter
             .at(
                 workload.podSpecLocation(),
-                "%s of %s %s must run on the same Kubernetes node, because their pod template allows only %s"
+                "%s of %s %s must run on the same Kubernetes node, because their pod template allows only the %s %s"
                     .formatted(
-                        pods, nodes.size(), group.displayName, String.join(" and ", each.getKey())))
+                        pods,
+                        nodes.size(),
+                        group.displayName,
+                        each.getKey().size() == 1 ? "node" : "nodes",
+                        Texts.quoteAll(each.getKey())))
             .markLatent()
             .consequence(group.consequence())
             .help(
@@ -169,7 +174,7 @@ public final class NoSpread implements ClusterRule {
       reporter
           .at(
               nodes.get(0).workload().podSpecLocation(),
-              "%s of %s %s may run on the same Kubernetes node, because their PersistentVolumes are on %s"
+              "%s of %s %s may run on the same Kubernetes node, because their PersistentVolumes are on the node \"%s\""
                   .formatted(
                       volumeHosts.pods(), nodes.size(), group.displayName, volumeHosts.host()))
           .markLatent()

@@ -55,7 +55,7 @@ final class NodeFit {
             "%s %s"
                 .formatted(
                     new Quantity(asked.amount(), size.get().form()).toCanonicalForm(), resource),
-            "node %s has %s".formatted(host.name(), size.get().toCanonicalForm())));
+            "node \"%s\" has %s".formatted(host.name(), size.get().toCanonicalForm())));
   }
 
   private static Optional<UnmetRequirement> findUnmetLabelRequirement(
@@ -65,7 +65,7 @@ final class NodeFit {
         .map(missed -> new UnmetRequirement(
             missed.node(),
             missed.toString(),
-            "node %s has %s=%s"
+            "node \"%s\" has %s=%s"
                 .formatted(
                     host.name(), missed.key(), labelValue(host, missed.label()).orElseThrow())));
   }

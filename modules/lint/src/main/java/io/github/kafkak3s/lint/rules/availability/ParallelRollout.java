@@ -58,7 +58,7 @@ public final class ParallelRollout implements LintRule {
                     "spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, MAX_UNAVAILABLE),
                 "a rolling update of %s restarts %s pods at once (maxUnavailable: %s), but %s tolerates the loss of only %s"
                     .formatted(
-                        object.displayName(), number, text, tolerance.subject(), tolerance.max()))
+                        object.quotedName(), number, text, tolerance.subject(), tolerance.max()))
             .markLatent()
             .consequence(
                 "every change of the pod template stops the cluster until these pods are ready "
@@ -81,7 +81,7 @@ public final class ParallelRollout implements LintRule {
               object.locationOf("spec", UPDATE_STRATEGY_FIELD, ROLLING_UPDATE_FIELD, PARTITION),
               ("the updateStrategy of %s has partition: %s, so pods with an ordinal below %s are "
                       + "not updated")
-                  .formatted(object.displayName(), number, number))
+                  .formatted(object.quotedName(), number, number))
           .markLatent()
           .consequence(
               "some pods keep the old pod template even after a restart, so the cluster runs two versions at once")

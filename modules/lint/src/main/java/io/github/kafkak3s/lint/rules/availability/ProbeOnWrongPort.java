@@ -109,7 +109,7 @@ public final class ProbeOnWrongPort implements NodeRule {
     String fault = "connects to %s, but Kafka listens on %s"
         .formatted(probedAddress, OpenPorts.describeListenerPorts(node));
     report(node, probe, location, fault, reporter)
-        .help("change the probe's port to the port of one of these listeners");
+        .help("change the probe's port to a port that Kafka listens on");
   }
 
   private static Reporter.FindingBuilder report(
@@ -117,7 +117,7 @@ public final class ProbeOnWrongPort implements NodeRule {
     return reporter
         .at(
             location,
-            "the %s of %s %s".formatted(probe.field(), node.workload().displayName(), problem))
+            "the %s of %s %s".formatted(probe.field(), node.workload().quotedName(), problem))
         .consequence(
             probe.field().equals("readinessProbe")
                 ? "the probe always fails, so the pod never becomes ready"

@@ -68,9 +68,8 @@ record QuotaCheck(ManifestModel bundle, Reporter reporter) {
             .at(
                 workload.object(),
                 container.node().keyLocationOf("resources"),
-                "%s requires %s in every container, but the container %s of %s does not set it"
-                    .formatted(
-                        quota.displayName(), field, container.name(), workload.displayName()))
+                "%s requires %s in every container, but the container \"%s\" of %s does not set it"
+                    .formatted(quota.quotedName(), field, container.name(), workload.quotedName()))
             .severity(severityFor(quota, workload))
             .impact(impactOn(workload))
             .consequence(REJECTED)
@@ -98,9 +97,9 @@ record QuotaCheck(ManifestModel bundle, Reporter reporter) {
           .at(
               kafka.get(0).object(),
               limit.keyLocation(),
-              "%s limits %s to %s, but %s need %s"
+              "%s limits \"%s\" to %s, but %s need %s"
                   .formatted(
-                      quota.displayName(),
+                      quota.quotedName(),
                       limit.name(),
                       limit.value().textAt(),
                       isKafkaAlone ? "the Kafka pods" : "the pods in these manifests",
@@ -108,7 +107,7 @@ record QuotaCheck(ManifestModel bundle, Reporter reporter) {
           .severity(isKafkaAlone ? severityFor(quota, kafka.get(0)) : Severity.WARNING)
           .impact(Impact.CANNOT_RUN)
           .consequence("the API server rejects some of the pods or their PVCs (exceeded quota)")
-          .help("raise %s in the ResourceQuota to at least %s".formatted(limit.name(), needed));
+          .help("raise \"%s\" in the ResourceQuota to at least %s".formatted(limit.name(), needed));
     }
   }
 
@@ -182,11 +181,11 @@ record QuotaCheck(ManifestModel bundle, Reporter reporter) {
         .at(
             workload.object(),
             container.node().keyLocationOf("resources"),
-            "the %s of the container %s of %s is %s, which is %s that a LimitRange sets (%s)"
+            "the %s of the container \"%s\" of %s is %s, which is %s that a LimitRange sets (%s)"
                 .formatted(
                     setting,
                     container.name(),
-                    workload.displayName(),
+                    workload.quotedName(),
                     value.orElseThrow().textAt(),
                     relation,
                     bound.orElseThrow().textAt()))

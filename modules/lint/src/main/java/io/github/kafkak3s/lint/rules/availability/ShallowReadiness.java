@@ -25,7 +25,7 @@ public final class ShallowReadiness implements TemplateRule {
         reporter
             .at(
                 node.workload().locationOfPodSpecField("containers"),
-                "the pods of " + object.displayName() + " have no readiness probe")
+                "the pods of " + object.quotedName() + " have no readiness probe")
             .consequence("Services route clients to a broker that is still starting")
             .help("add a readinessProbe with tcpSocket on the broker's port");
       }
@@ -50,7 +50,7 @@ public final class ShallowReadiness implements TemplateRule {
   private static void report(
       Reporter reporter, SourceLocation location, KafkaNode node, String problem, String help) {
     reporter
-        .at(location, "the pods of %s %s".formatted(node.workload().displayName(), problem))
+        .at(location, "the pods of %s %s".formatted(node.workload().quotedName(), problem))
         .consequence(
             node.isDedicatedController()
                 ? "a rolling update restarts the next controller before the previous one has rejoined the quorum. During that time, the quorum has no leader"

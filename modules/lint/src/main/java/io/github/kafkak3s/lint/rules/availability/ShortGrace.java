@@ -25,7 +25,7 @@ public final class ShortGrace implements TemplateRule {
               workload.locationOfPodSpecField(GRACE_PERIOD_FIELD),
               "%s gives Kafka only %s s to shut down%s"
                   .formatted(
-                      workload.displayName(),
+                      workload.quotedName(),
                       seconds,
                       written.isEmpty() ? ", which is the default of " + GRACE_PERIOD_FIELD : ""))
           .consequence(

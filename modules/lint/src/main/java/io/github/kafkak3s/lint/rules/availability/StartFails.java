@@ -27,9 +27,9 @@ public final class StartFails implements LintRule {
               wait -> reporter
                   .at(
                       wait.location(),
-                      "the init container %s waits for %s, but only the pods of its own %s open that port"
+                      "the init container \"%s\" waits for %s, but only the pods of its own %s open that port"
                           .formatted(
-                              wait.container(), wait.awaitedAddress(), workload.displayName()))
+                              wait.container(), wait.awaitedAddress(), workload.quotedName()))
                   .consequence(
                       "the pods stay in Init forever, because Kafka starts only after the init container has finished")
                   .help(
@@ -76,8 +76,8 @@ public final class StartFails implements LintRule {
         .at(
             workload.object(),
             program.location(),
-            "container %s of %s runs %s, which is not executable"
-                .formatted(container.name(), workload.displayName(), program.text()))
+            "container \"%s\" of %s runs %s, which is not executable"
+                .formatted(container.name(), workload.quotedName(), program.text()))
         .consequence(
             "the container does not start (permission denied), because files from ConfigMaps and Secrets have the mode 0644")
         .help(
@@ -120,7 +120,7 @@ public final class StartFails implements LintRule {
         .at(
             location,
             run.outcome() == ScriptRun.ScriptOutcome.FAILS
-                ? "the script of container %s always fails in %s%s"
+                ? "the script of container \"%s\" always fails in %s%s"
                     .formatted(name, node.podName(), why)
                 : "in pod %2$s, the script of container %1$s exits without starting Kafka"
                     .formatted(name, node.podName()))

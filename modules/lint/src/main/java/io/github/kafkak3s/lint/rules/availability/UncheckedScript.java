@@ -58,7 +58,7 @@ public final class UncheckedScript implements TemplateRule {
     reporter
         .at(
             command.location(),
-            "the script of container %s continues even if \"%s\" fails"
+            "the script of container \"%s\" continues even if \"%s\" fails"
                 .formatted(run.container().name(), Texts.shortenForDisplay(command.text())))
         .consequence(
             isFormat

@@ -43,7 +43,7 @@ public final class Unschedulable implements LintRule {
                 each.at("topologyKey").location(),
                 ("the pods of %s have a topology spread constraint over %s, but no node has this "
                         + "label")
-                    .formatted(workload.displayName(), each.textAt("topologyKey")))
+                    .formatted(workload.quotedName(), each.textAt("topologyKey")))
             .consequence("the pods stay Pending")
             .help("set topologyKey: %s"
                 .formatted(PodPlacement.intendedTopologyKey(each).orElseThrow()));
@@ -78,7 +78,7 @@ public final class Unschedulable implements LintRule {
             first.node().location(),
             "a pod of %s needs %s, but no Kubernetes node offers that (%s%s)"
                 .formatted(
-                    workload.displayName(),
+                    workload.quotedName(),
                     first.requirement(),
                     String.join(", ", shown),
                     misfits.size() > MAX_SHOWN ? ", …" : ""))
@@ -93,7 +93,7 @@ public final class Unschedulable implements LintRule {
             workload.object(),
             workload.podSpecLocation(),
             "the pods of %s have no toleration, but every node is tainted"
-                .formatted(workload.displayName()))
+                .formatted(workload.quotedName()))
         .consequence("the pods stay Pending")
         .help("add a toleration for the taint, or add an untainted node to target.nodes");
   }

@@ -45,7 +45,7 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
             configMap,
             configMap.keyLocationOf("metadata", "name"),
             "a change of %s does not restart the pods of %s"
-                .formatted(configMap.displayName(), workload.object().displayName()))
+                .formatted(configMap.quotedName(), workload.object().quotedName()))
         .consequence(
             "Kafka reads its configuration only at startup. Each broker keeps the old configuration until it happens to restart, so the brokers end up with different settings")
         .help(

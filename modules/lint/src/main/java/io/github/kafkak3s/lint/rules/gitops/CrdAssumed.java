@@ -39,7 +39,7 @@ public final class CrdAssumed implements LintRule {
                 object,
                 object.location(),
                 "%s needs the CustomResourceDefinitions of %s, which K3s does not include"
-                    .formatted(object.displayName(), group))
+                    .formatted(object.quotedName(), group))
             .consequence(
                 "if those CRDs are not installed, the GitOps sync fails with \"no matches for kind\". The brokers are then not deployed either")
             .help(

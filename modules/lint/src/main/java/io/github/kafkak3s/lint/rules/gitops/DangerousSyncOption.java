@@ -79,7 +79,7 @@ public final class DangerousSyncOption implements LintRule {
   private static Reporter.FindingBuilder report(
       SourceLocation location, String option, K8sObject object, Reporter reporter) {
     return reporter
-        .at(object, location, "%s is enabled for %s".formatted(option, object.displayName()))
+        .at(object, location, "%s is enabled for %s".formatted(option, object.quotedName()))
         .markLatent()
         .consequence(
             "if the API server rejects a change, even a typo, the GitOps sync deletes and recreates the object. A StatefulSet loses all its pods, and a PVC loses its data")

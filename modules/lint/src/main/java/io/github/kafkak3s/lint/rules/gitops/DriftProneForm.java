@@ -114,8 +114,8 @@ public final class DriftProneForm implements LintRule {
       String missing = String.join(", ", fields.keySet());
       report(
               location,
-              "the API server adds default fields to the volume claim template " + name,
-              "write " + missing + " in the volume claim template",
+              "the API server adds default fields to the PVC template " + Texts.quote(name),
+              "write " + missing + " in the PVC template",
               reporter)
           .about(name);
     }

@@ -95,7 +95,7 @@ public final class FluxSubstitution implements LintRule {
             (isSubstitutionEnabled
                     ? "Flux's post-build substitution rewrites %s in %s"
                     : "if Flux's post-build substitution is enabled, it rewrites %s in %s")
-                .formatted(Texts.shortenForDisplay(expression), object.displayName()))
+                .formatted(Texts.shortenForDisplay(expression), object.quotedName()))
         .severity(isSubstitutionEnabled ? ERROR : INFO)
         .consequence(
             "Flux replaces an unknown variable with an empty string, or fails the Kustomization. It also replaces $$ with $")

@@ -28,8 +28,8 @@ public final class ImmutableFields implements WorkloadRule {
         Reporter.FindingBuilder report = reporter
             .at(
                 locations.get(0),
-                "the fields serviceName, podManagementPolicy and selector of %s cannot be changed once it exists"
-                    .formatted(workload.object().displayName()))
+                "the fields serviceName, podManagementPolicy and selector of %s cannot be changed after the StatefulSet is created"
+                    .formatted(workload.object().quotedName()))
             .consequence(
                 "the API server rejects a change to these fields (422 Forbidden). The GitOps sync fails until you revert the change")
             .help(

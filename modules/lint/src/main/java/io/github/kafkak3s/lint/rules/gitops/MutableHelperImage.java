@@ -36,7 +36,7 @@ public final class MutableHelperImage implements LintRule {
   private static void check(Container container, Set<String> kafkaImages, Reporter reporter) {
     String image = container.image().text();
     SourceLocation location = container.node().locationOf("image");
-    String named = "the image %s of the container %s".formatted(image, container.name());
+    String named = "the image \"%s\" of the container \"%s\"".formatted(image, container.name());
     if (container.image().isMutable()) {
       reporter
           .at(location, named + " has no fixed version")

@@ -3,6 +3,7 @@ package io.github.kafkak3s.lint.rules.gitops;
 import static io.github.kafkak3s.core.diagnostics.Severity.INFO;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
@@ -23,7 +24,7 @@ public final class MutableImage implements TemplateRule {
         reporter.bundle().clusterOf(node).filter(KafkaCluster::isSingleNode).isPresent();
     if (container.image().isMutable()) {
       Reporter.FindingBuilder report = reporter
-          .at(location, "the image " + image + " has no fixed version")
+          .at(location, "the image " + Texts.quote(image) + " has no fixed version")
           .consequence(
               isAlone
                   ? "any restart can be an upgrade to another Kafka release"

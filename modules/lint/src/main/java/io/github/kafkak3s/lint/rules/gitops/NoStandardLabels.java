@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.gitops;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -38,7 +39,7 @@ public final class NoStandardLabels implements LintRule {
             workload.object().keyLocationOf("metadata"),
             isLabelled
                 ? "the selector %s also matches the pods of %s"
-                    .formatted(selector, other.get().object().displayName())
+                    .formatted(selector, other.get().object().quotedName())
                 : "the pods have no app.kubernetes.io labels, and their selector is only %s"
                     .formatted(selector))
         .consequence(
@@ -67,7 +68,7 @@ public final class NoStandardLabels implements LintRule {
     return labels.isEmpty()
         ? "an expression"
         : labels.entrySet().stream()
-            .map(label -> label.getKey() + ": " + label.getValue())
+            .map(label -> Texts.quote(label.getKey() + ": " + label.getValue()))
             .collect(Collectors.joining(", "));
   }
 }

@@ -22,7 +22,7 @@ public final class TooLargeToApply implements LintRule {
       if (!object.hasSyncOption("ServerSideApply=true")
           && addJsonSize(object.node(), 0) > MAX_BYTES) {
         reporter
-            .at(object, object.location(), object.displayName() + " is larger than 256 KiB")
+            .at(object, object.location(), object.quotedName() + " is larger than 256 KiB")
             .consequence(
                 "kubectl apply and Argo CD copy the whole object into an annotation. The API server rejects it with \"metadata.annotations: Too long: may not be more than 262144 bytes\"")
             .help(

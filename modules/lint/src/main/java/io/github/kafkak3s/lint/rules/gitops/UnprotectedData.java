@@ -38,7 +38,7 @@ public final class UnprotectedData implements LintRule {
             .at(
                 object,
                 object.keyLocationOf("metadata"),
-                "Argo CD or Flux can prune %s".formatted(object.displayName()))
+                "Argo CD or Flux can prune %s".formatted(object.quotedName()))
             .consequence(
                 "if someone removes this object from Git by mistake, pruning immediately and permanently deletes it along with the brokers' data")
             .help("protect the object from pruning by annotating it with "

@@ -47,7 +47,7 @@ public final class UnrelocatableOverlay implements LintRule {
           report(
                   deployer.object(),
                   entry.keyLocation(),
-                  deployer.object().displayName(),
+                  deployer.object().quotedName(),
                   entry.name(),
                   reporter)
               .impact(RENAMING_FIELDS.contains(entry.name()) ? Impact.CANNOT_RUN : Impact.OTHER);
@@ -83,8 +83,8 @@ public final class UnrelocatableOverlay implements LintRule {
             .at(
                 deployer.object(),
                 target.location(),
-                "%s moves Kafka to the namespace %s, but its host names end in .%s.svc"
-                    .formatted(deployer.object().displayName(), target.textAt(), written.get()))
+                "%s moves Kafka to the namespace \"%s\", but its host names end in .%s.svc"
+                    .formatted(deployer.object().quotedName(), target.textAt(), written.get()))
             .impact(node.voterList().size() > 1 ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)
             .consequence(
                 "the advertised listeners and the voter list keep the old namespace. The Kafka nodes cannot connect to each other, or they connect to another cluster")

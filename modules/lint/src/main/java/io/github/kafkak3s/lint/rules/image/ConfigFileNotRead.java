@@ -65,7 +65,7 @@ public final class ConfigFileNotRead implements LintRule {
                 : "Kafka runs with " + instead)
         .help(
             node.startMethod().configPath().isPresent()
-                ? "pass this file to kafka-server-start instead of "
+                ? "pass " + file.path() + " to kafka-server-start instead of "
                     + node.startMethod().configPath().get()
                 : mountHelp(node))
         .movesDataIf(dead.stream()
@@ -82,8 +82,9 @@ public final class ConfigFileNotRead implements LintRule {
   /** Returns help text that explains how to make Kafka read a properties file. */
   static String mountHelp(KafkaNode node) {
     return node.image().mountedPropertiesFiles().isEmpty()
-        ? "pass this file to kafka-server-start in the command, or use environment variables"
-        : "mount this file as " + node.image().mountedPropertiesFiles().get(0)
+        ? "pass your properties file to kafka-server-start in the container's command, or configure Kafka with environment variables"
+        : "mount your properties file as "
+            + node.image().mountedPropertiesFiles().get(0)
             + ", where the image reads it. Alternatively, configure Kafka with environment variables";
   }
 

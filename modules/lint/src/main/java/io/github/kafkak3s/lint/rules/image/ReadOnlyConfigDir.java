@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.image;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -35,12 +36,13 @@ public final class ReadOnlyConfigDir implements TemplateRule {
             "%s is mounted read-only at %s, but the image %s writes to %s at each start"
                 .formatted(
                     source.isEmpty()
-                        ? "the volume " + mount.volume()
-                        : "the " + source + " volume " + mount.volume(),
+                        ? "the volume " + Texts.quote(mount.volume())
+                        : "the " + source + " volume " + Texts.quote(mount.volume()),
                     mount.path(),
                     node.container().image().text(),
                     path))
         .consequence("the entrypoint exits before Kafka starts (read-only file system)")
-        .help(ConfigFileNotRead.mountHelp(node));
+        .help("mount the volume at another path. To configure Kafka, "
+            + ConfigFileNotRead.mountHelp(node));
   }
 }

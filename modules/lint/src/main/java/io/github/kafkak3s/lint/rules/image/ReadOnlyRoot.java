@@ -36,7 +36,7 @@ public final class ReadOnlyRoot implements TemplateRule {
       reporter
           .at(
               node.container().node().keyLocationOf("securityContext", READ_ONLY_ROOT_FIELD),
-              ("the root filesystem of container %s is read-only, but the image writes to %s, which is not on a writable volume")
+              ("the root filesystem of container \"%s\" is read-only, but the image writes to %s, which is not on a writable volume")
                   .formatted(node.container().name(), String.join(", ", paths)))
           .consequence("the container exits before Kafka starts (read-only file system)")
           .help(findHelpForDataPath(node, paths)
@@ -74,7 +74,7 @@ public final class ReadOnlyRoot implements TemplateRule {
       reporter
           .at(
               node.container().node().keyLocationOf("securityContext", READ_ONLY_ROOT_FIELD),
-              "Kafka cannot unpack its compression libraries, because the root filesystem of container %s is read-only and %s is not on a writable volume"
+              "Kafka cannot unpack its compression libraries, because the root filesystem of container \"%s\" is read-only and %s is not on a writable volume"
                   .formatted(node.container().name(), path))
           .severity(isRecompressed ? Severity.ERROR : Severity.WARNING)
           .impact(Impact.CANNOT_SERVE)

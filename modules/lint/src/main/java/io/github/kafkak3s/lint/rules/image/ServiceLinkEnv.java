@@ -91,8 +91,8 @@ public final class ServiceLinkEnv implements LintRule {
           .at(
               workload.object(),
               workload.locationOfPodSpecField(SERVICE_LINKS_FIELD),
-              "because of the Service %s, Kubernetes injects %s into the pods of %s, and the image rejects that variable"
-                  .formatted(service.name(), variable, workload.object().displayName()))
+              "because of the Service \"%s\", Kubernetes injects %s into the pods of %s, and the image rejects that variable"
+                  .formatted(service.name(), variable, workload.object().quotedName()))
           .consequence(
               image.equals(WURSTMEISTER)
                   ? "Kafka exits with \"Invalid value tcp://… for configuration port\""
@@ -172,8 +172,8 @@ public final class ServiceLinkEnv implements LintRule {
         .at(
             node.workload().object(),
             node.workload().locationOfPodSpecField(SERVICE_LINKS_FIELD),
-            "because of the Service %s, Kubernetes injects %s into the pods of %s. The image turns such variables into Kafka settings"
-                .formatted(service.name(), names, node.workload().object().displayName()))
+            "because of the Service \"%s\", Kubernetes injects %s into the pods of %s. The image turns such variables into Kafka settings"
+                .formatted(service.name(), names, node.workload().object().quotedName()))
         .severity(stops ? ERROR : WARNING)
         .impact(stops ? Impact.CANNOT_RUN : Impact.IN_PRODUCTION)
         .consequence(

@@ -41,7 +41,7 @@ public final class WrongArchitecture implements LintRule {
                     .formatted(
                         container.image().text(),
                         one,
-                        workload.displayName(),
+                        workload.quotedName(),
                         String.join(", ", new TreeSet<>(there))))
             .consequence(
                 "on such a node, the pod fails with \"no match for platform in manifest\" or \"exec format error\"")

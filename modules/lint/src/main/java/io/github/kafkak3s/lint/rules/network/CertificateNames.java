@@ -43,7 +43,7 @@ public final class CertificateNames implements LintRule {
                   certificates.get(0),
                   certificates.get(0).keyLocationOf("spec", "dnsNames"),
                   "%s is not valid for %s, which is the advertised host of %s"
-                      .formatted(certificates.get(0).displayName(), host, node.podName()))
+                      .formatted(certificates.get(0).quotedName(), host, node.podName()))
               .impact(
                   isVerifiedByPeers(bundle, node, host)
                       ? Impact.CANNOT_REPLICATE

@@ -43,7 +43,7 @@ public final class ControllerOpen implements TemplateRule {
             .at(
                 findPortLocation(reporter.bundle(), node, port),
                 "every pod of the Kubernetes cluster can connect to the controller port %s of %s"
-                    .formatted(port, node.workload().displayName()))
+                    .formatted(port, node.workload().quotedName()))
             .consequence(
                 "any pod can change topics, the cluster configuration and the controller quorum")
             .help("add a NetworkPolicy that allows only Kafka's pods on this port")

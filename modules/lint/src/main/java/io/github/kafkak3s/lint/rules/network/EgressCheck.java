@@ -49,8 +49,8 @@ record EgressCheck(NetworkPolicyEvaluator policies, Reporter reporter) {
             policy.keyLocationOf("spec", denial.direction()),
             "%s blocks the pods of %s from reaching %s %s"
                 .formatted(
-                    policy.displayName(),
-                    need.source().displayName(),
+                    policy.quotedName(),
+                    need.source().quotedName(),
                     destination.displayName(),
                     address))
         .about(destination.name())

@@ -185,9 +185,9 @@ public final class ExternalAccessMismatch implements LintRule {
             route.location(),
             "%s routes HTTP to the listener %s of %s, which uses Kafka's protocol"
                 .formatted(
-                    route.object().displayName(),
+                    route.object().quotedName(),
                     route.listener().name(),
-                    node.workload().displayName()))
+                    node.workload().quotedName()))
         .consequence("no Kafka client can connect, because the proxy accepts only HTTP")
         .help(
             "expose Kafka with a NodePort or LoadBalancer Service, an IngressRouteTCP or a TLSRoute instead");
@@ -223,7 +223,7 @@ public final class ExternalAccessMismatch implements LintRule {
               access.object(),
               access.location(),
               "%s for the listener %s %s"
-                  .formatted(access.object().displayName(), listener.name(), fault))
+                  .formatted(access.object().quotedName(), listener.name(), fault))
           .consequence(ROUTE_UNUSABLE_CONSEQUENCE)
           .help(
               listener.isEncrypted()
@@ -288,7 +288,7 @@ public final class ExternalAccessMismatch implements LintRule {
                     listener.name(),
                     node.podName(),
                     address.port(),
-                    access.object().displayName(),
+                    access.object().quotedName(),
                     access.port()))
         .severity(isChosen ? WARNING : ERROR)
         .consequence(
@@ -425,7 +425,7 @@ public final class ExternalAccessMismatch implements LintRule {
             access.object(),
             node.advertisedListenersLocation(),
             "%s exposes the listener %s of %s to external clients, but that listener is %s"
-                .formatted(access.object().displayName(), listener.name(), node.podName(), fault))
+                .formatted(access.object().quotedName(), listener.name(), node.podName(), fault))
         .severity(mayWork ? WARNING : ERROR)
         .consequence(consequence)
         .help(

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint.rules.network;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.GatewayParent;
@@ -35,7 +36,7 @@ record GatewayRouteCheck(Route route, NodeListener kafkaListener, Reporter repor
           route.object(),
           parent.reference().location(),
           "%s refers to a listener that %s does not have"
-              .formatted(route.object().displayName(), gateway.displayName()),
+              .formatted(route.object().quotedName(), gateway.quotedName()),
           "set sectionName and port in the route to match a listener of the Gateway");
       return;
     }
@@ -49,10 +50,10 @@ record GatewayRouteCheck(Route route, NodeListener kafkaListener, Reporter repor
       report(
           gateway,
           rejection.location(),
-          "%s does not accept %s, because its listener %s %s"
+          "%s does not accept %s, because its listener \"%s\" %s"
               .formatted(
-                  gateway.displayName(),
-                  route.object().displayName(),
+                  gateway.quotedName(),
+                  route.object().quotedName(),
                   closest.textAt("name"),
                   rejection.reason()),
           rejection.help());
@@ -74,8 +75,8 @@ record GatewayRouteCheck(Route route, NodeListener kafkaListener, Reporter repor
         && !K8sObject.mayBeSameNamespace(gateway.namespace(), route.object().namespace())) {
       return Optional.of(new Rejection(
           listener.location(),
-          "allows only routes from the namespace " + gateway.namespace(),
-          "allow the namespace %s under allowedRoutes.namespaces of the listener"
+          "allows only routes from the namespace " + Texts.quote(gateway.namespace()),
+          "allow the namespace \"%s\" under allowedRoutes.namespaces of the listener"
               .formatted(route.object().namespace())));
     }
     List<YamlNode> kinds = listener.itemsAt("allowedRoutes", "kinds");
@@ -124,10 +125,10 @@ record GatewayRouteCheck(Route route, NodeListener kafkaListener, Reporter repor
     report(
         gateway,
         listener.locationOf("tls", "mode"),
-        "the listener %s of %s %s, but Kafka's listener %s uses %s"
+        "the listener \"%s\" of %s %s, but Kafka's listener %s uses %s"
             .formatted(
                 listener.textAt("name"),
-                gateway.displayName(),
+                gateway.quotedName(),
                 kafkaListener.isEncrypted() ? "terminates TLS" : "passes TLS through",
                 kafkaListener.name(),
                 kafkaListener.protocol().orElseThrow()),
@@ -149,9 +150,9 @@ record GatewayRouteCheck(Route route, NodeListener kafkaListener, Reporter repor
       report(
           object,
           target.location(),
-          "%s forwards to a Service in the namespace %s, but no ReferenceGrant allows that"
-              .formatted(object.displayName(), target.namespace()),
-          "move the route to the namespace %s, or add a ReferenceGrant to that namespace"
+          "%s forwards to a Service in the namespace \"%s\", but no ReferenceGrant allows that"
+              .formatted(object.quotedName(), target.namespace()),
+          "move the route to the namespace \"%s\", or add a ReferenceGrant to that namespace"
               .formatted(target.namespace()));
     }
   }

@@ -271,7 +271,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
                     listener.name(),
                     node.podName(),
                     String.join(", ", enabled.get())),
-            "set %s to one of these mechanisms".formatted(option));
+            "set %s to a mechanism that the listener accepts".formatted(option));
       }
     }
   }

@@ -91,9 +91,9 @@ public final class NetworkPolicyBlocks implements LintRule {
             policy.object().keyLocationOf("spec", "ingress"),
             "%s blocks port %s of %s, which %s"
                 .formatted(
-                    policy.object().displayName(),
+                    policy.object().quotedName(),
                     port.number(),
-                    port.workload().displayName(),
+                    port.workload().quotedName(),
                     port.scraper()))
         .markLatent()
         .impact(Impact.OTHER)
@@ -140,9 +140,9 @@ public final class NetworkPolicyBlocks implements LintRule {
               policy.object().keyLocationOf("spec", "ingress"),
               "%s blocks all clients from the listener %s of %s on port %s"
                   .formatted(
-                      policy.object().displayName(),
+                      policy.object().quotedName(),
                       closed.name(),
-                      node.workload().displayName(),
+                      node.workload().quotedName(),
                       closed.bindAddress().port()))
           .consequence("clients get \"connection refused\", although every probe passes")
           .help("add an ingress rule that allows this port from the clients' namespaces");
@@ -224,10 +224,10 @@ public final class NetworkPolicyBlocks implements LintRule {
             block.policy().object().keyLocationOf("spec", block.direction()),
             "%s blocks the pods of %s from reaching %s of %s"
                 .formatted(
-                    block.policy().object().displayName(),
-                    source.object().displayName(),
+                    block.policy().object().quotedName(),
+                    source.object().quotedName(),
                     traffic,
-                    target.object().displayName()))
+                    target.object().quotedName()))
         .affectsKafka()
         .consequence(consequence)
         .help("add a rule for these pods and this port to spec." + block.direction());
@@ -244,7 +244,7 @@ public final class NetworkPolicyBlocks implements LintRule {
             block.policy().object(),
             block.policy().object().keyLocationOf("spec", "egress"),
             "%s blocks the pods of %s from reaching the cluster DNS, which they need to resolve %s"
-                .formatted(block.policy().object().displayName(), workload.displayName(), name))
+                .formatted(block.policy().object().quotedName(), workload.quotedName(), name))
         .affectsKafka()
         .consequence(consequence)
         .help("allow egress to UDP and TCP port 53 in the namespace kube-system");

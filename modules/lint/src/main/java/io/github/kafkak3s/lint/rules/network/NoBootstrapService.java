@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.network;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
@@ -27,7 +28,7 @@ public final class NoBootstrapService implements ClusterRule {
           .at(
               first.object(),
               first.object().location(),
-              "the only Service for clients is the headless Service " + first.name())
+              "the only Service for clients is the headless Service " + Texts.quote(first.name()))
           .consequence(
               "the headless Service must also publish unready pods so that the quorum can form. Clients may therefore bootstrap from a broker that is still starting")
           .help("add a separate ClusterIP Service that clients use as their bootstrap address");

@@ -99,7 +99,7 @@ public final class NodePortRange implements LintRule {
                     broker.podName(),
                     access.listener().advertisedAddress().orElseThrow().port(),
                     access.listener().name(),
-                    access.object().displayName(),
+                    access.object().quotedName(),
                     access.port()))
         .impact(Impact.NO_EXTERNAL_ACCESS)
         .consequence(
@@ -125,7 +125,7 @@ public final class NodePortRange implements LintRule {
               portUse.service().object(),
               portUse.location(),
               "the node port %s of %s is not in the range %s to %s"
-                  .formatted(number, portUse.service().object().displayName(), MIN_PORT, MAX_PORT))
+                  .formatted(number, portUse.service().object().quotedName(), MIN_PORT, MAX_PORT))
           .consequence("the API server rejects the Service")
           .affectsKafka()
           .help(
@@ -136,7 +136,7 @@ public final class NodePortRange implements LintRule {
               portUse.service().object(),
               portUse.location(),
               "the node port %s of %s is already used by another Service port"
-                  .formatted(number, portUse.service().object().displayName()))
+                  .formatted(number, portUse.service().object().quotedName()))
           .consequence(
               "the API server rejects the second Service with \"provided port is already allocated\"")
           .help("set a different nodePort for each port")

@@ -38,7 +38,7 @@ public final class OrderedStart implements TemplateRule {
           .at(
               object.keyLocationOf("spec", POD_MANAGEMENT_POLICY_FIELD),
               ("%s has podManagementPolicy: OrderedReady, but its first pod becomes ready only when %s of the %s controllers are running")
-                  .formatted(object.displayName(), majority, voters))
+                  .formatted(object.quotedName(), majority, voters))
           .consequence(
               "the cluster never starts. The first pod waits for the other controllers, but Kubernetes creates the second pod only when the first is ready")
           .help(

@@ -23,11 +23,11 @@ public final class PeersNotPublished implements TemplateRule {
         .at(
             service.object(),
             service.object().keyLocationOf("spec"),
-            "Service %s routes only to ready pods, but the %s of %s %s this Service in order to become ready"
+            "Service \"%s\" routes only to ready pods, but the %s of %s %s this Service in order to become ready"
                 .formatted(
                     service.name(),
                     isAlone ? "pod" : "pods",
-                    node.workload().displayName(),
+                    node.workload().quotedName(),
                     isAlone ? "needs" : "need"))
         .related(node.voters().orElseThrow().property().definitionLocation(), "the voters")
         .consequence(

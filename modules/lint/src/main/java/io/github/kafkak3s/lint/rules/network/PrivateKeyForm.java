@@ -37,7 +37,7 @@ public final class PrivateKeyForm implements LintRule {
                   certificate,
                   certificate.keyLocationOf("spec", "privateKey"),
                   "%s creates a PKCS#1 key, but Kafka in %s reads only PKCS#8 keys from PEM files"
-                      .formatted(certificate.displayName(), node.workload().displayName()))
+                      .formatted(certificate.quotedName(), node.workload().quotedName()))
               .consequence("Kafka exits at startup with \"Private key could not be loaded\"")
               .help(
                   "set spec.privateKey.encoding: PKCS8. Then delete the certificate's Secret to get a new key, unless "

@@ -36,8 +36,7 @@ final class RootCaRenewalCheck {
               root.keyLocationOf("spec", "privateKey", "rotationPolicy"),
               "cert-manager generates a new key for the CA in %s at each renewal%s"
                   .formatted(
-                      root.displayName(),
-                      duration.isEmpty() ? ", which happens every 60 days" : ""))
+                      root.quotedName(), duration.isEmpty() ? ", which happens every 60 days" : ""))
           .impact(Impact.CANNOT_SERVE)
           .consequence("at the next renewal of Kafka's certificate, clients that trust the old CA"
               + " can no longer connect")
@@ -50,7 +49,7 @@ final class RootCaRenewalCheck {
               root,
               root.keyLocationOf("spec", "duration"),
               "the CA certificate that %s defines is valid for less than a year"
-                  .formatted(root.displayName()))
+                  .formatted(root.quotedName()))
           .impact(Impact.CANNOT_SERVE)
           .consequence(
               "the copies of the CA certificate that clients hold expire. Clients that use OpenSSL or Go can then no longer connect")

@@ -53,7 +53,7 @@ record RouteBackendCheck(ManifestModel bundle, List<Route> routes, Reporter repo
         .filter(service -> portOf(backend, service).isEmpty())
         .ifPresent(service -> report(
                 backend,
-                "port %s of Service %s, but the Service has no such port"
+                "port %s of Service \"%s\", but the Service has no such port"
                     .formatted(target.port(), service.name()))
             .consequence(ExternalAccessMismatch.ROUTE_UNUSABLE_CONSEQUENCE)
             .help("change the route to use a port that the Service has: "
@@ -134,14 +134,14 @@ record RouteBackendCheck(ManifestModel bundle, List<Route> routes, Reporter repo
           && K8sObject.mayBeSameNamespace(target.namespace(), broker.namespace())
           && reporter.hasAllObjectsOfKind("Service");
       return isMissing
-          ? Optional.of("Service %s, which does not exist".formatted(target.service()))
+          ? Optional.of("Service \"%s\", which does not exist".formatted(target.service()))
           : Optional.empty();
     }
     Optional<KafkaNode> other = cluster.brokers().stream()
         .filter(each -> !each.equals(broker) && each.isSelectedBy(service))
         .findFirst();
     if (other.isPresent()) {
-      return Optional.of("Service %s, which selects %s"
+      return Optional.of("Service \"%s\", which selects %s"
           .formatted(
               service.name(),
               broker.isSelectedBy(service) ? "several brokers" : other.get().podName()));
@@ -168,7 +168,7 @@ record RouteBackendCheck(ManifestModel bundle, List<Route> routes, Reporter repo
         .at(
             backend.route(),
             backend.target().location(),
-            backend.route().displayName() + " forwards to " + destination)
+            backend.route().quotedName() + " forwards to " + destination)
         .affectsKafka();
   }
 }

@@ -65,7 +65,7 @@ record ScrapedPort(String scraper, SourceLocation location, Workload workload, i
           String port = endpoint.textAt("port")
               + endpoint.textAt("portNumber")
               + endpoint.textAt("targetPort");
-          addResolvedPort(monitor.displayName() + " scrapes", monitor, workload, port, ports);
+          addResolvedPort(monitor.quotedName() + " scrapes", monitor, workload, port, ports);
         }
       }
     }
@@ -79,7 +79,7 @@ record ScrapedPort(String scraper, SourceLocation location, Workload workload, i
         for (YamlNode endpoint : monitor.node().itemsAt("spec", "endpoints")) {
           for (Workload workload : bundle.workloads()) {
             if (service.selects(workload)) {
-              String by = monitor.displayName() + " scrapes";
+              String by = monitor.quotedName() + " scrapes";
               addResolvedPort(by, monitor, workload, resolveTargetPort(service, endpoint), ports);
             }
           }
@@ -125,7 +125,7 @@ record ScrapedPort(String scraper, SourceLocation location, Workload workload, i
     if (annotations.getOrDefault(ANNOTATION_PREFIX + "scrape", "").equals("true")) {
       String one = declaredPorts.size() == 1 ? declaredPorts.get(0) : "";
       String port = annotations.getOrDefault(ANNOTATION_PREFIX + "port", one);
-      String by = "Prometheus scrapes because of the annotations of " + object.displayName();
+      String by = "Prometheus scrapes because of the annotations of " + object.quotedName();
       addResolvedPort(by, object, workload, port, ports);
     }
   }

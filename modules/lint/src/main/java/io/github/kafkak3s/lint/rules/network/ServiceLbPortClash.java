@@ -64,9 +64,7 @@ public final class ServiceLbPortClash implements LintRule {
                   port.node().locationOf("port"),
                   "%s and %s are both LoadBalancer Services on port %s"
                       .formatted(
-                          other.object().displayName(),
-                          service.object().displayName(),
-                          port.port()))
+                          other.object().quotedName(), service.object().quotedName(), port.port()))
               .consequence(
                   "K3s ServiceLB can open a port only once on each node. The svclb pods of the second Service stay Pending, and that Service gets no address")
               .severity(isServiceLbConfirmed(bundle) ? ERROR : WARNING)
@@ -84,7 +82,7 @@ public final class ServiceLbPortClash implements LintRule {
                   service.object(),
                   port.node().locationOf("port"),
                   "the LoadBalancer port %2$s of %1$s is already used by %3$s on every node"
-                      .formatted(service.object().displayName(), port.port(), user))
+                      .formatted(service.object().quotedName(), port.port(), user))
               .consequence(
                   "the svclb pods stay Pending, or receive the connections meant for " + user)
               .severity(isServiceLbConfirmed(bundle) ? ERROR : WARNING)

@@ -28,8 +28,8 @@ public final class ServiceLinks implements TemplateRule {
         reporter
             .at(
                 node.workload().podSpecLocation(),
-                "%s has enableServiceLinks turned on, so Kubernetes can inject environment variables for the Service %s"
-                    .formatted(node.workload().object().displayName(), service.name()))
+                "%s has enableServiceLinks turned on, so Kubernetes can inject environment variables for the Service \"%s\""
+                    .formatted(node.workload().object().quotedName(), service.name()))
             .related(service.object().location(), "the Service")
             .severity(
                 node.image().isConfluent() && service.name().equals("kafka")

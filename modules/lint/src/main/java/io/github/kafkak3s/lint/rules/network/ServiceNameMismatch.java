@@ -3,6 +3,7 @@ package io.github.kafkak3s.lint.rules.network;
 import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -45,7 +46,7 @@ public final class ServiceNameMismatch implements LintRule {
               .at(
                   workload.object(),
                   workload.object().keyLocationOf("spec", SERVICE_NAME_FIELD),
-                  workload.displayName() + " has neither a serviceName nor a Service for each pod")
+                  workload.quotedName() + " has neither a serviceName nor a Service for each pod")
               .severity(WARNING)
               .consequence(
                   "the pods have no DNS names, so brokers and controllers cannot find each other")
@@ -68,7 +69,7 @@ public final class ServiceNameMismatch implements LintRule {
       return false;
     }
     boolean isRight = service.filter(each -> each.selects(workload)).isPresent();
-    String shown = workload.displayName();
+    String shown = workload.quotedName();
     String used = ", but the configuration uses the host " + host.host();
     String fault = name.isEmpty() || !resolves && isRight
         ? used
@@ -85,7 +86,7 @@ public final class ServiceNameMismatch implements LintRule {
             workload.object().keyLocationOf("spec", SERVICE_NAME_FIELD),
             (name.isEmpty()
                     ? shown + " has no serviceName"
-                    : "serviceName of " + shown + " is " + name)
+                    : "serviceName of " + shown + " is " + Texts.quote(name))
                 + fault)
         .impact(impactOfUnresolvableNames(bundle, workload))
         .host(host.host())
@@ -96,7 +97,7 @@ public final class ServiceNameMismatch implements LintRule {
                 : "the DNS name %s does not resolve".formatted(host.host()))
         .help(
             resolves
-                ? "set clusterIP: None in the Service " + name
+                ? "set clusterIP: None in the Service " + Texts.quote(name)
                     + ", and add another Service for clients. If the Service already exists, delete it first, because clusterIP cannot be changed"
                 : isRight && host.service().isEmpty()
                     ? "use a host name of the form <pod>.<serviceName> instead, such as %s.%s"

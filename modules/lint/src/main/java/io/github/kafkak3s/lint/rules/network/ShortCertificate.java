@@ -72,16 +72,16 @@ public final class ShortCertificate implements LintRule {
         .at(
             certificate,
             certificate.keyLocationOf("spec", "duration"),
-            ("the old certificate of %s expires %3$s after cert-manager renews it, but nothing restarts the pods of %2$s to load the new one")
+            ("nothing restarts the pods of %2$s when cert-manager renews %1$s, and the old certificate expires %3$s after the renewal")
                 .formatted(
-                    certificate.displayName(),
-                    node.workload().displayName(),
+                    certificate.quotedName(),
+                    node.workload().quotedName(),
                     remainingSeconds < 2 * SECONDS_PER_DAY
                         ? remainingSeconds / 3600 + " hours"
                         : remainingSeconds / SECONDS_PER_DAY + " days"))
         .consequence(
             "Kafka keeps using the certificate that it read at startup. When that certificate expires, brokers and controllers reject each other's connections, and leader elections fail")
         .help(
-            "set duration: 87600h0m0s and renewBefore: 43800h0m0s. Alternatively, let a controller such as Reloader restart the pods after each renewal");
+            "set duration: 87600h0m0s and renewBefore: 43800h0m0s (10 and 5 years). Alternatively, let a controller such as Reloader restart the pods after each renewal");
   }
 }

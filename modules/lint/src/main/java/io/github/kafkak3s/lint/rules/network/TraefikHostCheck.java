@@ -48,7 +48,7 @@ final class TraefikHostCheck {
         .ifPresent(host -> reporter
             .at(
                 route.keyLocationOf("spec", field),
-                "Java clients send no TLS server name (SNI) for the host %s, because that name contains no dot"
+                "Java clients send no TLS server name (SNI) for the host \"%s\", because that name contains no dot"
                     .formatted(host))
             .severity(Severity.WARNING)
             .consequence("the proxy finds no route, and the client's TLS handshake fails")
@@ -72,7 +72,7 @@ final class TraefikHostCheck {
                   object.keyLocationOf("spec", "routes"),
                   "%s matches the host %s, so Traefik prefers it to Kafka's route for %s%s"
                       .formatted(
-                          ingress.displayName(),
+                          ingress.quotedName(),
                           pattern,
                           host,
                           host.equals(pattern) ? "" : " in Traefik 3.7 and later"))

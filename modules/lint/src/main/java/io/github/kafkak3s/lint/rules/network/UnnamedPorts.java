@@ -17,7 +17,7 @@ public final class UnnamedPorts implements TemplateRule {
         reporter
             .at(
                 node.container().node().keyLocationOf("ports"),
-                "port %s of container %s has no name"
+                "port %s of container \"%s\" has no name"
                     .formatted(port.textAt("containerPort"), node.container().name()))
             .consequence(
                 "Services and probes have to repeat the port number instead of referring to a name")

@@ -5,6 +5,7 @@ import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -66,7 +67,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
                   node.workload().object(),
                   field.location(),
                   "the pods of %s use the DNS of their node, which cannot resolve %s"
-                      .formatted(node.workload().displayName(), needed.get()))
+                      .formatted(node.workload().quotedName(), needed.get()))
               .impact(Impact.CANNOT_RUN)
               .consequence(
                   bundle.nodes().size() > 1
@@ -319,7 +320,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       case MALFORMED -> Problem.error("but " + ResolvedHost.CLUSTER_NAME_FORM);
       case BELOW_OTHER_SERVICE, NO_SERVICE ->
         target.pod().isEmpty()
-            ? Problem.error("but there is no Service " + host.split("\\.")[0])
+            ? Problem.error("but there is no Service " + Texts.quote(host.split("\\.")[0]))
             : !isOwn || node.workload().subdomain().isEmpty()
                 ? Optional.empty()
                 : Problem.error("which does not resolve, because the pod's serviceName is "
@@ -327,12 +328,12 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       case NO_SUCH_POD ->
         Optional.of(new Problem(
             ERROR,
-            "but %s has no such pod".formatted(node.workload().displayName()),
+            "but %s has no such pod".formatted(node.workload().quotedName()),
             node.workload().object()));
       case SERVICE ->
         target.mayExposePort(port) || isExposedExternally(bundle, node, listener)
             ? Optional.empty()
-            : Problem.error("but the Service %s does not serve port %s"
+            : Problem.error("but the Service \"%s\" does not serve port %s"
                 .formatted(target.service().get().name(), port));
       case OTHER_NAMESPACE -> findNamespaceProblem(node, target);
       case UNKNOWN_LABEL, OUTSIDE -> findUnknownHostProblem(bundle, node, listener, host);
@@ -342,12 +343,13 @@ public final class UnresolvableAdvertisedHost implements LintRule {
 
   private static Optional<Problem> findNamespaceProblem(KafkaNode node, ResolvedHost target) {
     if (target.pod().isPresent()) {
-      return Problem.error("but the pod is in namespace " + target.pod().get().namespace());
+      return Problem.error(
+          "but the pod is in namespace " + Texts.quote(target.pod().get().namespace()));
     }
     // Report only a warning, because a Service that is defined outside these manifests may provide
     // the host name.
     return target.refersTo(node.workload())
-        ? Problem.warning("but the Service %s is only in namespace %s"
+        ? Problem.warning("but the Service \"%s\" is only in namespace \"%s\""
             .formatted(target.service().get().name(), node.namespace()))
         : Optional.empty();
   }
@@ -377,7 +379,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     Optional<Workload> client = findClientWorkload(bundle, node, listener);
     if (client.isPresent()) {
       return Problem.error("so %s connects to itself instead of the broker"
-          .formatted(client.get().displayName()));
+          .formatted(client.get().quotedName()));
     }
     if (isShared) {
       return Problem.warning("so only clients in the same pod can connect");
@@ -408,13 +410,13 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     Optional<Workload> client = findClientWorkload(bundle, node, listener)
         .filter(each -> bundle.dns().resolve(host, each).kind() != ResolvedHost.Kind.HOSTS_FILE);
     if (client.isPresent()) {
-      return Problem.error("but there is no Service %s, and %s connects to that listener"
-          .formatted(host, client.get().object().displayName()));
+      return Problem.error("but there is no Service \"%s\", and %s connects to that listener"
+          .formatted(host, client.get().object().quotedName()));
     }
     return listener.advertisedAddress().orElseThrow().port()
                 == listener.bindAddress().port()
             && bundle.dns().resolve(host, node.workload()).kind() != ResolvedHost.Kind.HOSTS_FILE
-        ? Problem.error("but there is no Service " + host)
+        ? Problem.error("but there is no Service " + Texts.quote(host))
         : Optional.empty();
   }
 

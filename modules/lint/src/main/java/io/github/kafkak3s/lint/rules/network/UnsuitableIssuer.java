@@ -46,12 +46,12 @@ enum UnsuitableIssuer {
                 certificate,
                 certificate.keyLocationOf("spec", "issuerRef"),
                 "%s is not a suitable issuer for %s, because %s"
-                    .formatted(issuer.get().displayName(), certificate.displayName(), each.reason))
+                    .formatted(issuer.get().quotedName(), certificate.quotedName(), each.reason))
             .severity(each == ACME || usesTlsBetweenNodes(node) ? Severity.ERROR : Severity.WARNING)
             .impact(each == ACME ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)
             .consequence(
                 each == ACME
-                    ? "the Secret %s is never created, and the pods that mount it stay in ContainerCreating"
+                    ? "the Secret \"%s\" is never created, and the pods that mount it stay in ContainerCreating"
                         .formatted(certificate.node().textAt("spec", "secretName"))
                     : "after the renewal, TLS handshakes fail with \"unable to find valid certification path\"")
             .help("use an issuer of type ca, vault or venafi")

@@ -76,7 +76,7 @@ public final class StorageNeverFormatted implements NodeRule {
                   .formatted(node.podName(), stored, target.file(), own.get()))
           .consequence("Kafka exits with \"Stored node id %s doesn't match\"".formatted(stored))
           .help(
-              "write each pod's node.id into the file that kafka-storage format reads. If Kafka has never started on a disk, format that disk again");
+              "write each pod's node.id into the file that kafka-storage format reads. Reformat a disk with the wrong id only if Kafka has never run on it. Otherwise, start Kafka with the node.id that is stored on the disk");
     }
   }
 

@@ -67,7 +67,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
                 call.location(),
                 "%s creates a topic with replication factor %s, but the %s"
                     .formatted(
-                        call.object().displayName(),
+                        call.object().quotedName(),
                         call.replicationFactor().get(),
                         describeBrokerCount(cluster, brokers)))
             .consequence("kafka-topics fails with InvalidReplicationFactorException, and the topic "

@@ -35,7 +35,7 @@ final class ZooKeeperServerIdCheck {
                           workload.object(),
                           entry.location(),
                           "%s of %s is the name of the pod, not a number"
-                              .formatted(entry.name(), workload.displayName()))
+                              .formatted(entry.name(), workload.quotedName()))
                       .consequence("ZooKeeper exits, and Kafka cannot start without it")
                       .help(
                           "derive the number from the pod's ordinal in a start script, and export it in this variable"));

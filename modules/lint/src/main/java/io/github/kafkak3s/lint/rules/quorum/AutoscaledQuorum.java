@@ -61,7 +61,7 @@ public final class AutoscaledQuorum implements LintRule {
               scaler,
               scaler.keyLocationOf("spec", "scaleTargetRef"),
               "%s automatically scales the Kafka pods of %s"
-                  .formatted(scaler.displayName(), workload.object().displayName()))
+                  .formatted(scaler.quotedName(), workload.object().quotedName()))
           .severity(isStopped ? ERROR : WARNING)
           .consequence(
               isStopped

@@ -23,7 +23,7 @@ public final class CombinedRoles implements ClusterRule {
             .at(
                 workload.object(),
                 workload.replicasLocation(),
-                "the pods of " + workload.displayName() + " are both brokers and controllers")
+                "the pods of " + workload.quotedName() + " are both brokers and controllers")
             .consequence(
                 "each broker restart also restarts a controller. If a broker is OOMKilled, the quorum loses a voter too")
             .help(

@@ -41,7 +41,7 @@ public final class DuplicateNodeId implements WorkloadRule {
                 node.nodeIdProperty().get().definitionLocation(),
                 (workload.object().hasKind("StatefulSet")
                         ? "the pods %s and %s both".formatted(first.podName(), node.podName())
-                        : "all pods of " + workload.displayName())
+                        : "all pods of " + workload.quotedName())
                     + " have the node id " + node.nodeId().get())
             .severity(isOnEach && hosts < 0 ? Severity.WARNING : Severity.ERROR)
             .impact(starts ? Impact.CANNOT_SERVE : Impact.CANNOT_RUN)

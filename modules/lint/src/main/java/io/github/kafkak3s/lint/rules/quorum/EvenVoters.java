@@ -42,7 +42,7 @@ public final class EvenVoters implements ClusterRule {
                 : "the extra voter is one more node that can fail, and adds no fault tolerance")
         .help(
             "run %s or %s controllers. Before you change a running quorum, run mvn kafka-k3s:explain -Drule=KK2103 to read about the risk"
-                .formatted(voters + 1, voters - 1));
+                .formatted(voters - 1, voters + 1));
     if (voters == 2) {
       report.markLatent();
     }

@@ -36,7 +36,7 @@ public final class RandomClusterId implements ClusterRule {
               format.clusterIdLocation(),
               format.hasRandomClusterId()
                   ? "a new cluster id is generated each time a disk is formatted"
-                  : "each pod of " + workload.displayName() + " gets a different cluster id")
+                  : "each pod of " + workload.quotedName() + " gets a different cluster id")
           .severity(cluster.isSingleNode() ? WARNING : ERROR)
           .consequence(
               cluster.isSingleNode()

@@ -40,7 +40,7 @@ public final class ReformatMajority implements ClusterRule {
           .consequence(
               "if these disks are empty, those controllers elect a leader with an empty log. The other nodes then delete committed data")
           .help(
-              "reformat one controller at a time. Wait until it is in sync before you list the next one");
+              "reformat one controller at a time. Wait until that controller is in sync before you reformat the next");
     }
   }
 

@@ -36,7 +36,7 @@ public final class ReplicatedByDeployment implements WorkloadRule {
     reporter
         .at(
             object.keyLocationOf("spec", "strategy"),
-            object.displayName()
+            object.quotedName()
                 + " runs a Kafka node, but a Deployment can start a new pod before the old one has stopped"
                 + (stopsOldFirst ? "" : ". With rolling updates, this happens at every update"))
         .severity(stopsOldFirst || startsEmpty ? WARNING : ERROR)

@@ -128,9 +128,9 @@ public final class VotersMismatch implements ClusterRule {
       Reporter.FindingBuilder report = reporter
           .at(voters.property().valueLocation(), problem.get())
           .consequence(
-              "a controller that is missing from the list exits at startup. A listed voter that does not exist counts as down")
+              "the quorum counts a wrong voter entry as a controller that is down. A controller whose node id is not among the voters exits at startup")
           .help(
-              "list each controller once, in the form <node id>@<host>:<controller listener port>");
+              "list each controller once as a voter, in the form <node id>@<host>:<controller listener port>");
       if (hasMajorityOfValidVoters(voters, cluster, reporter.bundle())) {
         report.markLatent();
       }
@@ -224,7 +224,7 @@ public final class VotersMismatch implements ClusterRule {
     if (host.kind() == ResolvedHost.Kind.OTHER_NAMESPACE
         || named.isPresent()
             && !K8sObject.mayBeSameNamespace(named.get().namespace(), node.namespace())) {
-      return Optional.of("the voter %s is in the namespace %s, but %s is in %s"
+      return Optional.of("the voter %s is in the namespace \"%s\", but %s is in \"%s\""
           .formatted(voter, host.namespace(), node.podName(), node.namespace()));
     }
     if (host.kind() == ResolvedHost.Kind.MALFORMED) {
@@ -270,7 +270,7 @@ public final class VotersMismatch implements ClusterRule {
         reporter
             .at(
                 voters.property().valueLocation(),
-                "the voter %s points to the Service %s, which has no port %s"
+                "the voter %s points to the Service \"%s\", which has no port %s"
                     .formatted(voter, service.name(), voter.port()))
             .consequence(
                 "the broker cannot register, and port 9092 never opens. A broker always connects to the active controller at the address in the voter list, even if both run in the same process")

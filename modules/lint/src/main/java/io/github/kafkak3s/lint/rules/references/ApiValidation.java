@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * cannot express.
  */
 public final class ApiValidation implements LintRule {
-  private static final String DEFAULT_HELP = "correct the field that the message names";
+  private static final String DEFAULT_HELP = "correct the manifest at this line";
   private static final int MAX_CONFIG_MAP_BYTES = 1 << 20;
   private static final Pattern CONFIG_MAP_KEY =
       Pattern.compile("(?!\\.$|\\.\\.)[-._a-zA-Z0-9]{1,253}");
@@ -60,10 +60,12 @@ public final class ApiValidation implements LintRule {
       for (YamlMap.Entry entry : object.node().entriesAt(field)) {
         String key = entry.name();
         if (!CONFIG_MAP_KEY.matcher(key).matches()) {
-          faults.accept(entry.keyLocation(), "the key %s is not a valid file name".formatted(key));
+          faults.accept(
+              entry.keyLocation(), "the key \"%s\" is not a valid file name".formatted(key));
         } else if (field.equals("data") && object.node().at("binaryData", key) != null) {
           faults.accept(
-              entry.keyLocation(), "the key %s appears in both data and binaryData".formatted(key));
+              entry.keyLocation(),
+              "the key \"%s\" appears in both data and binaryData".formatted(key));
         }
       }
     }
@@ -102,7 +104,7 @@ public final class ApiValidation implements LintRule {
     if (sources.size() > 1) {
       faults.accept(
           volume.location(),
-          "the volume %s must have exactly one source, but has %s"
+          "the volume \"%s\" must have exactly one source, but has %s"
               .formatted(volume.textAt("name"), String.join(", ", sources)));
     }
   }
@@ -125,7 +127,7 @@ public final class ApiValidation implements LintRule {
             .isEmpty()) {
       faults.accept(
           mount.locationOf("subPath"),
-          "the subPath %s treats a key as a directory, but each key is mounted as a file"
+          "the subPath \"%s\" treats a key as a directory, but each key is mounted as a file"
               .formatted(path));
     }
   }
@@ -149,7 +151,7 @@ public final class ApiValidation implements LintRule {
   private static void report(
       SourceLocation location, String problem, String help, K8sObject object, Reporter reporter) {
     reporter
-        .at(object, location, "%s is invalid: %s".formatted(object.displayName(), problem))
+        .at(object, location, "%s is invalid: %s".formatted(object.quotedName(), problem))
         .consequence("the API server rejects the object")
         .affectsKafka()
         .help(help);

@@ -5,6 +5,7 @@ import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -107,7 +108,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
                 client.object(),
                 address.location(),
                 "the bootstrap servers of %s contain %s"
-                    .formatted(client.displayName(), mistake.what))
+                    .formatted(client.quotedName(), mistake.what))
             .severity(WARNING)
             .consequence(
                 "the client cannot connect. The Java client exits with \"Invalid url in bootstrap.servers\"")
@@ -142,7 +143,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
                 client.object(),
                 address.location(),
                 "the bootstrap server %s of %s has no port"
-                    .formatted(address.host(), client.displayName()))
+                    .formatted(address.host(), client.quotedName()))
             .severity(isJava && address.use() == BrokerAddress.Usage.DIRECT ? ERROR : WARNING)
             .impact(Impact.CANNOT_SERVE)
             .consequence("the Java client exits with \"Invalid url in bootstrap.servers\"")
@@ -186,7 +187,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
               client.object(),
               first.location(),
               "%s connects to the brokers at %s://%s, but %2$s is not a security protocol of Kafka"
-                  .formatted(client.object().displayName(), first.scheme(), first.displayName()))
+                  .formatted(client.object().quotedName(), first.scheme(), first.displayName()))
           .consequence(
               "Schema Registry ignores the entry and exits with \"No supported Kafka endpoints are configured\"")
           .affectsKafka()
@@ -224,7 +225,7 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
                 first.location(),
                 "%s connects to the brokers at %s, but %s"
                     .formatted(
-                        client.displayName(), first.displayName(), faults.get(0).description()))
+                        client.quotedName(), first.displayName(), faults.get(0).description()))
             .severity(faults.get(0).severity())
             .consequence("the client cannot connect to Kafka")
             .affectsKafka()
@@ -278,8 +279,9 @@ record BootstrapHostCheck(ManifestModel bundle, boolean mayHaveMoreServices) {
     return new Problem(
         isShort && !client.hasKind("ScaledObject") ? ERROR : WARNING,
         client.hasKind("ScaledObject") && isShort
-            ? "KEDA looks for the Service in its own namespace instead of " + own
-            : "the Service is in the namespace %s, not in %s".formatted(own, host.namespace()),
+            ? "KEDA looks for the Service in its own namespace instead of " + Texts.quote(own)
+            : "the Service is in the namespace \"%s\", not in \"%s\""
+                .formatted(own, host.namespace()),
         "add the Service's namespace to the host, as in %s.%s.svc"
             .formatted(
                 host.pod()

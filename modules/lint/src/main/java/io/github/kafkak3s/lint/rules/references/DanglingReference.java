@@ -58,8 +58,8 @@ public final class DanglingReference implements LintRule {
             .at(
                 workload.object(),
                 mount.location(),
-                "a container mounts the volume %s, which %s does not declare"
-                    .formatted(mount.volume(), workload.displayName()))
+                "a container mounts the volume \"%s\", which %s does not declare"
+                    .formatted(mount.volume(), workload.quotedName()))
             .impact(Impact.REJECTED)
             .consequence("the API server rejects the " + workload.object().kind())
             .affectsKafka()
@@ -120,7 +120,7 @@ public final class DanglingReference implements LintRule {
               "%s of %s refers to the %s %s, which the manifests do not define"
                   .formatted(
                       reference.referrer(),
-                      workload.displayName(),
+                      workload.quotedName(),
                       reference.kind(),
                       reference.name()))
           .severity(
@@ -144,8 +144,8 @@ public final class DanglingReference implements LintRule {
               .at(
                   workload.object(),
                   reference.location(),
-                  "%s of %s refers to the Secret %s, which the API server rejects"
-                      .formatted(reference.referrer(), workload.displayName(), reference.name()))
+                  "%s of %s refers to the Secret \"%s\", which the API server rejects"
+                      .formatted(reference.referrer(), workload.quotedName(), reference.name()))
               .consequence(describeConsequence(reference))
               .help("correct the Secret, and apply it before the pods")
               .related(fault.keyLocation(), "this value is not valid base64")
@@ -155,10 +155,10 @@ public final class DanglingReference implements LintRule {
           .at(
               workload.object(),
               reference.location(),
-              "%s of %s refers to the key %s, which the ConfigMap %s does not have"
+              "%s of %s refers to the key \"%s\", which the ConfigMap \"%s\" does not have"
                   .formatted(
                       reference.referrer(),
-                      workload.displayName(),
+                      workload.quotedName(),
                       reference.key().get(),
                       reference.name()))
           .consequence(describeConsequence(reference))

@@ -33,6 +33,6 @@ final class DeployToken {
                 .consequence("the API server rejects the object, unless a script replaces %s first"
                     .formatted(token))
                 .help(
-                    "replace the placeholder with a real value, or run lint on the files that your deploy script writes"));
+                    "replace the placeholder with a real value, or run the lint goal on the files that your deploy script writes"));
   }
 }

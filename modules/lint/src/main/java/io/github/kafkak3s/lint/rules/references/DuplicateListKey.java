@@ -79,7 +79,7 @@ public final class DuplicateListKey implements LintRule {
         .map(claim -> claim.at("metadata"))
         .filter(Objects::nonNull)
         .toList();
-    checkMergeKeys("claim template", claims, "name", Effect.ONE_CLAIM, reporter);
+    checkMergeKeys("PVC template", claims, "name", Effect.ONE_CLAIM, reporter);
   }
 
   /**
@@ -99,7 +99,7 @@ public final class DuplicateListKey implements LintRule {
       YamlNode other = key.isBlank() ? null : first.putIfAbsent(key, item);
       if (other != null) {
         Reporter.FindingBuilder report = reporter
-            .at(item.location(), "the %s %s is defined twice".formatted(description, key))
+            .at(item.location(), "the %s \"%s\" is defined twice".formatted(description, key))
             .consequence(effect.consequence)
             .affectsKafka()
             .help((item.at("image") != null ? "rename or " : "") + "remove one of the two entries")

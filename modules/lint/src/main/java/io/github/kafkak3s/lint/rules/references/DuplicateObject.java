@@ -25,7 +25,7 @@ public final class DuplicateObject implements LintRule {
       K8sObject other = first.putIfAbsent(object.id(), object);
       if (other != null) {
         Reporter.FindingBuilder report = reporter
-            .at(object, object.location(), "%s is defined twice".formatted(object.displayName()))
+            .at(object, object.location(), "%s is defined twice".formatted(object.quotedName()))
             .consequence(
                 "Kustomize, Argo CD and Flux reject the whole directory with \"already registered id\". kubectl apply uses the last definition")
             .help("remove or rename one of the two objects")

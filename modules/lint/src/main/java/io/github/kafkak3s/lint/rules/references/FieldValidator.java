@@ -117,7 +117,7 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
       } else if (fault.isPresent()) {
         errors.add(
             scalar.location(),
-            "the value %s of %s %s"
+            "the value \"%s\" of %s %s"
                 .formatted(
                     Texts.shortenForDisplay(scalar.text()), TypedValue.path(scalar), fault.get()),
             NearestName.didYouMeanHint(scalar.text(), demand.choices()));
@@ -131,7 +131,8 @@ record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHa
           values.appliesToMap() ? Names.checkLabelKey(entry.name()) : Optional.empty();
       if (fault.isPresent()) {
         syntaxErrors.add(
-            entry.value(), "under the key %s, which is %s".formatted(entry.name(), fault.get()));
+            entry.value(),
+            "under the key \"%s\", which is %s".formatted(entry.name(), fault.get()));
       }
       if (entry.value() instanceof YamlScalar scalar) {
         checkSyntax(scalar, values);

@@ -23,7 +23,7 @@ final class HostPathSubPathCheck {
         .ifPresent(volume -> reporter
             .at(
                 mount.location(),
-                "the subPath %s treats %s as a directory, but it is a file (hostPath type %s)"
+                "the subPath \"%s\" treats %s as a directory, but it is a file (hostPath type %s)"
                     .formatted(
                         mount.subPath(),
                         volume.textAt("hostPath", "path"),

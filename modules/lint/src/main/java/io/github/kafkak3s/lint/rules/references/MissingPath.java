@@ -103,9 +103,8 @@ public final class MissingPath implements LintRule {
       reporter
           .at(
               mount.location(),
-              "%s has no key %s, but %s mounts that key at %s"
-                  .formatted(
-                      map.get().displayName(), mount.subPath(), node.podName(), mount.path()))
+              "%s has no key \"%s\", but %s mounts that key at %s"
+                  .formatted(map.get().quotedName(), mount.subPath(), node.podName(), mount.path()))
           .consequence(
               "the container has an empty directory instead of the file, or does not start")
           .help("add the key to the ConfigMap, or correct the subPath")
@@ -133,7 +132,7 @@ public final class MissingPath implements LintRule {
       reporter
           .at(
               mount.location(),
-              "the files in %s are missing, because kompose converted a bind mount into the empty PVC %s"
+              "the files in %s are missing, because kompose converted a bind mount into the empty PVC \"%s\""
                   .formatted(mount.path(), claim))
           .severity(Severity.WARNING)
           .consequence("Kafka runs without these files, or fails to start")
@@ -155,7 +154,7 @@ public final class MissingPath implements LintRule {
             node.workload().object(),
             node.formatCommand().location(),
             "kafka-storage format reads %s before the script of %s has written that file"
-                .formatted(path, node.workload().object().displayName()))
+                .formatted(path, node.workload().object().quotedName()))
         .consequence(
             "kafka-storage format fails with NoSuchFileException, and the disk stays unformatted")
         .help(
@@ -170,7 +169,7 @@ public final class MissingPath implements LintRule {
     reporter
         .at(
             node.formatCommand().location(),
-            "kafka-storage format reads %s, which does not exist in the container %s"
+            "kafka-storage format reads %s, which does not exist in the container \"%s\""
                 .formatted(path, container.name()))
         .consequence("kafka-storage format fails with NoSuchFileException, and the pod is in %s"
             .formatted(isInit ? "Init:CrashLoopBackOff" : "CrashLoopBackOff"))
@@ -280,7 +279,7 @@ public final class MissingPath implements LintRule {
       reporter
           .at(
               location,
-              "%s does not exist in the pod %s, because the volume %s has no such file"
+              "%s does not exist in the pod %s, because the volume \"%s\" has no such file"
                   .formatted(path, node.podName(), mount.get().volume()))
           .consequence(
               "the container exits (no such file or directory), and the pod is in CrashLoopBackOff")

@@ -46,14 +46,14 @@ public final class NamespaceMismatch implements LintRule {
       String other = only.isPresent() ? only.get().name() : others.iterator().next();
       Reporter.FindingBuilder report = report(workload.object(), own, other, reporter);
       for (K8sObject part : only.isPresent() ? List.of(only.get()) : parts) {
-        report.related(part.location(), part.displayName());
+        report.related(part.location(), part.quotedName());
       }
       return;
     }
     for (K8sObject part : parts) {
       if (!K8sObject.mayBeSameNamespace(part.namespace(), own)) {
         Reporter.FindingBuilder report = report(part, part.namespace(), own, reporter)
-            .related(workload.object().location(), workload.displayName());
+            .related(workload.object().location(), workload.quotedName());
         if (part.hasKind("PodDisruptionBudget") || part.hasKind("NetworkPolicy")) {
           report.markLatent();
         }
@@ -67,8 +67,8 @@ public final class NamespaceMismatch implements LintRule {
         .at(
             object,
             object.keyLocationOf("metadata", "namespace"),
-            "%s is in the namespace %s, but the other objects of this Kafka deployment are in %s"
-                .formatted(object.displayName(), namespace, other))
+            "%s is in the namespace \"%s\", but the other objects of this Kafka deployment are in \"%s\""
+                .formatted(object.quotedName(), namespace, other))
         .consequence(
             "pods can use ConfigMaps, Secrets and service accounts only from their own namespace. Services, PodDisruptionBudgets and NetworkPolicies also select pods only in their own namespace")
         .help(

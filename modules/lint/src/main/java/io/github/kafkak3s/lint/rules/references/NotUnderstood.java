@@ -27,7 +27,7 @@ public final class NotUnderstood implements LintRule {
 
   private static final String KAFKA = "kafka";
   private static final String LINT_BUILD_OUTPUT_HELP =
-      "run lint on the output of kubectl kustomize";
+      "run the lint goal on the output of kubectl kustomize";
   private static final Set<String> FLUX_REFERENCE_KINDS =
       Set.of("kustomize.toolkit.fluxcd.io", "source.toolkit.fluxcd.io");
 
@@ -65,7 +65,7 @@ public final class NotUnderstood implements LintRule {
         reporter
             .at(stray.location(), "this file contains the values of a Helm chart, not a manifest")
             .consequence("lint does not check the manifests that the chart renders")
-            .help("run lint on the output of helm template");
+            .help("run the lint goal on the output of helm template");
       } else if (SopsDetector.isFullyEncrypted(stray)) {
         reporter
             .at(
@@ -91,7 +91,7 @@ public final class NotUnderstood implements LintRule {
             "lint does not know the custom resource%s %s from the API group %s"
                 .formatted(kinds.size() == 1 ? "" : "s", String.join(", ", kinds.keySet()), group))
         .consequence(
-            "lint does not check the objects that an operator creates from such resources");
+            "lint does not check the objects that an operator creates from custom resources");
     if (kinds.containsKey("Kafka") || kinds.containsKey("KafkaCluster")) {
       report
           .severity(Severity.WARNING)
@@ -99,8 +99,8 @@ public final class NotUnderstood implements LintRule {
               "lint does not check this Kafka cluster at all, because an operator creates its pods")
           .help(
               group.equals("kafka.strimzi.io")
-                  ? "convert these resources to a kafka.yaml with mvn kafka-k3s:init. Then run lint on that file"
-                  : "run lint on the objects that the operator has created");
+                  ? "convert these resources to a kafka.yaml with mvn kafka-k3s:init. Then run the lint goal on that file"
+                  : "run the lint goal on the objects that the operator has created");
     }
   }
 
@@ -118,7 +118,7 @@ public final class NotUnderstood implements LintRule {
       if (change != null && reported.add(change.location())) {
         reportUnresolvedAsWarning(
             change,
-            workload.object().displayName() + " is checked only as it is written in its file",
+            workload.object().quotedName() + " is checked only as it is written in its file",
             "the manifest that is actually applied may have errors that lint does not see",
             reporter);
       }
@@ -130,7 +130,7 @@ public final class NotUnderstood implements LintRule {
       UnresolvedConstruct absent = external.getKey();
       if ((!lost.isEmpty() || external.getValue().name().contains(KAFKA))
           && reported.add(absent.location())) {
-        String what = lost.isEmpty() ? "Kafka" : lost.get(0).displayName();
+        String what = lost.isEmpty() ? "Kafka" : lost.get(0).quotedName();
         reportUnresolvedAsWarning(
             absent, what + " is not checked", "lint cannot check these brokers", reporter);
       }
@@ -156,7 +156,7 @@ public final class NotUnderstood implements LintRule {
   private static void reportUnresolved(UnresolvedConstruct unknown, Reporter reporter) {
     Reporter.FindingBuilder report = reporter
         .at(unknown.workload(), unknown.location(), "lint cannot analyze " + unknown.description())
-        .consequence("lint skips the rules that need this information");
+        .consequence("lint skips the checks that depend on it, so it may miss problems here");
     if (FileNames.isKustomization(unknown.location().file())) {
       report.help(LINT_BUILD_OUTPUT_HELP);
     }

@@ -93,7 +93,7 @@ public final class PortMismatch implements LintRule {
         Reporter.FindingBuilder report = report(
             service.object(),
             port.node().locationOf("targetPort"),
-            service.object().displayName(),
+            service.object().quotedName(),
             port.targetPort(),
             workloads.get(0),
             "connections to port %s of the Service are refused".formatted(port.port()),
@@ -128,7 +128,7 @@ public final class PortMismatch implements LintRule {
                 "port %s of %s forwards to the controller listener %s, although it is the listener %s that uses port %s"
                     .formatted(
                         port.port(),
-                        service.object().displayName(),
+                        service.object().quotedName(),
                         reached.get().name(),
                         expected.get().name(),
                         port.port()))
@@ -166,7 +166,7 @@ public final class PortMismatch implements LintRule {
         listeners.addAll(own);
       }
       BrokerAddress first = list.get(0);
-      String connects = client.displayName() + " connects to the brokers at " + first.displayName();
+      String connects = client.quotedName() + " connects to the brokers at " + first.displayName();
       Reporter.FindingBuilder report = null;
       if (closed.size() == list.size()) {
         report = reporter
@@ -189,7 +189,7 @@ public final class PortMismatch implements LintRule {
                 first.location(),
                 "%s is not configured for %s, but the listener at %s requires that protocol"
                     .formatted(
-                        client.displayName(),
+                        client.quotedName(),
                         listeners.get(0).protocol().get(),
                         first.displayName()))
             .consequence("the client connects with PLAINTEXT, and the brokers close the connection")
@@ -248,9 +248,9 @@ public final class PortMismatch implements LintRule {
               address.location(),
               "%s connects to port %s of %s, but that Service offers only %s"
                   .formatted(
-                      client.displayName(),
+                      client.quotedName(),
                       address.port(),
-                      service.get().object().displayName(),
+                      service.get().object().quotedName(),
                       service.get().ports().stream()
                           .map(own -> Integer.toString(own.port()))
                           .collect(Collectors.joining(", "))))
@@ -296,7 +296,7 @@ public final class PortMismatch implements LintRule {
           report(
               policy.object(),
               port.at("port").location(),
-              policy.object().displayName(),
+              policy.object().quotedName(),
               target,
               workloads.get(0),
               "the policy blocks the clients that it should allow",
@@ -341,7 +341,7 @@ public final class PortMismatch implements LintRule {
             object,
             location,
             "%s uses the port %s, but no container of %s opens that port"
-                .formatted(subject, target, workload.displayName()))
+                .formatted(subject, target, workload.quotedName()))
         .consequence(consequence)
         .help("use a port that the container opens")
         .related(workload.podSpecLocation(), "the pods");

@@ -24,7 +24,7 @@ public final class SecretNotBase64 implements LintRule {
                         secret,
                         entry.keyLocation(),
                         "data[\"%s\"] of %s is not valid base64, because %s"
-                            .formatted(entry.name(), secret.displayName(), fault))
+                            .formatted(entry.name(), secret.quotedName(), fault))
                     .consequence(
                         "the API server rejects the Secret with \"illegal base64 data\". The GitOps sync fails, and pods that mount the Secret never start")
                     .help("encode the value in base64, or move it from data to stringData")

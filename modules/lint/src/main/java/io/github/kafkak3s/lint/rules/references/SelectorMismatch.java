@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.references;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.NearestName;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -67,11 +68,11 @@ public final class SelectorMismatch implements LintRule {
               "the selector %s of %s does not match its own pods, which have the labels %s"
                   .formatted(
                       formatLabels(selector),
-                      workload.displayName(),
+                      workload.quotedName(),
                       formatLabels(workload.podLabels())))
           .consequence(
               "the API server rejects the object (`selector` does not match template `labels`)")
-          .help("add every label of the selector to the pod template")
+          .help("give the pod template every label of the selector, with the same value")
           .affectsKafka()
           .related(workload.template().location(), "the pod template");
     }
@@ -92,11 +93,11 @@ public final class SelectorMismatch implements LintRule {
               object.keyLocationOf(
                   "spec", object.hasKind("NetworkPolicy") ? "podSelector" : "selector"),
               "%s selects %s, but no pod in the manifests matches that selector"
-                  .formatted(object.displayName(), formatLabels(selector)))
+                  .formatted(object.quotedName(), formatLabels(selector)))
           .consequence(NO_MATCH_CONSEQUENCES.get(object.kind()))
           .help("change the selector to labels that the pods have, such as "
               + formatLabels(workload.podLabels()))
-          .related(workload.template().location(), "the pods of " + workload.displayName());
+          .related(workload.template().location(), "the pods of " + workload.quotedName());
       if (!object.hasKind("Service")) {
         report.markLatent();
       } else if (bundle.hasOnlySingleNodeClusters() || !Service.of(object).isHeadless()) {
@@ -221,9 +222,9 @@ public final class SelectorMismatch implements LintRule {
               service.object().keyLocationOf("spec", "selector"),
               "%s selects the brokers of %s, but also the controllers of %s"
                   .formatted(
-                      service.object().displayName(),
-                      broker.workload().displayName(),
-                      other.workload().displayName()))
+                      service.object().quotedName(),
+                      broker.workload().quotedName(),
+                      other.workload().quotedName()))
           .impact(Impact.CANNOT_SERVE)
           .consequence(
               "some client connections are refused, because controllers do not open the client port")
@@ -248,7 +249,7 @@ public final class SelectorMismatch implements LintRule {
     return labels.isEmpty()
         ? "{}"
         : labels.entrySet().stream()
-            .map(label -> label.getKey() + ": " + label.getValue())
+            .map(label -> Texts.quote(label.getKey() + ": " + label.getValue()))
             .collect(Collectors.joining(", "));
   }
 }

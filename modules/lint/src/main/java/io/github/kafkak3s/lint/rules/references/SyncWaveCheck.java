@@ -139,23 +139,23 @@ record SyncWaveCheck(ManifestModel bundle, Reporter reporter) {
             dependency.keyLocationOf("metadata", "annotations", SYNC_WAVE_ANNOTATION),
             "%s is in %s, but %s needs it earlier, in %s"
                 .formatted(
-                    dependency.displayName(),
+                    dependency.quotedName(),
                     late.get().displayName(),
-                    dependent.displayName(),
+                    dependent.quotedName(),
                     early.get().displayName()))
         .severity(Severity.WARNING)
         .consequence(
             "the first sync never ends, because Argo CD waits for %s to become healthy before it applies %s"
-                .formatted(dependent.displayName(), dependency.displayName()))
+                .formatted(dependent.quotedName(), dependency.quotedName()))
         .help(
             early.get().phase().equals(late.get().phase())
                 ? "annotate %s with %s: \"%s\""
                     .formatted(
-                        dependency.displayName(),
+                        dependency.quotedName(),
                         SYNC_WAVE_ANNOTATION,
                         early.get().wave())
                 : "change the annotation %s so that %s comes first"
-                    .formatted(HOOK, dependency.displayName()))
+                    .formatted(HOOK, dependency.quotedName()))
         .related(dependent.location(), "the object that depends on it");
   }
 }

@@ -47,10 +47,9 @@ final class UncheckedBrokerCheck {
         warn(
                 object,
                 object.location(),
-                object.displayName()
-                    + " installs Kafka from a Helm chart, which lint cannot render",
+                object.quotedName() + " installs Kafka from a Helm chart, which lint cannot render",
                 reporter)
-            .help("run lint on the output of helm template");
+            .help("run the lint goal on the output of helm template");
       }
     }
     for (KafkaNode node : bundle.firstNodePerWorkload()) {
@@ -69,7 +68,7 @@ final class UncheckedBrokerCheck {
       help = "run Kafka in a StatefulSet";
     } else if (workload.get().replicas() == 0) {
       reason = "it has 0 replicas, so lint has no pod to check";
-      help = "run lint on a copy with the number of replicas that you deploy";
+      help = "run the lint goal on a copy with the number of replicas that you deploy";
     } else if (lookalike.container().isSidecar()) {
       reason = "lint does not check brokers in init containers";
       help = "move the container from initContainers to containers";
@@ -77,7 +76,7 @@ final class UncheckedBrokerCheck {
     warn(
             object,
             lookalike.container().location(),
-            "%s appears to run Kafka, but %s".formatted(object.displayName(), reason),
+            "%s appears to run Kafka, but %s".formatted(object.quotedName(), reason),
             reporter)
         .help(help);
   }
@@ -107,7 +106,7 @@ final class UncheckedBrokerCheck {
               node.workload().object(),
               gap.location(),
               "the Kafka settings of %s are not checked, because lint cannot analyze %s"
-                  .formatted(node.workload().displayName(), gap.description()),
+                  .formatted(node.workload().quotedName(), gap.description()),
               reporter)
           .help(START_HELP);
     }

@@ -33,7 +33,7 @@ final class UndeclaredMounts {
     workload.allContainers().stream()
         .filter(container -> container.mounts().contains(mount))
         .forEach(container -> container.mounts().forEach(other -> names.remove(other.volume())));
-    return (names.isEmpty() ? "" : "mount " + String.join(" or ", names) + " instead, or ")
+    return (names.isEmpty() ? "" : "mount \"" + String.join("\" or \"", names) + "\" instead, or ")
         + "declare the volume under volumes or volumeClaimTemplates";
   }
 }

@@ -46,7 +46,7 @@ public final class UnknownManifestField implements LintRule {
             entry.keyLocation(),
             "unknown field %s in %s"
                 .formatted(
-                    Texts.shortenForDisplay(TypedValue.path(entry.value())), object.displayName()))
+                    Texts.shortenForDisplay(TypedValue.path(entry.value())), object.quotedName()))
         .affectsKafka()
         .consequence(
             "kubectl and server-side apply reject the object. Clients that skip validation silently drop the field")

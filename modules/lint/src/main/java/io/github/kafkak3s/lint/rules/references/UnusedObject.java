@@ -48,7 +48,7 @@ public final class UnusedObject implements LintRule {
             .at(
                 configMap,
                 configMap.keyLocationOf("metadata", "name"),
-                "no pod in the manifests mounts or reads %s".formatted(configMap.displayName()))
+                "no pod in the manifests mounts or reads %s".formatted(configMap.quotedName()))
             .consequence("the ConfigMap has no effect")
             .help("mount the ConfigMap in a pod, or remove it");
       }
@@ -74,7 +74,7 @@ public final class UnusedObject implements LintRule {
       report(volume, volume.textAt("name"), "volume", mounted, reporter);
     }
     for (YamlNode claim : workload.claimTemplates()) {
-      report(claim, claim.textAt("metadata", "name"), "claim template", mounted, reporter);
+      report(claim, claim.textAt("metadata", "name"), "PVC template", mounted, reporter);
     }
   }
 
@@ -82,7 +82,7 @@ public final class UnusedObject implements LintRule {
       YamlNode node, String name, String description, Set<String> mounted, Reporter reporter) {
     if (!name.isEmpty() && !mounted.contains(name)) {
       reporter
-          .at(node.location(), "no container mounts the %s %s".formatted(description, name))
+          .at(node.location(), "no container mounts the %s \"%s\"".formatted(description, name))
           .consequence(
               "the pod waits for the volume before it starts, although it never uses the volume")
           .help("mount the volume in a container, or remove the volume");

@@ -72,7 +72,7 @@ public final class WrongManifestType implements LintRule {
             "%s of %s is %s%s"
                 .formatted(
                     Texts.shortenForDisplay(TypedValue.path(node)),
-                    object.displayName(),
+                    object.quotedName(),
                     shown,
                     problem))
         .consequence("the API server rejects the object")

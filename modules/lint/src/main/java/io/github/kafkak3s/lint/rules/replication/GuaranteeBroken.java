@@ -61,7 +61,12 @@ public final class GuaranteeBroken implements LintRule {
       reporter
           .at(
               guarantee.location(),
-              "%s is %s, but ".formatted(fieldPathOf(guarantee), guarantee.toleratedFailures())
+              "%s promises to tolerate %s %s %s, but "
+                      .formatted(
+                          fieldPathOf(guarantee),
+                          guarantee.toleratedFailures(),
+                          guarantee.domain().displayName(),
+                          guarantee.toleratedFailures() == 1 ? "failure" : "failures")
                   + proof.describeFailure(guarantee.capability(), failure))
           .consequence(
               describeConsequence(guarantee.capability(), smallest.get().cause()))

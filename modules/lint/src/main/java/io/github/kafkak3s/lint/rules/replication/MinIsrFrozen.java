@@ -31,7 +31,7 @@ public final class MinIsrFrozen implements LintRule {
                   .consequence(
                       "a cluster that Kafka 4.1 or later has formatted stores the initial value in its metadata. Editing this line afterwards has no effect")
                   .help(
-                      "change the value in a running cluster with kafka-configs --alter --entity-type brokers --entity-default. Also change it for each topic"));
+                      "change the value in a running cluster with kafka-configs --alter --entity-type brokers --entity-default. Also change the value for each topic"));
     }
   }
 }

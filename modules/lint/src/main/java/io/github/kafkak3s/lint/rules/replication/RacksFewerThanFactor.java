@@ -34,15 +34,18 @@ public final class RacksFewerThanFactor implements ClusterRule {
             "topics have %s replicas, but the brokers have only %s %s"
                 .formatted(counts.replicas(), racks, racks == 1 ? "rack" : "racks"))
         .consequence(
-            "one zone holds %s of the %s replicas of some partitions. When that zone fails, %s"
+            "one rack holds %s of the %s replicas of some partitions. When that rack fails, %s"
                 .formatted(
                     together,
                     counts.replicas(),
                     left == 0
                         ? "no replica is left"
-                        : left < counts.minInSync()
-                            ? left + " is left, but writes with acks=all need " + counts.minInSync()
-                            : left + " are left"))
-        .help("run brokers in as many zones as a topic has replicas");
+                        : left
+                            + (left == 1 ? " replica is left" : " replicas are left")
+                            + (left < counts.minInSync()
+                                ? ", but writes with acks=all need " + counts.minInSync()
+                                : "")))
+        .help("spread the brokers over at least %s racks (broker.rack), such as one per zone"
+            .formatted(counts.replicas()));
   }
 }

@@ -165,9 +165,9 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
           warn(
                   client,
                   setting,
-                  "%s sets %s, but its Kafka user %s has no permission to %s %s"
+                  "%s sets %s, but its Kafka user \"%s\" has no permission to %s \"%s\""
                       .formatted(
-                          client.displayName(), setting.name(), user, access.action, resource))
+                          client.quotedName(), setting.name(), user, access.action, resource))
               .consequence("the pod runs, but Kafka rejects these requests as not authorized")
               .help(helpText(user, access, resource, isDenied));
         }
@@ -180,7 +180,9 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
       return "remove the deny entry from users.%s.acls, or correct the application's setting"
           .formatted(user);
     }
-    return (access == Access.STREAMS ? "set users.%2$s.%3$s to %1$s" : "add %s to users.%s.%s")
+    return (access == Access.STREAMS
+                ? "set users.%2$s.%3$s to \"%1$s\""
+                : "add \"%s\" to users.%s.%s")
             .formatted(resource, user, access.field)
         + ", or correct the application's setting";
   }
@@ -225,7 +227,7 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
               setting,
               "%s sets %s to %s, but the brokers offer clients only %s"
                   .formatted(
-                      client.displayName(),
+                      client.quotedName(),
                       setting.name(),
                       setting.value(),
                       String.join(" and ", offered)))

@@ -34,7 +34,7 @@ public final class KeyInConfigMap implements LintRule {
           String message = "%s in %s contains a %s, which belongs in a Secret"
               .formatted(
                   Texts.shortenForDisplay(entry.key()),
-                  map.displayName(),
+                  map.quotedName(),
                   isStore ? store : "private key");
           addSeverityAndAdvice(reporter.at(map, entry.keyLocation(), message), isForTrust);
         }
@@ -54,7 +54,7 @@ public final class KeyInConfigMap implements LintRule {
                   reporter
                       .at(
                           fact.definitionLocation(),
-                          "%s points to a file in the ConfigMap %s, but that file belongs in a Secret"
+                          "%s points to a file in the ConfigMap \"%s\", but that file belongs in a Secret"
                               .formatted(fact.name(), name))
                       .about(fact.name()),
                   !isKeys));

@@ -25,8 +25,8 @@ public final class MisnamedSecretKeys implements LintRule {
               .at(
                   secret,
                   entry.location(),
-                  "the key %s of %s is named like a PEM file, but its content has no -----BEGIN line"
-                      .formatted(Texts.shortenForDisplay(entry.key()), secret.displayName()))
+                  "the key \"%s\" of %s is named like a PEM file, but its content has no -----BEGIN line"
+                      .formatted(Texts.shortenForDisplay(entry.key()), secret.quotedName()))
               .consequence(
                   "Kafka exits if it tries to read a certificate or private key from this file")
               .help("rename the key to describe its content, for example to keystore-password");

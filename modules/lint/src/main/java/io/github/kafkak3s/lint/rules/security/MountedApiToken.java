@@ -25,8 +25,8 @@ public final class MountedApiToken implements LintRule {
             .at(
                 workload.object(),
                 workload.podSpecLocation(),
-                "%s mounts the token of the service account %s, but Kafka does not need that token"
-                    .formatted(workload.displayName(), Texts.shortenForDisplay(account)))
+                "%s mounts the token of the service account \"%s\", but Kafka does not need that token"
+                    .formatted(workload.quotedName(), Texts.shortenForDisplay(account)))
             .consequence(
                 "an attacker who gets into a broker's container also gets credentials for the Kubernetes API server")
             .help("set automountServiceAccountToken: false, and use a separate service account");

@@ -21,7 +21,7 @@ public final class NamespaceUnlabelled implements LintRule {
             .at(
                 namespace,
                 namespace.location(),
-                namespace.displayName() + " has no label " + POD_SECURITY_LABEL_PREFIX + "enforce")
+                namespace.quotedName() + " has no label " + POD_SECURITY_LABEL_PREFIX + "enforce")
             .consequence("the API server admits privileged pods in the brokers' namespace")
             .help(
                 "add the label " + POD_SECURITY_LABEL_PREFIX

@@ -42,8 +42,8 @@ public final class NoSecurityContext implements LintRule {
                   workload,
                   nodes,
                   violations,
-                  namespace.get().displayName() + " enforces the Pod Security level " + level
-                      + ", which")
+                  namespace.get().quotedName() + " enforces the Pod Security level "
+                      + Texts.quote(level) + ", which")
               .severity(ERROR)
               .consequence(
                   "the pods are never created. The API server rejects them with \"violates PodSecurity\" (FailedCreate)")
@@ -55,7 +55,7 @@ public final class NoSecurityContext implements LintRule {
         Set<Violation> violations =
             PodSecurity.findViolations(workload, true, PodSecurity.LATEST_VERSION);
         if (!violations.isEmpty()) {
-          report(reporter, workload, nodes, violations, "the Pod Security level restricted")
+          report(reporter, workload, nodes, violations, "the Pod Security level \"restricted\"")
               .impact(Impact.IN_PRODUCTION)
               .consequence(
                   "an attacker who gets into the container has more access to the Kubernetes node than Kafka needs");
@@ -103,7 +103,7 @@ public final class NoSecurityContext implements LintRule {
       faults.add(violation.description());
     }
     long user = nodes.isEmpty() ? 0 : nodes.get(0).image().userId();
-    String shown = workload.displayName();
+    String shown = workload.quotedName();
     return reporter
         .at(
             workload.object(),
@@ -114,14 +114,14 @@ public final class NoSecurityContext implements LintRule {
                     containers.isEmpty()
                         ? "the pods of " + shown
                         : (containers.size() == 1 ? "container " : "containers ")
-                            + Texts.shortenForDisplay(String.join(", ", containers)) + " of "
+                            + Texts.shortenForDisplay(Texts.quoteAll(containers)) + " of "
                             + shown,
                     Texts.joinWithAnd(List.copyOf(faults))))
         .help(
             containers.isEmpty()
-                ? "remove these fields, or run the pods in a separate namespace"
+                ? "remove the rejected settings from the pod template, or run the pods in a namespace that allows them"
                 : violations.stream().allMatch(Violation::isHostPort)
-                    ? "remove hostPort, or run the pods in a separate namespace"
+                    ? "remove hostPort, or run the pods in a namespace that allows it"
                     : "set securityContext of each container: {allowPrivilegeEscalation: false, "
                         + "capabilities: {drop: [ALL]}, runAsNonRoot: true, runAsUser: "
                         + (user == 0 ? RECOMMENDED_USER_ID : user)

@@ -29,10 +29,10 @@ public final class PlaceholderCredential implements LintRule {
               .at(
                   secret,
                   entry.location(),
-                  "the key %s of %s holds a placeholder instead of a real credential"
-                      .formatted(Texts.shortenForDisplay(entry.key()), secret.displayName()))
+                  "the key \"%s\" of %s holds a placeholder instead of a real credential"
+                      .formatted(Texts.shortenForDisplay(entry.key()), secret.quotedName()))
               .consequence(
-                  "the placeholder is deployed as the credential, and attackers try such passwords first")
+                  "the placeholder is deployed as the credential, and attackers try placeholder passwords first")
               .help(
                   "generate a real credential. Keep its plain text out of Git, for example with a SealedSecret, an ExternalSecret or SOPS");
           if (FileNames.isExample(secret.file())) {

@@ -120,7 +120,7 @@ final class PodSecurity {
       String source = workload.volumeSourceType(volume.textAt("name"));
       if (isRestricted ? !ALLOWED_VOLUME_TYPES.contains(source) : source.equals("hostPath")) {
         addPodViolation(
-            volume, "the volume %s is of type %s".formatted(volume.textAt("name"), source));
+            volume, "the volume \"%s\" is of type %s".formatted(volume.textAt("name"), source));
       }
     }
     Map<String, String> annotations =

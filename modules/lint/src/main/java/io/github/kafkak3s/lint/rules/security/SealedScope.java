@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.security;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -59,7 +60,7 @@ public final class SealedScope implements LintRule {
                 object,
                 object.locationOf("spec", "template", "metadata", field),
                 "the %s of %s is %s, but its Secret was sealed for %s"
-                    .formatted(field, object.displayName(), outer, text))
+                    .formatted(field, object.quotedName(), outer, text))
             .consequence(
                 "the Sealed Secrets controller cannot decrypt the SealedSecret. No Secret is created, so the pods do not start")
             .help("run kubeseal again with the correct " + field)
@@ -90,9 +91,13 @@ public final class SealedScope implements LintRule {
         && K8sObject.mayBeSameNamespace(source.object().namespace(), namespace);
     if (isElsewhere || isRenamed) {
       String created = isElsewhere
-          ? "in the namespace " + source.object().namespace()
-          : source.name().isEmpty() ? "without a name" : "as " + source.name();
-      String needed = isElsewhere ? "in " + namespace : "as " + reference.name();
+          ? "in the namespace " + Texts.quote(source.object().namespace())
+          : source.name().isEmpty()
+              ? "without a name"
+              : "with the name " + Texts.quote(source.name());
+      String needed = isElsewhere
+          ? "in " + Texts.quote(namespace)
+          : "with the name " + Texts.quote(reference.name());
       reporter
           .at(
               source.object(),
@@ -100,8 +105,7 @@ public final class SealedScope implements LintRule {
                   ? source.object().keyLocationOf("metadata", "namespace")
                   : source.object().keyLocationOf("spec", "target", "name"),
               "%s creates its Secret %s, but %s needs it %s"
-                  .formatted(
-                      source.object().displayName(), created, workload.displayName(), needed))
+                  .formatted(source.object().quotedName(), created, workload.quotedName(), needed))
           .consequence("the pods do not start, because the Secret that they need does not exist")
           .help(
               isElsewhere

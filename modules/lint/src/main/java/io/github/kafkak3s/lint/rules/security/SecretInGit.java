@@ -25,7 +25,7 @@ public final class SecretInGit implements LintRule {
           .at(
               secret,
               secret.location(),
-              secret.displayName()
+              secret.quotedName()
                   + " is stored unencrypted in this manifest. Base64 is only an encoding")
           .consequence(
               "everyone with read access to the repository or its history can read the credentials")

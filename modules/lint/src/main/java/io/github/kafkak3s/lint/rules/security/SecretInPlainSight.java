@@ -46,7 +46,7 @@ public final class SecretInPlainSight implements LintRule {
         checkTextForPasswords(
             reporter,
             object,
-            object.displayName(),
+            object.quotedName(),
             entry.key(),
             entry.text().orElse(""),
             entry.keyLocation(),

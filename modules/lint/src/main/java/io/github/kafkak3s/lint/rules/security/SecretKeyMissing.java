@@ -92,14 +92,14 @@ public final class SecretKeyMissing implements LintRule {
         .at(
             workload.object(),
             keyReference.location(),
-            "%s of %s refers to the key %s, which %s does not have"
+            "%s of %s refers to the key \"%s\", which %s does not have"
                 .formatted(
                     keyReference.referrer(),
-                    workload.displayName(),
+                    workload.quotedName(),
                     Texts.shortenForDisplay(keyReference.key()),
-                    found.get(0).object().displayName()))
-        .help(near.map(key ->
-                "refer to the similar key that the Secret has: " + Texts.shortenForDisplay(key))
+                    found.get(0).object().quotedName()))
+        .help(near.map(
+                key -> "did you mean the key " + Texts.quote(Texts.shortenForDisplay(key)) + "?")
             .orElse("add the key to the Secret, or correct its name"))
         .related(
             found.get(0).object().location(),

@@ -44,7 +44,7 @@ public final class SecretOnDisk implements TemplateRule {
     reporter
         .at(
             workload.locationOfPodSpecField(field),
-            "container %s copies a Secret to the emptyDir %s, which is on the node's disk"
+            "container \"%s\" copies a Secret to the emptyDir \"%s\", which is on the node's disk"
                 .formatted(
                     Texts.shortenForDisplay(call.container().name()),
                     Texts.shortenForDisplay(target.volume())))

@@ -33,7 +33,7 @@ public final class UnusedSecret implements LintRule {
           .at(
               secret,
               location,
-              "no Kafka setting or program in the manifests reads " + secret.displayName())
+              "no Kafka setting or program in the manifests reads " + secret.quotedName())
           .consequence("the Secret is not used to secure anything, but its content can still leak")
           .help("use the Secret's files in Kafka's ssl.* or sasl.* settings, or delete the Secret");
     }

@@ -67,7 +67,7 @@ public final class EphemeralData implements ClusterRule {
     return reporter
         .at(
             deletion.location(),
-            "at every start, the container %s deletes the log directory of %s (%s)"
+            "at every start, the container \"%s\" deletes the log directory of %s (%s)"
                 .formatted(
                     deletion.container().name(),
                     node.podName(),
@@ -81,7 +81,7 @@ public final class EphemeralData implements ClusterRule {
       Reporter reporter, KafkaCluster cluster, KafkaNode broker, LogDirectory directory) {
     boolean isGoneWithPod =
         directory.kind() == Kind.EMPTY_DIR || !directory.path().startsWith("/");
-    String log = "the log directory of " + broker.workload().displayName();
+    String log = "the log directory of " + broker.workload().quotedName();
     // The data path of an unknown image is only a guess. The data may be meant for a PVC that is
     // mounted read-only by mistake, so report only a warning in that case.
     boolean mayBeOnClaim = !directory.path().startsWith("/")

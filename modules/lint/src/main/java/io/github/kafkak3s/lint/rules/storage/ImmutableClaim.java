@@ -18,8 +18,8 @@ public final class ImmutableClaim implements WorkloadRule {
       reporter
           .at(
               object.keyLocationOf("spec", "volumeClaimTemplates"),
-              "the volumeClaimTemplates of " + object.displayName()
-                  + " cannot be changed once it exists")
+              "the volumeClaimTemplates of " + object.quotedName()
+                  + " cannot be changed after the StatefulSet is created")
           .consequence(
               "the API server rejects any later change of the size, storage class or labels, and the GitOps sync fails")
           .help("choose a volume size that is large enough for the lifetime of the cluster");

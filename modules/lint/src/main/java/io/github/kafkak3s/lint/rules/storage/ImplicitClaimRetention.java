@@ -21,7 +21,7 @@ public final class ImplicitClaimRetention implements WorkloadRule {
       reporter
           .at(
               object.keyLocationOf("spec", "volumeClaimTemplates"),
-              object.displayName() + " has no " + RETENTION_POLICY_FIELD)
+              object.quotedName() + " has no " + RETENTION_POLICY_FIELD)
           .consequence("Kubernetes uses the default policy, Retain, which keeps the data")
           .help("set " + RETENTION_POLICY_FIELD + ": {whenDeleted: Retain, whenScaled: Retain}");
       return;
@@ -31,7 +31,7 @@ public final class ImplicitClaimRetention implements WorkloadRule {
         reporter
             .at(
                 object.keyLocationOf("spec", RETENTION_POLICY_FIELD, when),
-                object.displayName() + " deletes its PersistentVolumeClaims, because " + when
+                object.quotedName() + " deletes its PersistentVolumeClaims, because " + when
                     + " is Delete")
             .markLatent()
             .consequence(

@@ -48,7 +48,7 @@ public final class ImplicitStorageClass implements WorkloadRule {
     reporter
         .at(
             location,
-            "the PVC %s of %s has no storageClassName".formatted(claim, object.displayName()))
+            "the PVC \"%s\" of %s has no storageClassName".formatted(claim, object.quotedName()))
         .consequence(
             "K3s uses its default class, local-path. Such a volume is a directory on one node that has no size limit and is deleted with the PVC")
         .help(

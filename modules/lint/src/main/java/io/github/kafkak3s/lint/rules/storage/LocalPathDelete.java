@@ -47,7 +47,7 @@ public final class LocalPathDelete implements LintRule {
             Reporter.FindingBuilder report = reporter
                 .at(
                     storageClassLocation(broker, directory),
-                    "the storage class %s%s deletes a volume when its PVC is deleted, and %s"
+                    "the storage class \"%s\"%s deletes a volume when its PVC is deleted, and %s"
                         .formatted(
                             storageClass.name(),
                             findStorageClassNameField(directory) == null ? " (by default)" : "",

@@ -38,7 +38,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
         reporter
             .at(
                 mount.location(),
-                "the volume %s is mounted at %s, where it hides data in the log directory %s"
+                "the volume \"%s\" is mounted at %s, where it hides data in the log directory %s"
                     .formatted(mount.volume(), mount.path(), directory.path()))
             .related(directory.property().keyLocation(), "the log directory")
             .consequence(
@@ -90,7 +90,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
                 ? directory.volumeLocation()
                 : directory.property().keyLocation(),
             "metadata.log.dir of %s (%s) is not on a persistent volume, although log.dirs is"
-                .formatted(node.workload().object().displayName(), directory.path()))
+                .formatted(node.workload().object().quotedName(), directory.path()))
         .consequence(
             "after a restart, the directory has no meta.properties. Kafka exits at every start until the directory is formatted again")
         .help("remove metadata.log.dir, or set it to a directory on the PVC")

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint.rules.storage;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
@@ -55,7 +56,8 @@ public final class NetworkFilesystem implements TemplateRule {
     YamlMap volume = directory.volume().orElse(null);
     return name.isPresent() && StorageClass.of(set.objects(), name).isNetworkFileSystem()
         ? Optional.of(new NetworkVolume(
-            volume.at("spec", "storageClassName").location(), "storage class " + name.get()))
+            volume.at("spec", "storageClassName").location(),
+            "storage class " + Texts.quote(name.get())))
         : findInVolumeSource(volume);
   }
 

@@ -43,7 +43,7 @@ public final class NoFsGroup implements TemplateRule {
           .at(
               node.workload().podSpecLocation(),
               "the pods of %s run as non-root without securityContext.fsGroup"
-                  .formatted(node.workload().displayName()))
+                  .formatted(node.workload().quotedName()))
           .consequence(
               "Kafka cannot write to its log directory if the volume is a block device, because such a volume belongs to root. Volumes of the class local-path are not affected")
           .impact(
@@ -85,7 +85,7 @@ public final class NoFsGroup implements TemplateRule {
       reporter
           .at(
               change.location(),
-              ("container %s changes the owner of the log directory to user %s, but Kafka runs as "
+              ("container \"%s\" changes the owner of the log directory to user %s, but Kafka runs as "
                       + "user %s in %s")
                   .formatted(change.container(), owner, user, node.podName()))
           .consequence(

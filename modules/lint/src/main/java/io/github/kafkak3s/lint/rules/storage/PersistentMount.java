@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.storage;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -32,13 +33,13 @@ record PersistentMount(Mount mount, String displayName) {
       String source = workload.volumeSourceType(mount.volume());
       if (workload.findClaimTemplate(mount.volume()).isPresent()
           || source.equals("persistentVolumeClaim")) {
-        return Optional.of(new PersistentMount(mount, "the PVC " + mount.volume()));
+        return Optional.of(new PersistentMount(mount, "the PVC " + Texts.quote(mount.volume())));
       }
       if (PERSISTENT_VOLUME_TYPES.contains(source)
           && DATA_MOUNT_PATH.matcher(mount.path()).find()
           && !mount.readOnly()) {
         return Optional.of(
-            new PersistentMount(mount, "the %s volume %s".formatted(source, mount.volume())));
+            new PersistentMount(mount, "the %s volume \"%s\"".formatted(source, mount.volume())));
       }
     }
     return Optional.empty();

@@ -26,8 +26,8 @@ public final class ReadWriteOnce implements WorkloadRule {
         reporter
             .at(
                 claim.keyLocationOf("spec", "accessModes"),
-                "the PVC template %s of %s is ReadWriteOncePod, but %s also mounts its PVC"
-                    .formatted(name, workload.displayName(), other.get().displayName()))
+                "the PVC template \"%s\" of %s is ReadWriteOncePod, but %s also mounts its PVC"
+                    .formatted(name, workload.quotedName(), other.get().quotedName()))
             .severity(Severity.ERROR)
             .consequence("the second pod stays Pending, so a backup or restore never runs")
             .related(other.get().podSpecLocation(), "the other pod")
@@ -39,8 +39,8 @@ public final class ReadWriteOnce implements WorkloadRule {
         reporter
             .at(
                 claim.keyLocationOf("spec", "accessModes"),
-                "the PVC template %s of %s uses ReadWriteOnce, which does not restrict the volume to one pod"
-                    .formatted(name, workload.displayName()))
+                "the PVC template \"%s\" of %s uses ReadWriteOnce, which does not restrict the volume to one pod"
+                    .formatted(name, workload.quotedName()))
             .consequence(
                 "two pods on the same node can mount the volume at the same time. Only Kafka's lock file then prevents data corruption")
             .help(

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint.rules.storage;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlMap;
@@ -74,7 +75,7 @@ public final class UnusableVolume implements LintRule {
           String name = template.textAt("metadata", "name");
           if (template.at("spec") instanceof YamlMap spec) {
             claims.add(new PvcDefinition(
-                "the claim template " + name,
+                "the PVC template " + Texts.quote(name),
                 workload.object().namespace(),
                 name + "-" + workload.object().name() + "-",
                 spec,
@@ -86,7 +87,7 @@ public final class UnusableVolume implements LintRule {
       for (K8sObject object : set.ofKind("PersistentVolumeClaim")) {
         if (object.node().at("spec") instanceof YamlMap spec) {
           claims.add(new PvcDefinition(
-              object.displayName(), object.namespace(), object.name(), spec, 1, object));
+              object.quotedName(), object.namespace(), object.name(), spec, 1, object));
         }
       }
       return claims;
@@ -144,7 +145,7 @@ public final class UnusableVolume implements LintRule {
               object.keyLocationOf("volumeBindingMode"),
               ("%s provisions node-local volumes (%s), but its volumeBindingMode is Immediate%s")
                   .formatted(
-                      object.displayName(),
+                      object.quotedName(),
                       storageClass.provisioner(),
                       mode.isEmpty() ? " by default" : ""))
           .consequence(
@@ -174,7 +175,7 @@ public final class UnusableVolume implements LintRule {
             .at(
                 claim.pvc(),
                 mode.location(),
-                "%s requests %s, but the storage class %s provides only node-local volumes"
+                "%s requests %s, but the storage class \"%s\" provides only node-local volumes"
                     .formatted(claim.displayName(), mode.textAt(), name))
             .consequence("the provisioner rejects the PVC, so the pod stays Pending")
             .help("set accessModes: [ReadWriteOnce]");
@@ -185,7 +186,7 @@ public final class UnusableVolume implements LintRule {
           .at(
               claim.pvc(),
               claim.spec().keyLocationOf("selector"),
-              "%s has a selector, but storage class %s provisions only new volumes"
+              "%s has a selector, but storage class \"%s\" provisions only new volumes"
                   .formatted(claim.displayName(), name))
           .consequence("the provisioner rejects the PVC, so the pod stays Pending")
           .help("remove the selector");
@@ -197,7 +198,7 @@ public final class UnusableVolume implements LintRule {
           .forEach(toleration -> reporter
               .at(
                   toleration.at("effect").location(),
-                  "storage class %s cannot create volumes on nodes with the NoExecute taint %s"
+                  "storage class \"%s\" cannot create volumes on nodes with the NoExecute taint \"%s\""
                       .formatted(name, toleration.textAt("key")))
               .consequence(
                   "new PVCs on such a node stay Pending, because the provisioner's helper pod does not tolerate the taint")
@@ -234,12 +235,12 @@ public final class UnusableVolume implements LintRule {
         .findFirst()
         .orElse(null);
     boolean isShared = claim.isTemplate() && claim.pvcCount() > 1;
-    String but = ", but " + volume.displayName() + " has ";
+    String but = ", but " + volume.quotedName() + " has ";
     YamlNode at;
     String fault;
     if (isShared) {
       at = asked.at("volumeName");
-      fault = "names the single volume %s in volumeName, but creates %s PVCs"
+      fault = "names the single volume \"%s\" in volumeName, but creates %s PVCs"
           .formatted(volume.name(), claim.pvcCount());
     } else if (asked.at(STORAGE_CLASS_FIELD) != null
         && !asked.textAt(STORAGE_CLASS_FIELD).equals(storageClass)) {
@@ -299,7 +300,7 @@ public final class UnusableVolume implements LintRule {
             .at(
                 volume,
                 volume.keyLocationOf("metadata", "name"),
-                "no PVC can bind to " + volume.displayName())
+                "no PVC can bind to " + volume.quotedName())
             .consequence("the volume stays unused, and the PVC gets a different volume")
             .help(
                 "set the same storageClassName in the PersistentVolume and the PVC. Make sure that the volume is at least as large as the PVC's request");

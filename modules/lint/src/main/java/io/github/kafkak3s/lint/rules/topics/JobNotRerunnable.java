@@ -99,7 +99,7 @@ public final class JobNotRerunnable implements LintRule {
               job,
               job.keyLocationOf("spec", "backoffLimit"),
               "%s is never retried (backoffLimit: 0), and its script does not wait for Kafka"
-                  .formatted(job.displayName()))
+                  .formatted(job.quotedName()))
           .consequence(
               "the Job starts at the same time as the brokers, cannot connect to them, and stays Failed")
           .help("raise backoffLimit, or retry in the script until a broker responds");
@@ -125,7 +125,7 @@ public final class JobNotRerunnable implements LintRule {
           .at(
               job,
               job.keyLocationOf("spec", "ttlSecondsAfterFinished"),
-              job.displayName()
+              job.quotedName()
                   + " has ttlSecondsAfterFinished, so Kubernetes deletes the finished Job although it is still in Git")
           .markLatent()
           .consequence(
@@ -142,7 +142,7 @@ public final class JobNotRerunnable implements LintRule {
           .at(
               job,
               job.keyLocationOf("metadata", "name"),
-              job.displayName()
+              job.quotedName()
                   + " cannot be updated, because it has a fixed name and its commands are in the immutable pod template")
           .severity(WARNING)
           .consequence(
