@@ -117,7 +117,7 @@ public final class DanglingReference implements LintRule {
           .at(
               workload.object(),
               reference.location(),
-              "%s of %s refers to the %s %s, which the manifests do not define"
+              "%s of %s refers to the %s \"%s\", which the manifests do not define"
                   .formatted(
                       reference.referrer(),
                       workload.quotedName(),
