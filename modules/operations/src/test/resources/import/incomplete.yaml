@@ -9,7 +9,7 @@ spec:
   nodePools:
     events: {replicas: 1, storage: {size: 20Gi}}
   # The Kafka settings are incomplete, because the manifests do not contain ConfigMap
-  # broker-properties (the volume config), ConfigMap events-options (envFrom), ConfigMap retention
+  # broker-properties (the volume "config"), ConfigMap events-options (envFrom), ConfigMap retention
   # (the variable KAFKA_LOG_RETENTION_HOURS), Secret sizes (the variable KAFKA_MESSAGE_MAX_BYTES),
   # Secret users (the variable KAFKA_LISTENER_NAME_CLIENT_PLAIN_SASL_JAAS_CONFIG). Add them to the
   # manifests and run init again, or write the settings here. To export objects, use kubectl get -o
