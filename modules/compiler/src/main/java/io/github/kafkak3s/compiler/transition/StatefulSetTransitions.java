@@ -190,15 +190,16 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
             + onlyCopy
                 .map(data ->
                     "Do not delete the existing PVCs, because they hold the only copy of " + data)
-                .orElse("To use the new class, you would have to replace the PVC of each pod"));
+                .orElse(
+                    "To use the new class instead, follow docs/replace-a-disk.md for each pod"));
     addRecreateStep(set);
     breaking.addStep(
         STORAGE_SHRINK,
         onlyCopy
             .map(data ->
                 ("do not delete the PVCs of StatefulSet \"%s\", because they hold the only copy "
-                        + "of %s. Before you replace these PVCs, add more Kafka nodes, as docs/scaling.md"
-                        + " describes")
+                        + "of %s. First add more Kafka nodes, as docs/scaling.md describes. Then replace "
+                        + "the PVCs as docs/replace-a-disk.md describes")
                     .formatted(set.name(), data))
             .orElse(
                 ("to use the new storage class, replace the PVCs of StatefulSet \"%s\", one pod "
