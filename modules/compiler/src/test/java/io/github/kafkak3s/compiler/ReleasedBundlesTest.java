@@ -69,7 +69,7 @@ class ReleasedBundlesTest {
 
   private static final String OVERRIDDEN_VARIABLE_MESSAGE =
       "the patched environment variable KAFKA_OPTS has no effect, because the command of the"
-          + " container kafka overrides it";
+          + " container \"kafka\" overrides it";
 
   private static final String DEFAULTS_ANNOTATION_PREFIX = "    kafka-k3s/defaults: \"";
 
