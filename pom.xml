@@ -37,6 +37,8 @@
     <!-- The oldest supported release. Code compiled against it runs in pods and child processes with the jars of
          any later release. Kafka is never on the plugin's class path. -->
     <kafka.version>3.9.2</kafka.version>
+    <!-- The version in the image of that release. -->
+    <runtime.jackson.version>2.16.2</runtime.jackson.version>
     <skipTests>false</skipTests>
     <!-- -DskipTests also skips the builds in src/it. -->
     <invoker.skip>${skipTests}</invoker.skip>

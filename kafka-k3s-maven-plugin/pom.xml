@@ -364,6 +364,19 @@
               <failOnWarnings>true</failOnWarnings>
               <detectJavaApiLink>false</detectJavaApiLink>
               <quiet>true</quiet>
+              <!-- The restarter uses the Jackson of Kafka's image, which is not on the plugin's class path. -->
+              <additionalDependencies>
+                <additionalDependency>
+                  <groupId>com.fasterxml.jackson.core</groupId>
+                  <artifactId>jackson-core</artifactId>
+                  <version>${runtime.jackson.version}</version>
+                </additionalDependency>
+                <additionalDependency>
+                  <groupId>com.fasterxml.jackson.core</groupId>
+                  <artifactId>jackson-databind</artifactId>
+                  <version>${runtime.jackson.version}</version>
+                </additionalDependency>
+              </additionalDependencies>
             </configuration>
             <executions>
               <execution>

@@ -26,10 +26,9 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- The version in the image of the oldest supported Kafka release. -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>2.16.2</version>
+      <version>${runtime.jackson.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
