@@ -94,7 +94,7 @@ class KafkaJarsResolverTest {
             "Kafka 4.3.1 cannot be started without org.apache.kafka:kafka_2.13:jar:4.3.1:"
                 + " Cannot access ours (https://repo.example/maven) in offline mode"),
         said);
-    assertTrue(said.contains("ours (https://repo.example/maven)\nMaven is offline"), said);
+    assertTrue(said.contains("ours (https://repo.example/maven)\nMaven is in offline mode"), said);
     assertTrue(
         said.endsWith("While you are online, download Kafka with mvn kafka-k3s:go-offline"), said);
     assertFalse(said.contains("hunter2"), said);
