@@ -6,6 +6,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTAR
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.SIMULTANEOUS_RESTART;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.STALE_IMAGE_DIGEST;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.PodPlacement;
@@ -180,7 +181,7 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     String restart = "this change restarts the pods of the StatefulSet%s %s"
         .formatted(
             sets.size() == 1 ? "" : "s",
-            joinAbbreviated(sets.stream().map(set -> "\"" + set + "\"").toList()));
+            joinAbbreviated(sets.stream().map(Texts::quote).toList()));
     if (after.hasRestarter()) {
       breaking.addStep(ROLLING_RESTART, restart + ", one pod at a time");
       return;

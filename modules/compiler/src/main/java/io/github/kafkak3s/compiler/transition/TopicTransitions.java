@@ -8,6 +8,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.USER_DROPPED;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.Rule;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
                   kind.token(),
                   dropped.size() == 1 ? "" : "s",
                   BrokerTransitions.joinAbbreviated(
-                      dropped.stream().map(line -> "\"" + line.name() + "\"").toList()),
+                      dropped.stream().map(line -> Texts.quote(line.name())).toList()),
                   consequence),
           help);
     }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,9 +47,9 @@ record TopicProblems(
       }
     }
     if (!missing.isEmpty()) {
-      String subject = NameLists.nounWithNames(
-              "topic", missing.stream().map(name -> '"' + name + '"').toList())
-          + (missing.size() == 1 ? " does" : " do");
+      String subject =
+          NameLists.nounWithNames("topic", missing.stream().map(Texts::quote).toList())
+              + (missing.size() == 1 ? " does" : " do");
       Problem problem = Causes.of(context, "missing topic", subject, provisionerRerunCommand());
       problems.add(
           0, backups.helpForMissingTopics(missing).map(problem::withHelp).orElse(problem));
