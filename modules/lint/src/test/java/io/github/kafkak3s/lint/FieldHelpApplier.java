@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 final class FieldHelpApplier {
   private static final String CLAUSE_END_REGEX =
-      "(?=$|[.;:] |,? or |, (?:and|which|because) | once | when | if | in the | instead | from )";
+      "(?=$|[.;:] |,? or |, (?:and|which|because) | once | when | if | in the | instead | from | \\(\\d)";
 
   /** Edits the object that contains a finding. Returns false if the edit does not apply. */
   private interface Edit {
@@ -79,7 +79,8 @@ final class FieldHelpApplier {
             .anyMatch(
                 each -> envListOf(each).removeIf(entry -> help.group(1).equals(nameOf(entry)))));
     EDITS.put(
-        "^remove (?:this (?:setting|variable|field)|one of the two \\w+)" + CLAUSE_END_REGEX,
+        "^remove (?:this (?:setting|variable|field)|one of the two \\w+|\\$patch: replace)"
+            + CLAUSE_END_REGEX,
         (object, help) -> object.removeValue());
     EDITS.put(
         "^write (\\w+): (\\S+)(?: in the PVC template)?$",

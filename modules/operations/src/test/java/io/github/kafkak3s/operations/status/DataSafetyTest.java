@@ -47,7 +47,7 @@ class DataSafetyTest {
 
   /** Matches advice that hides, deletes or overwrites files without a further step. */
   private static final Pattern DIRECT_DAMAGE = Pattern.compile(
-      "(?im)mounts? an emptyDir|mount it at|delete (pvc|pv) |^(remove|overwrite) (/|the damaged file)|^run \"?kafka-storage format");
+      "(?im)mounts? an emptyDir|mount it at|delete (pvc|pv) |^(remove|overwrite) (/|this file|the damaged file)|^run \"?kafka-storage format");
 
   /** Matches the words of advice that may affect data. */
   private static final Pattern DATA_VERB = Pattern.compile(
