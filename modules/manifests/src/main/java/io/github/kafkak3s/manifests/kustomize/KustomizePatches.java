@@ -23,7 +23,7 @@ import java.util.Map;
 record KustomizePatches(
     Layer layer, KustomizeInputFiles files, String directory, boolean isComponent) {
   private static final String IDENTIFY_TARGET_HELP =
-      "use apiVersion, kind, name and namespace from the object's own file";
+      "copy apiVersion, kind, name and namespace from the file that defines the object to patch";
   private static final String JSON_VALUE = "\"(?:[^\"\\\\]++|\\\\.)*+\"?|true|false|null";
   private static final String INVALID_JSON_SYNTAX =
       "(?s).*(?:[^-+.\\deE\\s\\[\\]{}:,]|,\\s*+[\\]}]).*";
@@ -43,7 +43,7 @@ record KustomizePatches(
     }
     boolean hasTarget = entry.at("target") != null;
     if (isJson6902(entry) && hasTarget && entry.textAt("target", "name").isEmpty()) {
-      String help = "add a name to the target, or move the entry to patches";
+      String help = "add a name to the target, or move the entry to the patches field";
       layer.notes.recordBuildError(entry, "a target of patchesJson6902 has no name", help);
       return;
     }
@@ -71,7 +71,7 @@ record KustomizePatches(
             BuildEffect.REJECTED_BY_RELEASE,
             part,
             "the patch has another document after $patch: delete",
-            "list each document as a patch of its own");
+            "list each YAML document as a separate patch");
       }
       if (part instanceof YamlMap && isJson6902(entry)) {
         layer.notes.recordBuildError(

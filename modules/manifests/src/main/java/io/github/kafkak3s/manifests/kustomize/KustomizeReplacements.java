@@ -136,7 +136,7 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
           source,
           "the source of a replacement must select exactly one object, but it selects %s (%s)"
               .formatted(found.size(), target),
-          "use the kind and name from the object's own file. In objref, also use its apiVersion");
+          "copy the kind and name from the file that defines the source object. In objref, also copy its apiVersion");
     }
     return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
   }
@@ -266,7 +266,7 @@ record KustomizeReplacements(Layer layer, KustomizeInputFiles files, String dire
         layer.notes.recordBuildError(
             path,
             "the replacement changes the type of " + Texts.shortenForDisplay(path.text()),
-            "give the field a placeholder in quotes, or correct the source");
+            "put a quoted placeholder in the target field, or correct the source of the replacement");
       }
       return isText ? path.withText(text) : path.withPlainText(text);
     };

@@ -131,7 +131,7 @@ record KustomizeTransformers(Layer layer, KustomizeInputFiles files, K8sObject k
           entry,
           "the kustomization sets the replicas of %s, but contains no workload with that name"
               .formatted(name),
-          "use the name of the workload");
+          "set name to the metadata.name of the workload");
     } else {
       Map<String, YamlMap.Entry> fields = ((YamlMap) entry).byName();
       YamlMap.Entry count = fields.getOrDefault("count", fields.get("name"));

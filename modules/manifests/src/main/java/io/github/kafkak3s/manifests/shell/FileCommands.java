@@ -48,7 +48,7 @@ record FileCommands(RunState run) {
       run.budget.chargeForCharacters(content.length());
       run.state.files.put(to, content);
     } else {
-      run.recordUnresolved("which file is written here");
+      run.recordUnresolved("the name of the file that this command writes");
     }
   }
 

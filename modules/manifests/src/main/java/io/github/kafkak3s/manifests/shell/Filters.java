@@ -138,7 +138,7 @@ record Filters(RunState run) {
         continue;
       }
       if (!RunState.hasKnownFileName(path)) {
-        run.recordUnresolved("which file is written here");
+        run.recordUnresolved("the name of the file that this command writes");
         continue;
       }
       StreamContent before = appends ? run.fileOrUnknown(path) : StreamContent.EMPTY;

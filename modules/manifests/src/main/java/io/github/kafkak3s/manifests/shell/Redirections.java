@@ -70,7 +70,7 @@ record Redirections(RunState run, WordExpander expansion) {
     }
     String path = run.resolvePath(target);
     if (!RunState.hasKnownFileName(path)) {
-      run.recordUnresolved("which file is written here");
+      run.recordUnresolved("the name of the file that this command writes");
       return null;
     }
     if (!appends) {

@@ -57,7 +57,7 @@ record Sed(RunState run, Filters filters) {
       if (RunState.hasKnownFileName(path)) {
         run.state.files.put(path, applyEdits(run.fileOrUnknown(path), all));
       } else {
-        run.recordUnresolved("which file is changed here");
+        run.recordUnresolved("the name of the file that this command changes");
       }
     }
     return new Filters.Result(StreamContent.EMPTY, status);

@@ -52,7 +52,7 @@ public final class EvictionOfPinnedPod implements TemplateRule {
                 + " exist only on that node")
         .related(directory.volumeLocation(), "the volume")
         .consequence(
-            "after a network outage, the kubelet kills brokers that were still running, only to restart them on the same node")
+            "after a network outage, the kubelet kills brokers that were still running. They then restart on the same node, so the eviction gains nothing")
         .help(
             toleration.isPresent()
                 ? "remove tolerationSeconds from the tolerations of unreachable and not-ready nodes"

@@ -29,8 +29,7 @@ public final class ImplicitUpdateStrategy implements WorkloadRule {
               object.keyLocationOf("spec", "updateStrategy"),
               object.quotedName() + " has the updateStrategy OnDelete")
           .severity(Severity.WARNING)
-          .consequence(
-              "a change of the pod template reaches a pod only after someone deletes that pod")
+          .consequence("a pod gets changes to the pod template only after you delete that pod")
           .help("set updateStrategy: {type: RollingUpdate}");
     }
   }

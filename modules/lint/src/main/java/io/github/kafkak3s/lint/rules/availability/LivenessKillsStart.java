@@ -64,7 +64,7 @@ public final class LivenessKillsStart implements TemplateRule {
                       startup.isPresent() ? "startup" : "liveness", budget, timeout.get() / 1000))
           .markLatent()
           .consequence(
-              "a broker opens its port only after the quorum has formed and its logs are recovered. If the probe kills it earlier, it restarts forever")
+              "a broker opens its port only after the quorum has formed and its logs are recovered. If the probe kills the broker before then, the broker never finishes starting")
           .help(help)
           .causedBy("KK5001");
     } else if (timeout.isPresent() && logSurvivesRestart(node)) {
@@ -96,7 +96,7 @@ public final class LivenessKillsStart implements TemplateRule {
                         : ", but log recovery can take "
                             + (needed <= 60 ? "a minute" : (needed + 59) / 60 + " minutes")))
         .consequence(
-            "after a crash, a broker recovers its logs before it opens its port. If the probe kills it during recovery, it restarts forever")
+            "after a crash, a broker recovers its logs before it opens its port. If the probe kills the broker during recovery, the broker never finishes starting")
         .help(help);
   }
 

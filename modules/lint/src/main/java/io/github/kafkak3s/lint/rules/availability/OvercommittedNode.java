@@ -190,6 +190,6 @@ public final class OvercommittedNode implements LintRule {
                 "nothing enforces the size of node-local volumes. When the node's disk is full, the kubelet evicts the pods on that node";
               default -> "some pods stay Pending, either immediately or after a node restarts";
             })
-        .help("request less for the Kafka pods, or add a Kubernetes node");
+        .help("give the Kafka pods fewer resources, or add a Kubernetes node");
   }
 }

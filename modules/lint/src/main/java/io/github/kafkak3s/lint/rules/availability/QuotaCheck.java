@@ -97,7 +97,7 @@ record QuotaCheck(ManifestModel bundle, Reporter reporter) {
           .at(
               kafka.get(0).object(),
               limit.keyLocation(),
-              "%s limits \"%s\" to %s, but %s need %s"
+              "%s caps \"%s\" at %s, but %s need %s"
                   .formatted(
                       quota.quotedName(),
                       limit.name(),

@@ -62,8 +62,8 @@ public final class UncheckedScript implements TemplateRule {
                 .formatted(run.container().name(), Texts.shortenForDisplay(command.text())))
         .consequence(
             isFormat
-                ? "Kafka then fails because the disk is not formatted, and the real cause appears earlier in the log"
-                : "Kafka then fails with a misleading error, and the real cause appears earlier in the log")
+                ? "Kafka then fails because the disk is not formatted. The error of the format command is easy to miss, because it appears earlier in the log"
+                : "Kafka then fails with a misleading error. The error of this command is easy to miss, because it appears earlier in the log")
         .help(
             isFormat
                 ? "add set -e at the top of the script. Also add --ignore-formatted to the format command"

@@ -76,7 +76,7 @@ public final class Unschedulable implements LintRule {
         .at(
             workload.object(),
             first.node().location(),
-            "a pod of %s needs %s, but no Kubernetes node offers that (%s%s)"
+            "a pod of %s needs %s, but no Kubernetes node meets this requirement (%s%s)"
                 .formatted(
                     workload.quotedName(),
                     first.requirement(),

@@ -33,7 +33,7 @@ public final class ImmutableFields implements WorkloadRule {
             .consequence(
                 "the API server rejects a change to these fields (422 Forbidden). The GitOps sync fails until you revert the change")
             .help(
-                "run kubectl delete statefulset --cascade=orphan before you change one of these fields. Then sync again");
+                "before you change one of these fields, run kubectl delete statefulset --cascade=orphan, which keeps the pods running. Then sync again");
         locations.stream()
             .skip(1)
             .forEach(location -> report.related(location, "this field is also immutable"));

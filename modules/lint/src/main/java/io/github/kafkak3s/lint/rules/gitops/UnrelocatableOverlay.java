@@ -156,7 +156,7 @@ public final class UnrelocatableOverlay implements LintRule {
         .at(
             object,
             location,
-            "%s changes %s in manifests that are generated from kafka.yaml"
+            "%s modifies manifests that are generated from kafka.yaml, by changing %s"
                 .formatted(subject, field))
         .consequence(
             "Kustomize does not update the advertised listeners, voters, node ids or configuration checksum to match. The brokers cannot connect to each other, or they connect to another cluster")

@@ -61,7 +61,7 @@ public final class ConfigFileNotRead implements LintRule {
                     dead.size() == 1 ? "setting has" : dead.size() + " settings have"))
         .consequence(
             instead.isEmpty()
-                ? "Kafka runs with other settings than those in the file"
+                ? "Kafka runs without the settings in this file"
                 : "Kafka runs with " + instead)
         .help(
             node.startMethod().configPath().isPresent()

@@ -129,14 +129,13 @@ public final class ForeignImageVariable implements TemplateRule {
   /** Describes the value that takes effect instead of the ignored variable. */
   private static String describeEffectiveValue(KafkaNode node, String name) {
     if (name.equals(CLUSTER_ID)) {
-      return "the disk is formatted with a different cluster id, which is random if none is set";
+      return "the disk is formatted with another cluster id. If no other id is set, a random id is used";
     }
     Optional<String> option = imageWithOtherNamingScheme(node.image()).propertyForVariable(name);
     return option
         .flatMap(node.effectiveConfig()::findOrDefault)
         .flatMap(setting -> setting.isExplicit()
-            ? Optional.of(
-                "Kafka uses the value of %s that is set elsewhere".formatted(option.get()))
+            ? Optional.of("Kafka takes %s from another variable or file".formatted(option.get()))
             : setting.value().map(value -> "Kafka runs with %s=%s".formatted(option.get(), value)))
         .or(() -> option.map(each -> each + " is not set"))
         .orElse("the variable has no effect");

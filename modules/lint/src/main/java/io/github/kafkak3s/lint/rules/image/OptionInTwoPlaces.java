@@ -55,7 +55,7 @@ public final class OptionInTwoPlaces implements TemplateRule {
             "%s is set both by %s and in a properties file, but only %s takes effect"
                 .formatted(entry.name(), variable.name(), isFile ? "the file" : "the variable"))
         .consequence("editing the overridden value has no effect")
-        .help(isFile ? "remove " + variable.name() : "remove the line from the file")
+        .help(isFile ? "remove " + variable.name() : "remove the setting from the properties file")
         .related(entry.location(), isFile ? "the value that takes effect" : "the overridden value");
   }
 }

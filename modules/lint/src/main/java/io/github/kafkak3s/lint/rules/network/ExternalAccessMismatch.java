@@ -406,7 +406,7 @@ public final class ExternalAccessMismatch implements LintRule {
     boolean mayWork = HostSyntax.isLoopback(address.host());
     String consequence = mayWork
         ? CLIENTS_CONNECT_CONSEQUENCE
-            + ". This works only if their own computer forwards the port, as k3d and kind can"
+            + ". This works only on a computer that forwards the port to the cluster, for example with k3d or kind"
         : CLIENTS_CONNECT_CONSEQUENCE + ", which they cannot resolve";
     if (isUnadvertised(node, listener)) {
       fault = "not in advertised.listeners";

@@ -30,7 +30,7 @@ public final class NoBootstrapService implements ClusterRule {
               first.object().location(),
               "the only Service for clients is the headless Service " + Texts.quote(first.name()))
           .consequence(
-              "the headless Service must also publish unready pods so that the quorum can form. Clients may therefore bootstrap from a broker that is still starting")
+              "clients may connect to a broker that is still starting, because the headless Service must include unready pods so that the quorum can form")
           .help("add a separate ClusterIP Service that clients use as their bootstrap address");
     }
   }

@@ -52,7 +52,7 @@ final class RootCaRenewalCheck {
                   .formatted(root.quotedName()))
           .impact(Impact.CANNOT_SERVE)
           .consequence(
-              "the copies of the CA certificate that clients hold expire. Clients that use OpenSSL or Go can then no longer connect")
+              "when the CA certificate in the clients' trust stores expires, clients that use OpenSSL or Go can no longer connect")
           .help(help);
     }
   }

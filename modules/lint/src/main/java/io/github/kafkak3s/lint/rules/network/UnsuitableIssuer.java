@@ -21,7 +21,7 @@ enum UnsuitableIssuer {
   /** A self-signed issuer, which provides no common CA that all Kafka nodes could trust. */
   SELF_SIGNED(
       "selfSigned",
-      "it makes each certificate its own CA. After a renewal, the first pod that restarts cannot connect to the others");
+      "self-signed certificates have no common CA. After a renewal, the first pod that restarts cannot connect to the other pods");
 
   private final String type;
   private final String reason;

@@ -25,7 +25,7 @@ public final class ImplicitProtocolMap implements NodeRule {
       reporter
           .at(options.locationOf("listeners"), "listener.security.protocol.map is not set")
           .consequence(
-              "Kafka assumes PLAINTEXT for the controller listener, but only as long as no other listener needs this map")
+              "Kafka assumes PLAINTEXT for the controller listener. This default stops working as soon as another listener needs the map")
           .help(
               "set listener.security.protocol.map with one entry for each listener, such as CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT");
     }

@@ -74,7 +74,8 @@ public final class InvalidOptionValue implements LintRule {
             .catalogue()
             .findBrokerProperty(setting.name())
             .map(option -> option.unitHelp(setting.value().orElse("")))
-            .orElse("");
+            .filter(help -> !help.isEmpty())
+            .orElse("correct the value");
   }
 
   private static Optional<String> findValueProblem(NodeProperty setting, KafkaNode node) {

@@ -57,6 +57,6 @@ public final class SizeChain implements NodeRule {
     report
         .severity(INFO)
         .consequence("large messages are fetched one at a time (KIP-74), which is slower")
-        .help("raise the fetch size to message.max.bytes");
+        .help("raise the fetch size to at least the value of message.max.bytes");
   }
 }

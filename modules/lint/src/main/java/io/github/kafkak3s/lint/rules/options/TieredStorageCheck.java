@@ -44,7 +44,7 @@ final class TieredStorageCheck {
       reportMissingOption(enable.get(), STORAGE_MANAGER_CLASS, reporter)
           .consequence("the broker has no RemoteStorageManager and exits at startup")
           .help(
-              "set the RemoteStorageManager class for your storage, and add its jar to the image, because Kafka includes none. If you do not need tiered storage, remove "
+              "set the RemoteStorageManager class for your storage. Also add its jar to the image, because Kafka includes no implementation. If you do not need tiered storage, remove "
                   + ENABLE_PROPERTY);
     }
     if (options.isDefinitelyUnset(METADATA_LISTENER_NAME)

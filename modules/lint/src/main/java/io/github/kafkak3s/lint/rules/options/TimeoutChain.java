@@ -45,7 +45,7 @@ public final class TimeoutChain implements ClusterRule {
         reportConflictingProperties(
                 reporter, options, GROUP_MIN_SESSION_TIMEOUT, options, GROUP_MAX_SESSION_TIMEOUT)
             .consequence(
-                "no session timeout is valid, so consumers fail with InvalidSessionTimeoutException")
+                "the brokers reject every session timeout, so consumers fail with InvalidSessionTimeoutException")
             .help("set group.min.session.timeout.ms below group.max.session.timeout.ms");
       }
     }
@@ -68,7 +68,7 @@ public final class TimeoutChain implements ClusterRule {
           .consequence(
               isLost
                   ? "the controller fences each broker before its next heartbeat arrives, so partition leadership keeps moving"
-                  : "a single late heartbeat makes the controller fence the broker and move its partition leadership")
+                  : "if a single heartbeat is late, the controller fences the broker, and other brokers take over as leaders of its partitions")
           .help("set broker.session.timeout.ms to at least three times the heartbeat interval");
     }
   }

@@ -99,7 +99,7 @@ public final class UnknownOption implements LintRule {
         .filter(near -> option.status().status() == Status.UNKNOWN)
         .filter(near -> option.node().declaredConfig().findExplicit(near).isPresent())
         .map(near -> "remove this setting, because " + near + " is already set")
-        .orElse(option.status().help());
+        .orElse(option.help());
   }
 
   private static Reporter.FindingBuilder reportVariable(

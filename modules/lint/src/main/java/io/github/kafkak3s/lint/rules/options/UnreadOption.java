@@ -74,12 +74,24 @@ record UnreadOption(KafkaNode node, NodeProperty setting, OptionStatus status) {
     return written;
   }
 
+  /** Returns the help text of the status, or general advice if the status has none. */
+  String help() {
+    if (!status.help().isEmpty()) {
+      return status.help();
+    }
+    return switch (status.status()) {
+      case LATER -> "remove this setting, or upgrade to a Kafka release that has it";
+      case MISPLACED -> "remove this setting, or move it to the configuration that it belongs to";
+      default -> "";
+    };
+  }
+
   /** Reports the property, using the message and help text of its status. */
   Reporter.FindingBuilder report(Reporter reporter) {
     Reporter.FindingBuilder report = reporter
         .at(setting.keyLocation(), status.message())
         .about(setting.name())
-        .help(status.help())
+        .help(help())
         .movesDataIf(status.status() == Status.UNKNOWN
             && NearestName.findAmong(
                     setting.name(), List.of("log.dirs", "log.dir", "metadata.log.dir"))

@@ -44,7 +44,7 @@ public final class ZooKeeperMode implements ClusterRule {
                   : "the container exits with \"Formatting is only supported for clusters in KRaft"
                       + " mode\"")
           .help(
-              "set process.roles, node.id and controller.quorum.voters instead if this is a new cluster. Keep an existing cluster on confluentinc/cp-kafka:7.9.2 until you have migrated it to KRaft");
+              "for a new cluster, set process.roles, node.id and controller.quorum.voters instead. Keep an existing cluster on confluentinc/cp-kafka:7.9.2 until you have migrated it to KRaft");
       return;
     }
     reporter

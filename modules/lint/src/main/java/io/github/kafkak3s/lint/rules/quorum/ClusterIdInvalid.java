@@ -32,7 +32,7 @@ public final class ClusterIdInvalid implements NodeRule {
       reporter
           .at(format.clusterIdLocation(), "the cluster id is empty")
           .consequence(
-              "an image entrypoint that requires a cluster id exits. Otherwise Kafka starts, but it cannot detect a disk or node that belongs to another cluster")
+              "if the image requires a cluster id, the container exits. Otherwise Kafka starts, but it cannot detect a disk or node that belongs to another cluster")
           .help("generate an id once with kafka-storage random-uuid, and keep it in Git");
     } else if (node.runsReleaseBefore(Threshold.CLUSTER_ID_AS_TEXT)
         && !ClusterIds.isUuid(id)
@@ -47,9 +47,9 @@ public final class ClusterIdInvalid implements NodeRule {
           .at(format.clusterIdLocation(), "the cluster id " + id + " " + problem.orElseThrow())
           .severity(WARNING)
           .consequence(
-              "Kafka 3.6 and earlier write their own spelling of the id to disk, and Kafka 3.7 and later compare the ids as text. After that upgrade, the nodes reject their disks")
+              "after an upgrade to Kafka 3.7 or later, the nodes reject their disks. Kafka 3.6 and earlier store a normalized form of the id, and later releases require an exact match")
           .help(
-              "copy the id from meta.properties on the disks if the cluster is already running. For a new cluster, use the spelling that Kafka stores");
+              "if the cluster is already running, copy the id from meta.properties on its disks. For a new cluster, write the id in the form that Kafka stores");
     } else if (!isOtherForm && problem.isPresent()) {
       reporter
           .at(format.clusterIdLocation(), "the cluster id " + id + " " + problem.get())

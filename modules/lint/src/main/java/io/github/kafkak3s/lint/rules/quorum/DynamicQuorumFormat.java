@@ -59,7 +59,7 @@ public final class DynamicQuorumFormat implements LintRule {
             .consequence(
                 "no controller starts, because kafka-storage format fails without --standalone, --initial-controllers or --no-initial-controllers")
             .help(
-                "use a static quorum by setting controller.quorum.voters. To keep the dynamic quorum, add an init container and "
+                "use a static quorum by setting controller.quorum.voters. If you want to keep the dynamic quorum, add an init container that formats the disk. In that container, "
                     + initialVotersHelp(bundle, node));
         continue;
       }
@@ -98,7 +98,7 @@ public final class DynamicQuorumFormat implements LintRule {
         bundle.clusterOf(node).map(cluster -> cluster.controllers().size()).orElse(1);
     return controllers == 1
         ? "run kafka-storage format with --standalone"
-        : "format the first controller with --standalone and the others with --no-initial-controllers. Then let the others "
+        : "format the first controller with --standalone and the other controllers with --no-initial-controllers. Then let the other controllers "
             + joinHelp(node) + "";
   }
 
@@ -161,7 +161,7 @@ public final class DynamicQuorumFormat implements LintRule {
           .consequence(
               "each controller forms its own quorum and elects itself. The result is separate clusters that share no metadata")
           .help(
-              "use --standalone only on the first controller, and --no-initial-controllers on the others. Then let the others "
+              "use --standalone only on the first controller, and --no-initial-controllers on the other controllers. Then let the other controllers "
                   + joinHelp(second) + "");
     }
   }
@@ -237,7 +237,7 @@ public final class DynamicQuorumFormat implements LintRule {
           .help(
               count == 1
                   ? "format the controller with --standalone instead"
-                  : "use --standalone on the first controller only. Then let the others "
+                  : "use --standalone on the first controller only. Then let the other controllers "
                       + joinHelp(cluster.controllers().get(0)));
     }
   }

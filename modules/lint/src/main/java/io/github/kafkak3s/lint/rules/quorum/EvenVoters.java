@@ -39,7 +39,7 @@ public final class EvenVoters implements ClusterRule {
         .consequence(
             voters == 2
                 ? "when either voter is down, the quorum has no majority. A single voter would be more reliable"
-                : "the extra voter is one more node that can fail, and adds no fault tolerance")
+                : "the extra voter adds no fault tolerance. It is only one more node that can fail")
         .help(
             "run %s or %s controllers. Before you change a running quorum, run mvn kafka-k3s:explain -Drule=KK2103 to read about the risk"
                 .formatted(voters - 1, voters + 1));

@@ -27,9 +27,9 @@ public final class UnguardedFormat implements ClusterRule {
         reporter
             .at(
                 format.location(),
-                "a controller formats its disk at every start if the disk is empty")
+                "a controller automatically formats its disk whenever it starts with an empty disk")
             .consequence(
-                "if a majority of the controllers lose their disks, they elect a leader with an empty log. The other nodes then delete their partitions as stray, and all data is lost without an error")
+                "if a majority of the controllers lose their disks, they elect a leader with an empty log. The brokers then delete their partitions, because the empty log does not list them. All data is lost without an error")
             .help(
                 "format the controllers' disks only when you create the cluster. If a disk is lost later, format its replacement by hand");
       }

@@ -32,7 +32,7 @@ public final class VotersDiffer implements ClusterRule {
         reporter
             .at(
                 node.voters().get().property().valueLocation(),
-                "controller.quorum.voters of %s is %s, but that of %s is %s"
+                "%s has controller.quorum.voters=%s, but %s has controller.quorum.voters=%s"
                     .formatted(
                         node.podName(),
                         formatVoterList(node),
@@ -40,7 +40,7 @@ public final class VotersDiffer implements ClusterRule {
                         formatVoterList(first)))
             .related(first.voters().get().property().valueLocation(), "the other voter list")
             .consequence(
-                "a node with a different voter list elects itself or acts only as an observer. The cluster looks healthy until a node fails, and can then have two active controllers")
+                "a node with a different voter list either elects itself or does not vote. The cluster looks healthy, but after a node failure it can have two active controllers")
             .help("set the same controller.quorum.voters on every node");
         return;
       }

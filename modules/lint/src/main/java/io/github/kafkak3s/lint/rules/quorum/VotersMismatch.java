@@ -128,7 +128,7 @@ public final class VotersMismatch implements ClusterRule {
       Reporter.FindingBuilder report = reporter
           .at(voters.property().valueLocation(), problem.get())
           .consequence(
-              "the quorum counts a wrong voter entry as a controller that is down. A controller whose node id is not among the voters exits at startup")
+              "the quorum treats each wrong entry as a controller that is down. A controller exits at startup if its node id is not in the list")
           .help(
               "list each controller once as a voter, in the form <node id>@<host>:<controller listener port>");
       if (hasMajorityOfValidVoters(voters, cluster, reporter.bundle())) {

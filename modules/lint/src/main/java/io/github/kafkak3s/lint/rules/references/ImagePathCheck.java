@@ -97,7 +97,7 @@ record ImagePathCheck(Container container, Reporter reporter) {
               "the container exits (no such file or directory), and the pod is in CrashLoopBackOff")
           .help(
               image.hasJava()
-                  ? "use the path that this image has. The configured path exists only in "
+                  ? "use the equivalent path in this image. The configured path exists only in "
                       + owner.getValue().displayName()
                   : UnknownToolCall.NO_KAFKA_TOOLS_HELP);
     }

@@ -91,7 +91,8 @@ public final class NotUnderstood implements LintRule {
             "lint does not know the custom resource%s %s from the API group %s"
                 .formatted(kinds.size() == 1 ? "" : "s", String.join(", ", kinds.keySet()), group))
         .consequence(
-            "lint does not check the objects that an operator creates from custom resources");
+            "lint does not check the objects that an operator creates from custom resources")
+        .help("if the operator creates objects for Kafka, review them yourself");
     if (kinds.containsKey("Kafka") || kinds.containsKey("KafkaCluster")) {
       report
           .severity(Severity.WARNING)
@@ -118,7 +119,7 @@ public final class NotUnderstood implements LintRule {
       if (change != null && reported.add(change.location())) {
         reportUnresolvedAsWarning(
             change,
-            workload.object().quotedName() + " is checked only as it is written in its file",
+            workload.object().quotedName() + " is checked without the kustomization's changes",
             "the manifest that is actually applied may have errors that lint does not see",
             reporter);
       }
@@ -156,10 +157,12 @@ public final class NotUnderstood implements LintRule {
   private static void reportUnresolved(UnresolvedConstruct unknown, Reporter reporter) {
     Reporter.FindingBuilder report = reporter
         .at(unknown.workload(), unknown.location(), "lint cannot analyze " + unknown.description())
-        .consequence("lint skips the checks that depend on it, so it may miss problems here");
-    if (FileNames.isKustomization(unknown.location().file())) {
-      report.help(LINT_BUILD_OUTPUT_HELP);
-    }
+        .consequence(
+            "lint skips the checks that need this information, so it may miss problems here");
+    report.help(
+        FileNames.isKustomization(unknown.location().file())
+            ? LINT_BUILD_OUTPUT_HELP
+            : "review this part of the manifests yourself");
   }
 
   private static boolean mayCreateUncheckedPods(K8sObject object) {

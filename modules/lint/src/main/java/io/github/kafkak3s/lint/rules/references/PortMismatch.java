@@ -125,7 +125,7 @@ public final class PortMismatch implements LintRule {
             .at(
                 service.object(),
                 port.node().at("targetPort").location(),
-                "port %s of %s forwards to the controller listener %s, although it is the listener %s that uses port %s"
+                "port %s of %s forwards to the controller listener %s, instead of the listener %s, which uses port %s"
                     .formatted(
                         port.port(),
                         service.object().quotedName(),

@@ -137,7 +137,7 @@ record SyncWaveCheck(ManifestModel bundle, Reporter reporter) {
         .at(
             dependency,
             dependency.keyLocationOf("metadata", "annotations", SYNC_WAVE_ANNOTATION),
-            "%s is in %s, but %s needs it earlier, in %s"
+            "%s is applied in %s, but %s already needs it in %s"
                 .formatted(
                     dependency.quotedName(),
                     late.get().displayName(),
@@ -154,7 +154,7 @@ record SyncWaveCheck(ManifestModel bundle, Reporter reporter) {
                         dependency.quotedName(),
                         SYNC_WAVE_ANNOTATION,
                         early.get().wave())
-                : "change the annotation %s so that %s comes first"
+                : "change the annotation %s so that Argo CD applies %s first"
                     .formatted(HOOK, dependency.quotedName()))
         .related(dependent.location(), "the object that depends on it");
   }

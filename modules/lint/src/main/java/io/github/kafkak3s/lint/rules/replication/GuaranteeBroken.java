@@ -92,7 +92,7 @@ public final class GuaranteeBroken implements LintRule {
           : "the quorum has no majority, so Kafka cannot elect leaders or create topics";
     }
     return promise == Capability.WRITES
-        ? "for %s, a write is acknowledged once %s of %s replicas have it"
+        ? "for %s, min.insync.replicas is %s and the replication factor is %s. The failure leaves too few replicas for writes with acks=all"
             .formatted(cause.description(), cause.minIsr(), cause.replicas())
         : "each partition of %s has only %s"
             .formatted(

@@ -27,11 +27,11 @@ public final class MinIsrFrozen implements LintRule {
               fact -> reporter
                   .at(
                       fact.keyLocation(),
-                      "min.insync.replicas is set only in the startup configuration, where later changes have no effect")
+                      "min.insync.replicas is set only in the startup configuration, but Kafka ignores later edits of that value")
                   .consequence(
-                      "a cluster that Kafka 4.1 or later has formatted stores the initial value in its metadata. Editing this line afterwards has no effect")
+                      "if the cluster was created with Kafka 4.1 or later, Kafka stores the first value in the cluster metadata. Editing this line afterwards has no effect")
                   .help(
-                      "change the value in a running cluster with kafka-configs --alter --entity-type brokers --entity-default. Also change the value for each topic"));
+                      "to change the value in a running cluster, run kafka-configs --alter --entity-type brokers --entity-default. If a topic sets its own value, change that value too"));
     }
   }
 }

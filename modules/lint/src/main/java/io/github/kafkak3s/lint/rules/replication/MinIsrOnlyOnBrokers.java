@@ -81,7 +81,7 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
       case ReplicaCounts.MIN_ISR ->
         "the active controller's value applies to all topics. Writes with acks=all are acknowledged by fewer replicas than the brokers' value requires";
       case TIERED_STORAGE_PROPERTY ->
-        "the active controller rejects topics with remote.storage.enable=true, or it accepts them although no broker uploads their segments";
+        "if only the brokers enable tiered storage, the controller rejects topics with remote.storage.enable=true. If only the controllers enable it, no broker uploads the segments of those topics";
       default ->
         "topics that an admin client creates get the controllers' value, but auto-created topics get the brokers' value";
     };

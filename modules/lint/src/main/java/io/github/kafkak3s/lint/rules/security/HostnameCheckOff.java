@@ -25,7 +25,7 @@ public final class HostnameCheckOff implements NodeRule {
                       fact.definitionLocation(),
                       fact.name() + " is empty, which disables host name verification")
                   .consequence(
-                      "Kafka accepts any certificate from the same CA as the certificate of any broker")
+                      "anyone who has a certificate from the same CA can impersonate a broker")
                   .help(
                       "remove this setting to get the default, https. Also add every advertised host to the certificates"));
     }

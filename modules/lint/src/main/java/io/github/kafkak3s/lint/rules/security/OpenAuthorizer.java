@@ -20,7 +20,7 @@ public final class OpenAuthorizer implements NodeRule {
                 AuthorizerSettings.ALLOW_EVERYONE_PROPERTY
                     + "=true gives every client access to resources that have no ACL")
             .consequence(
-                "every client can use a new topic until its first ACL is added. From then on, all other clients are denied")
+                "every client can use a new topic until its first ACL is added. From then on, clients without an ACL for that topic are denied")
             .help(
                 "remove this setting to get the default, false. Then add ACLs for each principal"));
     node.declaredConfig()

@@ -49,7 +49,7 @@ public final class SecretOnDisk implements TemplateRule {
                     Texts.shortenForDisplay(call.container().name()),
                     Texts.shortenForDisplay(target.volume())))
         .consequence(
-            "the keys stay on the node's disk until the pod is deleted. When the Secret is renewed, the copy is not updated")
+            "the Secret's content stays on the node's disk until the pod is deleted. When the Secret is renewed, the copy is not updated")
         .help(
             "mount the Secret directly in the Kafka container, with defaultMode: 0440 and an fsGroup. Alternatively, keep the copy in memory with emptyDir: {medium: Memory}")
         .related(call.command().location(), "the copy command");

@@ -76,7 +76,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
             .consequence(
                 "on a block device, the root of a volume contains lost+found. Kafka then exits with \"'lost+found' is not in the form of topic-partition\"")
             .help(
-                "remove lost+found in an init container if the volume already has records. Otherwise, set log.dirs to a subdirectory, such as "
+                "if the volume already has records, remove lost+found in an init container. If it has none, set log.dirs to a subdirectory, such as "
                     + directory.path() + "/kraft")
             .about(directory.path());
       }

@@ -42,7 +42,7 @@ public final class UnboundedRetention implements LintRule {
                 options.locationOf(RETENTION_BYTES),
                 "log.retention.bytes is -1, so partitions have no size limit")
             .consequence(
-                "a topic that grows faster than expected fills the disk before log.retention.ms deletes old records. The broker then exits. With local-path volumes, the whole disk of the node is full")
+                "a topic that grows faster than expected fills the disk before log.retention.ms deletes old records. The broker then exits. With local-path volumes, the topic fills the whole disk of the Kubernetes node")
             .help(
                 "set log.retention.bytes and log.segment.bytes. Their sum should be at most 80% of the disk size divided by the number of partitions per broker"
                     + DELETION_WARNING)

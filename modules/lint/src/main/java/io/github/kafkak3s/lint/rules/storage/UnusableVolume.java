@@ -149,7 +149,7 @@ public final class UnusableVolume implements LintRule {
                       storageClass.provisioner(),
                       mode.isEmpty() ? " by default" : ""))
           .consequence(
-              "a PVC is bound before its pod is scheduled. The local-path provisioner rejects such a PVC, and a local volume may tie the pod to a node that has no free resources")
+              "a PVC is bound before its pod is scheduled. The local-path provisioner rejects such a PVC. Other local volumes may tie the pod to a node that has no free resources")
           .help("set volumeBindingMode: WaitForFirstConsumer");
     }
   }
@@ -261,7 +261,7 @@ public final class UnusableVolume implements LintRule {
         .consequence("the PVC does not bind, so the pod stays Pending")
         .help(
             isShared
-                ? "remove volumeName, and set claimRef in each volume"
+                ? "remove volumeName. Instead, reserve each PersistentVolume for one PVC with spec.claimRef"
                 : "change the PVC or the volume so that they match");
   }
 

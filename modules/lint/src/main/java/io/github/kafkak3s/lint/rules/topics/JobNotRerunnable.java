@@ -148,7 +148,7 @@ public final class JobNotRerunnable implements LintRule {
           .consequence(
               "when you change a command or the image, the API server rejects the Job with \"field is immutable\", and the GitOps sync fails")
           .help(
-              "end the Job's name with a hash of its content. With Argo CD, you can make the Job a hook instead. With Flux, you can add the annotation "
+              "append a hash of the Job's content to its name, so that each change creates a new Job. With Argo CD, you can make the Job a hook instead. With Flux, you can add the annotation "
                   + FLUX_FORCE_ANNOTATION + ": enabled");
     }
   }

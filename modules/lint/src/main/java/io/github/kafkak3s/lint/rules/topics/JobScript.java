@@ -76,8 +76,11 @@ record JobScript(String text, ScriptRun run) {
         String program = command.name();
         if (command.launchMode() == Command.LaunchMode.BACKGROUND) {
           if (isBare) {
-            return Optional.of(new IgnoredFailure(
-                program, command.location(), "wait always succeeds when it has no process id"));
+            return Optional.of(
+                new IgnoredFailure(
+                    program,
+                    command.location(),
+                    "the shell command \"wait\" always succeeds when it is called without a process id"));
           }
         } else if (command.failureHandling() == Command.FailureHandling.IGNORED
             && !isTopicVerifiedLater(command)) {
