@@ -39,6 +39,7 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
         .filter(pod -> !slow.get(pod).isThrottled())
         .map(PodState::nodeName)
         .distinct()
+        .sorted(NameLists.NATURAL_ORDER)
         .toList();
     Map<String, Problem> problems = new TreeMap<>();
     slow.forEach((pod, time) -> {

@@ -54,7 +54,7 @@ record ClientProblems(StatusContext context) {
         .map(problemFactory)
         .map(each -> isApplying
             ? each.withSeverity(Severity.INFO)
-                .withHelp("wait until the provisioner has applied the users and ACLs of kafka.yaml")
+                .withHelp("wait, because the users and ACLs of kafka.yaml are still being applied")
             : each);
   }
 
@@ -63,7 +63,7 @@ record ClientProblems(StatusContext context) {
     return KnownError.match("authorizer", last.match().group(), context::placeholderValue)
         .orElseThrow()
         .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.WARNING : Severity.ERROR)
-        .withPods(List.of(clientName(last)), "cannot complete the request")
+        .withPods(List.of(clientName(last)), "received an authorization error")
         .withEvidence(last.time(), last.match().group());
   }
 
@@ -79,10 +79,10 @@ record ClientProblems(StatusContext context) {
             .filter(each -> each.hasKind("Deployment"))
             .findFirst()
             .map(each -> Help.steps(List.of(
-                "if you changed the password in the Secret, rerun the provisioner of topics and users. It sets"
-                    + " the new password in Kafka: "
+                "if you changed the password in the Secret, set it in Kafka by rerunning the"
+                    + " topic provisioner: "
                     + new PodDeletion(context).restartCommand(each),
-                "restart the client")))
+                "restart the client with the password from the Secret")))
             .orElse("configure the client with the password that Kafka has for its user"));
     return findClientPod(last)
         .flatMap(pod -> helpAfterPasswordChange(pod, last.time()))
@@ -152,7 +152,9 @@ record ClientProblems(StatusContext context) {
 
   /** Returns the client's pod name, or its address if the pod is not in this namespace. */
   private String clientName(TimedMatch attempt) {
-    return findClientPod(attempt).map(PodState::name).orElse(attempt.match().group(1));
+    return findClientPod(attempt)
+        .map(PodState::name)
+        .orElse("the client at " + attempt.match().group(1));
   }
 
   private Optional<PodState> findClientPod(TimedMatch attempt) {

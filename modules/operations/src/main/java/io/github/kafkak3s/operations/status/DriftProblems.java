@@ -84,7 +84,7 @@ record DriftProblems(StatusContext context, ManifestDrift differences) {
       return Help.lines(
           "if the commit removes brokers, revert it. List those brokers under \"drain\""
               + " in kafka.yaml and deploy that change first. Remove the brokers once they are empty",
-          "accept the change (docs/protection.md) only if you need neither the records of"
+          "override the rejection (docs/protection.md) only if you need neither the records of"
               + " the removed pods nor their votes in the controller quorum");
     }
     // Include the sync command, because Argo CD stops retrying a commit after a few attempts.

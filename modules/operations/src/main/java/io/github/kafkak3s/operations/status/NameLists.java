@@ -1,10 +1,17 @@
 package io.github.kafkak3s.operations.status;
 
 import io.github.kafkak3s.core.diagnostics.Texts;
+import java.util.Comparator;
 import java.util.List;
 
 /** Formats lists of names for messages, such as {@code a, b and c}. */
 final class NameLists {
+  /** Orders names alphabetically, but puts {@code kafka-2} before {@code kafka-10}. */
+  static final Comparator<String> NATURAL_ORDER = Comparator.comparing(
+          (String name) -> name.replaceFirst("[0-9]+$", ""))
+      .thenComparingInt(String::length)
+      .thenComparing(Comparator.naturalOrder());
+
   private static final int MAX_NAMES = 6;
 
   private NameLists() {}

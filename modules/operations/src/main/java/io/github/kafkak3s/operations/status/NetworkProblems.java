@@ -286,6 +286,7 @@ record NetworkProblems(StatusContext context) {
     List<String> nodes = context.kafkaPods(pod -> sources.containsKey(pod.name())).stream()
         .map(PodState::nodeName)
         .distinct()
+        .sorted(NameLists.NATURAL_ORDER)
         .toList();
     String subject =
         NameLists.nounWithNames("node", nodes) + (nodes.size() == 1 ? " has" : " have");

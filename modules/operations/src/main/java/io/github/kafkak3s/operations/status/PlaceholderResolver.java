@@ -70,7 +70,7 @@ record PlaceholderResolver(StatusContext context) {
     return unready.isEmpty()
         ? ""
         : Help.sentences(
-            "a pod that stays unready after that needs a restart",
+            "if a pod is still not ready, it needs a restart",
             new PodDeletion(context).safeDeletionAdvice(unready));
   }
 

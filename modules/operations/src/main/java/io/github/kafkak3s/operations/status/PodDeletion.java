@@ -165,7 +165,7 @@ record PodDeletion(StatusContext context) {
       return "the pods with the expired certificate must restart together, but their records would be deleted with them. Copy their log directories to persistent volumes first";
     }
     return Help.lines(
-        "restart all pods that use the expired certificate together, because a restarted pod rejects that certificate",
+        "restart the pods at the same time, because a restarted pod rejects any pod that still uses the expired certificate",
         "clients cannot connect until the pods are ready again. To restart the pods, run "
             + deletePodsCommand(pods));
   }
@@ -196,8 +196,9 @@ record PodDeletion(StatusContext context) {
             && problem.hasTrait(Trait.EDITS_MANIFESTS)
             && context.committed().isGenerated())
         .flatMap(last -> deletionImpact(last)
-            .map(loss -> problem.withMoreHelp("expect an interruption. The rolling update stops "
-                + last.name() + " first, so " + loss)))
+            .map(loss -> problem.withMoreHelp(
+                "expect an interruption when you deploy this fix. The rolling update stops "
+                    + last.name() + " first, so " + loss)))
         .orElse(problem);
   }
 

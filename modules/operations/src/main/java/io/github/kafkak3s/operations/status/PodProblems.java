@@ -122,8 +122,11 @@ record PodProblems(StatusContext context) {
     String reason = pod.statusField("reason");
     String message = pod.statusField("message");
     return KnownError.match("node", message, context::placeholderValue)
-        .orElseGet(() ->
-            Causes.of(context, "stopped", reason.isEmpty() ? "" : ": " + reason, pod.nodeName()))
+        .orElseGet(() -> Causes.of(
+            context,
+            "stopped",
+            reason.isEmpty() ? "" : " (reason: " + reason + ")",
+            pod.nodeName()))
         .withEvidence(message);
   }
 
@@ -175,8 +178,9 @@ record PodProblems(StatusContext context) {
           .matchKnownError("kafka", last)
           .orElseThrow();
     }
-    String what = last.startsWith(pod.name() + " ")
-        ? last
+    // Name the pod, so that each pod's reason for waiting is reported separately.
+    String what = context.committed().isGenerated() && container.name().equals("format")
+        ? "Init container \"format\" is still checking or formatting the disk of " + pod.name()
         : "Init container \"" + container.name() + "\" is still running";
     return Causes.of(context, "init container", what, pod.name(), container.name())
         .withSeverity(

@@ -187,7 +187,9 @@ public record Problem(
     List<String> lines = new ArrayList<>();
     lines.add(Texts.escapeInvisible(cause));
     if (!pods.isEmpty() && !effect.isEmpty()) {
-      lines.add("  happens: " + Texts.escapeInvisible(NameLists.joinNames(pods) + " " + effect));
+      String names =
+          NameLists.joinNames(pods.stream().sorted(NameLists.NATURAL_ORDER).toList());
+      lines.add("  happens: " + Texts.escapeInvisible(names + " " + effect));
     }
     evidence.forEach(words -> lines.add("  seen: " + words));
     Help.format(help).map(Texts::escapeInvisible).forEach(lines::add);

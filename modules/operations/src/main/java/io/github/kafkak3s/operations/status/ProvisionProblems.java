@@ -51,7 +51,8 @@ record ProvisionProblems(StatusContext context) {
     for (PodState pod : context.live().podsOf(deployment)) {
       for (ContainerState each : pod.containers()) {
         if (each.isInit() && !each.isReadyOrCompleted() && each.failure().isPresent()) {
-          String reason = findErrorMessage(pod, each).map(": "::concat).orElse("");
+          String reason =
+              findErrorMessage(pod, each).map(". Its last error is: "::concat).orElse("");
           return Optional.of(
               Causes.of(context, "provisioning fails", reason, deployment.name(), each.name())
                   .withPods(List.of(pod.name())));

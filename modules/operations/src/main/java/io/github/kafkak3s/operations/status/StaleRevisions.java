@@ -18,9 +18,16 @@ record StaleRevisions(StatusContext context) {
       List<PodState> old = deletion.outdatedPods(workload);
       String strategy = workload.node().textAt("spec", "updateStrategy", "type");
       if (!old.isEmpty() && strategy.equals("OnDelete")) {
-        problems.add(
-            Causes.of(context, "OnDelete", workload.displayName(), deletion.safeDeletionAdvice(old))
-                .withPods(PodState.names(old)));
+        String warning = context.kafkaPods().size() > 1
+            ? "delete only one pod at a time, and run the status goal again before the next pod"
+            : "";
+        problems.add(Causes.of(
+                context,
+                "OnDelete",
+                workload.displayName(),
+                deletion.safeDeletionAdvice(old),
+                warning)
+            .withPods(PodState.names(old)));
       } else if (!old.isEmpty() && hasRollingUpdatePartition(workload)) {
         problems.add(
             Causes.of(context, "partition", workload.displayName()).withPods(PodState.names(old)));

@@ -12,7 +12,7 @@
 # KafkaProblems
 missing voters:
   error: The controller quorum has $1 voters, but $2 missing from the manifests
-  happens: cannot elect a leader without a majority
+  happens: cannot elect a quorum leader, because too few voters are left for a majority
   help: keep the PVCs of the removed controllers. Revert the commit that removed them, and deploy the revert
   rule: KK9504
 lost disks:
@@ -36,7 +36,7 @@ replica on a removed node:
   help: move these replicas to another broker with kafka-reassign-partitions
   rule: KK9505
 out of sync:
-  info: Broker $1 is still catching up with the leaders of $2
+  info: Broker $1 is still catching up on $2
   help: 'wait until the broker is in sync. If the number of partitions does not fall, read the broker''s log: {kubectl} logs $1'
 no majority:
   error: The controller quorum has no majority, because only $1 of $2 controllers can vote
@@ -77,7 +77,7 @@ more replicas:
   warning: Topic "$1" has $2 replicas, but kafka.yaml declares $3. The topic provisioner will fail at its next run
   help:
   - '{edit set topics.$1.replicationFactor to $2}'
-  - to remove replicas, lower replicationFactor again in a later commit
+  - if you want fewer replicas, deploy that change first. Then lower replicationFactor in a separate commit
 topic config:
   warning: The setting $2 of topic "$1" was changed by hand. Its value is "$3", but kafka.yaml declares "$4"
   help:
@@ -85,7 +85,7 @@ topic config:
   - to keep the current value, write it into kafka.yaml
   - 'to go back to the value in kafka.yaml, rerun the topic provisioner: $6'
 lost records:
-  warning: 'The records of these partitions are lost, because $1 had their only replica and started with an empty disk: $2'
+  warning: '$1 started with an empty disk. These partitions had no other replica, so their records are lost: $2'
   help:
   - $3
   - restart the consumers of these partitions, because the offsets begin at 0 again
@@ -126,7 +126,8 @@ cannot drain:
   warning: $1 cannot be drained, because every other broker already has a replica of $2
   help:
   - before you remove the broker, add another broker or lower the replicationFactor of the topic
-  - to replace only the broker's Kubernetes node or disk, just wait until no partition is moving or under-replicated
+  - if you only want to replace the broker's Kubernetes node or disk, the broker does not have to be empty. Wait until no
+    partition is moving or under-replicated
 too few brokers:
   warning: Too few brokers are left to hold all replicas of $1
   help:
@@ -135,7 +136,7 @@ too few brokers:
   rule: KK9505
 removed too early:
   error: 'These partitions are offline, because only a removed broker has their records: $1'
-  help: keep the PVCs of $2, because no other broker has these records
+  help: keep the PVCs of the removed broker ($2), because no other broker has these records
   steps:
   - revert the commit that removed the broker, and deploy the revert
   - drain the broker (docs/scaling.md, "Remove brokers")
@@ -150,9 +151,9 @@ cannot join:
   error: Kafka exits, because it cannot join the controller quorum
   help: look for the reason in the logs of the controller pods
 corrected Secret:
-  info: The Secret has been fixed, and its files already work in a running pod
+  info: The pod failed with an earlier version of the TLS Secret. The Secret has since been fixed
   help:
-  - wait up to five minutes until the failed pod tries again. A new pod would start sooner
+  - you can wait, because Kubernetes restarts the container within five minutes. Recreating the pod is faster
   - $1
 killed:
   error: Container "$1" was killed (exit code 137), but not by Kubernetes
@@ -222,9 +223,9 @@ lost claim:
   rule: KK9011
   traits: [REPLACES_DISK]
 deleted claim:
-  error: The PVC was deleted while the pod is using it
+  error: The pod's PVC was deleted while it was still in use
   help:
-  - if the volume still exists, set its reclaim policy to Retain now (docs/taking-over-disks.md, step 2). Otherwise its
+  - if the volume still exists, set its reclaim policy to Retain now (docs/taking-over-disks.md, step 2). Without Retain, the
     records are deleted when the pod stops
   - the pod has to be recreated with a new, empty disk
   - $1
@@ -266,8 +267,10 @@ no provisioner:
 # StaleRevisions
 OnDelete:
   warning: $1 does not update its pods, because its updateStrategy is OnDelete
-  happens: will be updated only when deleted, one pod at a time
-  help: $2
+  happens: will keep running the old revision until deleted
+  help:
+  - $3
+  - $2
   rule: KK7008
 partition:
   warning: $1 does not update all its pods, because updateStrategy.rollingUpdate.partition is set
@@ -341,7 +344,7 @@ silent K3s:
   help: restart K3s on that node. Run systemctl restart k3s-agent on an agent node, or systemctl restart k3s on a server node
 removed node:
   error: Node $1 was removed from the Kubernetes cluster, so the volumes on it are unavailable
-  happens: cannot run on another node
+  happens: cannot move to another node without those volumes
   help:
   - add the node to the Kubernetes cluster again under the same name
   - if the node is gone for good, follow docs/replace-a-disk.md
@@ -407,11 +410,11 @@ blocked:
   help: add an $3 rule that allows this traffic. To see the current rules, run {kubectl} describe networkpolicy $1
   rule: KK5014
 unreachable:
-  error: The other Kafka nodes cannot connect to $1, although Kubernetes shows Kafka as running there
-  happens: cannot replicate or vote
+  error: Connections from other Kafka pods to $1 fail, although Kubernetes reports that Kafka is running
+  happens: cannot replicate records or elect a quorum leader over these connections
   steps:
   - check that $2 power and network. Kubernetes needs up to a minute to report a failed node
-  - check that NetworkPolicies allow traffic to $1. The logs of the other pods show the port
+  - check that NetworkPolicies allow traffic to $1. The connection errors in the Kafka logs show the port
   - check that firewalls allow UDP port 8472 between the K3s nodes
   rule: KK5014
 
@@ -480,7 +483,7 @@ missing key:
 
 # ProvisionProblems
 provisioning fails:
-  error: The provisioner cannot apply the declared topics and users$1
+  error: The topic provisioner cannot apply the declared topics and users$1
   happens: will keep retrying
   help: fix the error shown above. To read the pod's full log, run {kubectl} logs deployment/$2 -c $3
 failed Job:
@@ -490,7 +493,8 @@ retrying Job:
   warning: 'Job $1 is retrying after this error: $2'
   help: 'look for details in the Job''s log: {kubectl} logs job/$1'
 reverted Job:
-  error: Job $1 did not run again after a commit was reverted. Topics and users are still as the later Job $2 left them
+  error: Job $1 did not run again after a commit was reverted. Kafka still has the topics and users of the reverted commit,
+    which Job $2 applied
   help: 'run the Job again: $3'
 
 # CoreDnsPods
@@ -498,7 +502,7 @@ no CoreDNS:
   error: CoreDNS has no pod. Host names do not resolve, so clients cannot connect to Kafka
   help:
   - 'start CoreDNS: kubectl -n kube-system scale deployment coredns --replicas=2'
-  - if that Deployment does not exist, restart K3s on a server, which recreates it
+  - if that Deployment does not exist, restart K3s on a server node. K3s then recreates the Deployment
 CoreDNS not ready:
   error: CoreDNS is not ready. Host names do not resolve, so clients cannot connect to Kafka
   help: 'check the CoreDNS pods: kubectl -n kube-system get pods -l k8s-app=kube-dns'
@@ -570,7 +574,7 @@ changed CA:
   rule: KK5020
 short-lived CA:
   warning: The CA $1 expires on $2. Clients cannot connect once it has expired, or once cert-manager has renewed it with a new key
-  help: 'in the Certificate of the CA, set duration to "87600h" (ten years) and privateKey.rotationPolicy to "Never" (docs/cert-manager.md,
+  help: 'in the cert-manager Certificate that defines the CA, set duration to "87600h" (ten years) and privateKey.rotationPolicy to "Never" (docs/cert-manager.md,
     "Extend a short-lived CA")'
   rule: KK5020
 
@@ -582,7 +586,7 @@ no cert-manager:
   - 'apply the manifests again: {apply}'
   rule: KK1002
 cert-manager down:
-  error: cert-manager does not process Certificate $1
+  error: cert-manager has not processed Certificate $1
   help: 'check that cert-manager is running: kubectl get pods --all-namespaces -l app.kubernetes.io/name=cert-manager'
   rule: KK1002
 missing issuer:
@@ -641,13 +645,13 @@ expired certificate:
   help: $2
   rule: KK5020
 expiring in pods:
-  warning: Kafka uses a certificate that expires around $1
-  happens: cannot use the new certificate without a restart ($2 was renewed on $3)
+  warning: Kafka still uses an old certificate that expires around $1
+  happens: must be restarted to load $2, which was renewed on $3
   help: '{restart}'
   rule: KK5020
 expired in pods:
-  error: Kafka uses a certificate that expired around $1
-  happens: cannot use the new certificate without a restart ($2 was renewed on $3)
+  error: Kafka still uses an old certificate that expired around $1
+  happens: must be restarted to load $2, which was renewed on $3
   help: $4
   rule: KK5020
 
@@ -666,7 +670,7 @@ not yet provisioned:
   help: *wait-for-rollout
 outage:
   error: 'Outage: $1'
-  help: fix the first problem that is listed above. To wait until the pods are ready, run the status goal with -Dkafka-k3s.wait=600
+  help: follow the help for the first problem above. To wait until the pods are ready, run the status goal with -Dkafka-k3s.wait=600
 not deployed:
   error: $1 is not deployed in $2
   help:

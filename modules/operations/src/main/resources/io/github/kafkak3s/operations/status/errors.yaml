@@ -154,7 +154,7 @@ scheduler:
   help: add the required labels to the Kubernetes nodes, or {correct the node pool's nodeSelector | the nodeSelector}
   rule: KK7015
 - sign: 0/([0-9]+) nodes.*(?:anti-affinity|topology spread)
-  what: Each of the {replicas} pods needs its own Kubernetes node (anti-affinity), but the number of nodes is only $1
+  what: Each of the {replicas} pods needs its own Kubernetes node (anti-affinity), but the Kubernetes cluster has only $1
   help:
   - add a Kubernetes node
   - to let pods share a node instead, {edit set "spread" to "preferred" for the node pools | make the anti-affinity preferred}
@@ -371,8 +371,8 @@ kafka:  # Kafka, its JVM and start scripts
   - 'keep "bootstrap: false", and continue only if all other controllers are healthy. Two controllers with empty disks can
     erase the cluster metadata'
   - '{backups}'
-  - with Kafka 4.1 or later, update the script that formats the disk. To do so, run mvn kafka-k3s:generate, commit the
-    result and deploy it
+  - with Kafka 4.1 or later, run mvn kafka-k3s:generate, commit the result and deploy it. The regenerated manifests format
+    the disk as soon as that is safe
   - 'with Kafka 3.9 or 4.0, add "reformat: [{pod}]" to kafka.yaml. Then run mvn kafka-k3s:generate, commit the result and
     deploy it. Remove "reformat" once the pod is ready (docs/replace-a-disk.md)'
 - sign: 'has a disk with records of another installation: (\S+)\. '
@@ -466,7 +466,7 @@ kafka:  # Kafka, its JVM and start scripts
 - sign: PKIX path building failed|does not chain with any of the trust anchors
   what: The certificate of Kafka is not signed by the CA in ca.crt
   steps:
-  - restore the Secret with the previous CA. To rotate the CA, follow docs/rotating-the-ca.md
+  - restore the Secret with the previous CA. If you meant to change the CA, follow docs/rotating-the-ca.md afterwards
   - '{unready}'
 - sign: No (?:subject alternative DNS )?name matching (\S+)
   what: The certificate of Kafka does not have the host name $1
