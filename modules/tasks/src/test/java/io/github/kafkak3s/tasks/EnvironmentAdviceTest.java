@@ -58,8 +58,8 @@ class EnvironmentAdviceTest {
   @Test
   void advisesLowerReplicationOnlyInSingleBrokerEnvironment() {
     assertEquals(
-        "set replicationFactor to 1 or less (make the change in environments.dev only, because"
-            + " spec.topics.orders.replicationFactor also applies to prod)",
+        "set replicationFactor to 1 or less (this problem is in the environment \"dev\", so make the change under environments.dev in kafka.yaml. Changing the shared"
+            + " spec.topics.orders.replicationFactor would also affect the environment \"prod\")",
         helpTextOfRule(
             "KK0003",
             buildKafkaYaml(
@@ -76,7 +76,10 @@ class EnvironmentAdviceTest {
         "KK3006",
         buildKafkaYaml(
             "num.partitions: 3", "replicationFactor: 1", "nodePools: {kafka: {replicas: 1}}"));
-    assertTrue(help.endsWith("(make the change in environments.dev only)"), help);
+    assertTrue(
+        help.endsWith(
+            "(this problem is in the environment \"dev\", so make the change under environments.dev in kafka.yaml)"),
+        help);
   }
 
   @Test
@@ -102,7 +105,10 @@ class EnvironmentAdviceTest {
             "prod: {spec: {config: {default.replication.factor: 4}, nodePools:"
                 + " {kafka: {replicas: 5}}}}");
     String help = helpTextOfRule("KK3501", text);
-    assertTrue(help.contains("(make the change in environments.dev only"), help);
+    assertTrue(
+        help.contains(
+            "(this problem is in the environment \"dev\", so make the change under environments.dev in kafka.yaml"),
+        help);
     assertEquals(text, new KafkaYamlFixer("kafka.yaml", linter()).fix(text).text());
   }
 }

@@ -127,8 +127,8 @@ record BackupChecks(Cluster cluster, Findings findings) {
           WRONG_TYPE,
           cluster.spec().get(KafkaSpec.BACKUP).location(),
           ("backups need a working directory next to Kafka's log directory, but the pool "
-                  + "\"%s\" uses the whole volume as its log directory (logDir: \".\"). Kafka would"
-                  + " not start with the working directory among its partition directories")
+                  + "\"%s\" uses the whole volume as its log directory (logDir: \".\"). Kafka does"
+                  + " not start if its log directory contains a directory that is not a partition")
               .formatted(pool.name()),
           "remove spec.backup until you have replaced these brokers with a pool that does not "
               + "set logDir");

@@ -179,7 +179,7 @@ public final class ClusterResolver {
           spec.get(KafkaSpec.VERSION).location(),
           "Kafka %s is not supported. The supported releases are %s"
               .formatted(version, KafkaReleases.describeSupportedRanges()),
-          "write version: " + KafkaReleases.suggestionFor(version).version());
+          "set spec.version to " + KafkaReleases.suggestionFor(version).version());
     } else if (!release.get().hasExactCatalogue()) {
       findings.add(new Finding(
           UNSUPPORTED_VERSION,

@@ -263,11 +263,10 @@ final class ListenerResolver {
         findings.add(
             INVALID_NAME,
             each.location(),
-            ("the listener name %s is already taken by a listener that the plugin adds by default "
-                    + "for other traffic")
+            "the name %s is already taken by one of the plugin's default listeners"
                 .formatted(sameName),
-            "rename this listener, or replace the default listener by declaring another listener "
-                + "for its traffic");
+            "rename this listener. To free the name instead, replace the default listener by "
+                + "declaring one with the same \"for\" and \"tls\" values");
       }
     }
   }

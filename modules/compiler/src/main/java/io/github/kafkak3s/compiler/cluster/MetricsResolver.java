@@ -57,7 +57,7 @@ record MetricsResolver(Findings findings) {
             port.location(),
             "metrics.jmxPort is %s, but the listener %s already uses that port"
                 .formatted(port.value(), listener.name()),
-            "set metrics.jmxPort to the port that the JMX exporter agent listens on");
+            "run the JMX exporter agent on a free port, and set metrics.jmxPort to that port");
       } else if (listener.portName().equals(Metrics.PORT_NAME)) {
         findings.add(
             WRONG_TYPE,

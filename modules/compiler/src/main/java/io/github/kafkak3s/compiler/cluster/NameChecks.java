@@ -117,7 +117,7 @@ record NameChecks(boolean isScaledUp, Findings findings) {
     String lastPod = object + "-" + (pool.value().value(PoolSpec.REPLICAS) - 1);
     checkLength(
         PoolResolver.hostNameOf(file, lastPod),
-        "the DNS host of a Kafka pod",
+        "the DNS record of a Kafka pod",
         MAX_DNS_NAME_LENGTH,
         pool.location());
     file.spec().value(KafkaSpec.LISTENERS).forEach((listener, written) -> {
@@ -147,7 +147,7 @@ record NameChecks(boolean isScaledUp, Findings findings) {
           location,
           "%s would be named \"%s\", which has %s characters, but the limit is %s"
               .formatted(description, objectName, objectName.length(), maxLength),
-          "choose a shorter name");
+          "shorten the names in kafka.yaml that this name is built from, such as metadata.name");
     }
   }
 

@@ -51,8 +51,9 @@ public final class KafkaFileReader {
     static final SectionType<Document> SECTION_TYPE = new SectionType<>("a cluster", Document::new);
 
     static {
-      SECTION_TYPE.required("apiVersion", ValueTypes.text(), "`" + API_VERSION + "`.");
-      SECTION_TYPE.required("kind", ValueTypes.text(), "`" + KIND + "`.");
+      SECTION_TYPE.required(
+          "apiVersion", ValueTypes.text(Texts.quote(API_VERSION)), "`" + API_VERSION + "`.");
+      SECTION_TYPE.required("kind", ValueTypes.text(Texts.quote(KIND)), "`" + KIND + "`.");
     }
 
     private static final Field<Document, Metadata> METADATA = SECTION_TYPE.required(
@@ -163,7 +164,7 @@ public final class KafkaFileReader {
           UNSUPPORTED_VERSION,
           node.location(),
           "the %s \"%s\" is not supported".formatted(name, Texts.shortenForDisplay(scalar.text())),
-          "write %s: %s".formatted(name, expected));
+          "set %s to \"%s\"".formatted(name, expected));
       return false;
     }
     return true;

@@ -94,9 +94,9 @@ record MapType<T>(ValueType<String> key, ValueType<T> value)
         findings.add(
             WRONG_TYPE,
             entry.keyLocation(),
-            ("the field \"%s\" is directly under %s, but it belongs inside a named entry")
+            ("the field \"%s\" is directly under %s, but it belongs one level deeper, under a name that you choose")
                 .formatted(entry.name(), SectionType.dottedPathOf(map)),
-            "add a line with a name of your choice above this field, and indent the fields under that name");
+            "add a line such as \"my-name:\" above this field, and indent the fields under that line");
         return true;
       } else {
         String name = Texts.shortenForDisplay(named.name());

@@ -22,7 +22,7 @@ public final class MetricsSpec extends SpecSection<MetricsSpec> {
 
   public static final Field<MetricsSpec, String> EXPORTER = SECTION_TYPE.optional(
       "exporter",
-      ValueTypes.text("an image with a tag or digest, or none", NONE + "|" + IMAGE_PATTERN),
+      ValueTypes.text("an image with a tag or digest, or \"none\"", NONE + "|" + IMAGE_PATTERN),
       DEFAULT_EXPORTER_IMAGE,
       DEFAULT_EXPORTER_IMAGE,
       "The exporter image: an OpenTelemetry Collector with the `kafkametrics` receiver,"

@@ -132,9 +132,11 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
     String help = requiredFieldNames().isEmpty()
         ? "write {} for the defaults, or set some of these fields: "
             + String.join(", ", fieldNames())
-        : "write " + description();
+        : "replace the value with " + description();
     return node instanceof YamlScalar scalar
-        ? MalformedEntry.suggestCorrection(scalar.text()).map(e -> "write " + e).orElse(help)
+        ? MalformedEntry.suggestCorrection(scalar.text())
+            .map(MalformedEntry::helpFor)
+            .orElse(help)
         : help;
   }
 
@@ -184,8 +186,8 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
     List<String> required = requiredFieldNames();
     return switch (required.size()) {
       case 0 -> "a map";
-      case 1 -> "a map with the field " + required.get(0);
-      default -> "a map with the fields " + Texts.joinWithAnd(required);
+      case 1 -> "a map with the field " + Texts.quote(required.get(0));
+      default -> "a map with the fields " + Texts.quoteAll(required);
     };
   }
 

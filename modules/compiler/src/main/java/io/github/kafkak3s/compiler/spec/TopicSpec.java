@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.spec;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.diagnostics.TopicRules;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import java.util.Map;
@@ -93,7 +94,7 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
           name.strip().replaceAll("(?<=[a-zA-Z0-9])[\\s/\\\\:,;|]+(?=[a-zA-Z0-9])", "-");
       boolean isUsable = proposal.matches(SYNTAX) && proposal.matches(".*[a-zA-Z0-9].*");
       return isUsable
-          ? "write " + proposal
+          ? "use a valid name, such as " + Texts.quote(proposal)
           : "use " + DEFINITION + ", with at least one letter or digit";
     }
 

@@ -78,7 +78,7 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
             findEquivalentField(name).or(() -> NearestName.findAmong(name, allowedNames));
         field.ifPresent(meant::add);
         help = field.map(near -> MalformedEntry.suggestCorrection(name)
-            .map(written -> "write " + written)
+            .map(MalformedEntry::helpFor)
             .orElse("did you mean \"" + near + "\"?"));
       }
       reportUnknownField(

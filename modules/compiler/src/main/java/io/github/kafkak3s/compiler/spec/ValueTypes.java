@@ -28,7 +28,12 @@ final class ValueTypes {
 
   /** Any string, kept as written: {@code 4.10} is not converted to a number. */
   static ValueType<String> text() {
-    return new Text("text", "", Text.ANYTHING, WRONG_TYPE, 4096);
+    return text("text");
+  }
+
+  /** Any string, with a description of the value that the caller expects and checks itself. */
+  static ValueType<String> text(String typeDescription) {
+    return text(typeDescription, Text.ANYTHING);
   }
 
   /** A string that fully matches a pattern. */
@@ -236,7 +241,7 @@ final class ValueTypes {
   static <T> Optional<T> reportWrongType(YamlNode node, String typeDescription, Findings findings) {
     String help = node instanceof YamlScalar scalar
         ? MalformedEntry.suggestCorrection(scalar.text())
-            .map(entry -> "write " + entry)
+            .map(MalformedEntry::helpFor)
             .orElse("")
         : "";
     return reportWrongType(node, typeDescription, help, findings);

@@ -124,7 +124,7 @@ final class BreakingChanges {
     }
     String advice = environment.isEmpty()
         ? help
-        : help + ". This applies to the environment \"" + environment + "\" in kafka.yaml";
+        : help + ". The affected environment in kafka.yaml is \"" + environment + "\"";
     findings.add(rule, location, message, isError ? advice + ". " + howToAccept : advice);
     return isError;
   }

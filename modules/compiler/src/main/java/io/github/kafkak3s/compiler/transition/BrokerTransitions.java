@@ -47,8 +47,8 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
       breaking.addStep(
           ROLLING_RESTART,
           ("make sure that you have at least %s Kubernetes nodes, because pod anti-affinity "
-                  + "keeps the Kafka pods on separate nodes. With fewer nodes, a pod stays Pending. After"
-                  + " a restart of all pods, the Pending pod could be a controller")
+                  + "keeps the Kafka pods on separate nodes. With fewer nodes, a pod stays Pending. If"
+                  + " all pods then restart, a controller could be the pod that is left without a node")
               .formatted(needed));
     }
   }
@@ -228,7 +228,7 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
   /** Joins names for a message, truncating long lists. */
   static String joinAbbreviated(List<String> names) {
     return names.size() <= MAX_LISTED_NAMES
-        ? String.join(", ", names)
+        ? Texts.joinWithAnd(names)
         : String.join(", ", names.subList(0, MAX_LISTED_NAMES - 1)) + ", …";
   }
 }

@@ -219,9 +219,8 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
               .formatted(factor, Texts.joinWithAnd(topics))));
       breaking.addStep(
           REPLICATION_CHANGED,
-          "the new replication factor applies only to new topics. To change an existing "
-              + "topic, set its replicationFactor in spec.topics. "
-              + String.join(". ", kept));
+          "the new replication factor applies only to new topics. " + String.join(". ", kept)
+              + ". To change an existing topic, set its replicationFactor in spec.topics");
     }
   }
 

@@ -67,9 +67,9 @@ record ListenerTransitions(IndexedBundle before, IndexedBundle after, BreakingCh
                 now.describeListener(next)),
         isToTls == was.listenersByName().get(old).protocol().isEncrypted()
             ? "in spec.listeners, go back to the previous name and port of the listener " + old
-            : ("set spec.tls.plaintext to \"%s\" in this commit. Enabling TLS takes three "
-                    + "deployments: \"used\" adds the TLS listeners, \"open\" switches the Kafka "
-                    + "nodes to TLS, and \"closed\" removes the plaintext listeners. To disable TLS, "
+            : ("set spec.tls.plaintext to \"%s\" in this commit. To enable TLS, deploy three "
+                    + "values of this field in order. (1) \"used\" adds the TLS listeners. (2) \"open\" switches the Kafka "
+                    + "nodes to TLS. (3) \"closed\" removes the plaintext listeners. To disable TLS, "
                     + "reverse the order. Let every pod restart before you deploy the next value")
                 .formatted(step));
     return true;

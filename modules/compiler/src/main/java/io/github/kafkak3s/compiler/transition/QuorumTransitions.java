@@ -75,8 +75,8 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     boolean isRejected = breaking.reportChange(
         QUORUM_CHANGE,
         changed.get().property().keyLocation(),
-        ("a static quorum cannot change its voters, but this change %s in "
-                + "controller.quorum.voters. During the rolling restart, controllers with "
+        ("controller.quorum.voters must not change in a static quorum, but this change "
+                + "%s. During the rolling restart, controllers with "
                 + "different voter lists can elect different leaders. New controllers with empty "
                 + "disks can even erase the cluster metadata")
             .formatted(describeVoterChanges(added, gone)),
@@ -96,10 +96,10 @@ record QuorumTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
       breaking.reportChange(
           QUORUM_CHANGE,
           voters.property().keyLocation(),
-          ("the node ids of the voters in a static quorum must not change, but this change"
-                  + " %s in controller.quorum.voters")
+          ("the node ids in controller.quorum.voters must not change in a static quorum, but this"
+                  + " change %s")
               .formatted(describeVoterChanges(added, gone)),
-          ("undo or accept the change of node ids (error %s), which also resolves this " + "error")
+          "resolve the error %s about the changed node ids first. Undoing or accepting that change also resolves this error"
               .formatted(NODE_ID_CHANGE.id()));
     }
   }

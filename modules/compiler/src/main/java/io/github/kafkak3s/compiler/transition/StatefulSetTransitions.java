@@ -170,8 +170,8 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
             IMMUTABLE_CHANGE,
             ("expand the existing PVCs yourself, because Kubernetes applies the new size "
                     + "only to new PVCs. If storage class \"%s\" cannot expand volumes, go back to "
-                    + "the previous storage.size instead. The plugin raises log.retention.bytes along"
-                    + " with the size, so the old volumes would fill up")
+                    + "the previous storage.size instead. Volumes that keep their old size would fill"
+                    + " up, because the plugin raises log.retention.bytes along with storage.size")
                 .formatted(oldClass),
             "for pod in %s; do kubectl -n %s patch pvc %s-$pod -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"%s\"}}}}'; done"
                 .formatted(joinPodNames(set), set.namespace(), claim, newSize));
@@ -272,8 +272,8 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         location,
         what + ". The API server rejects this change to an existing StatefulSet, so applying the "
             + "manifests will fail",
-        "undo the change, or recreate the StatefulSet. If you accept the change, the "
-            + "plugin prints a command that recreates the StatefulSet while its pods keep "
+        "undo the change, or recreate the StatefulSet. If you continue, the "
+            + "plugin prints the command for recreating the StatefulSet while its pods keep "
             + "running");
     addRecreateStep(set);
   }

@@ -46,25 +46,35 @@ public record EnvironmentAdvice(String file, List<String> environments) {
     if (!isInMultiEnvironmentFile(finding) || count >= environments.size()) {
       return finding;
     }
-    String target = count > 1
-        ? "the environments " + joinNames(List.copyOf(affected), count)
-        : "environments." + affected.iterator().next();
+    String whereToChange =
+        "this problem is in %s, so make the change under environments.%s in kafka.yaml"
+            .formatted(
+                describeEnvironments(affected, count),
+                count > 1 ? "<name>" : affected.iterator().next());
     if (!pointsToSharedLine(finding)) {
       // Name the environment in the help, because the help may refer to inherited fields that other
       // environments share.
       return finding.help().isEmpty()
           ? finding
-          : finding.withHelp(
-              append(finding.help(), "make the change in %s only".formatted(target)));
+          : finding.withHelp(append(finding.help(), whereToChange));
     }
     List<String> others =
         environments.stream().filter(name -> !affected.contains(name)).toList();
-    String help = "make the change in %s only, because %s also applies to %s"
-        .formatted(target, fieldPathOf(finding), joinNames(others, environments.size() - count));
+    String help = "%s. Changing the shared %s would also affect %s"
+        .formatted(
+            whereToChange,
+            fieldPathOf(finding),
+            describeEnvironments(others, environments.size() - count));
     return finding
         .withHelp(finding.help().isEmpty() ? help : append(finding.help(), help))
         .withFix(Optional.empty())
         .markedAsInSharedLine();
+  }
+
+  /** Returns a phrase such as {@code the environments "dev" and "prod"}. */
+  private static String describeEnvironments(Collection<String> names, int count) {
+    return (count > 1 ? "the environments " : "the environment ")
+        + joinNames(names.stream().map(Texts::quote).toList(), count);
   }
 
   /** Appends a sentence in brackets, which keeps it apart from a value that ends the help. */

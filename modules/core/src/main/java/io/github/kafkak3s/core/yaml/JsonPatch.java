@@ -157,7 +157,8 @@ public final class JsonPatch {
         YamlMap map = requireMap(here.parent(), value);
         if (!map.byName().containsKey(token)) {
           String hint = NearestName.didYouMeanHint(token, map.byName().keySet());
-          throw new Failure("there is no " + here + (hint.isEmpty() ? "" : "; " + hint));
+          throw new Failure(
+              "the path " + here + " does not exist" + (hint.isEmpty() ? "" : "; " + hint));
         }
         value = map.byName().get(token).value();
       }
@@ -180,7 +181,7 @@ public final class JsonPatch {
     }
     int index = Integer.parseInt(token);
     if (index >= bound) {
-      throw new Failure("there is no " + path + "; the list is shorter");
+      throw new Failure("the path " + path + " does not exist, because the list is too short");
     }
     return index;
   }

@@ -29,6 +29,11 @@ public final class MalformedEntry {
         : Optional.empty();
   }
 
+  /** Returns the help text that suggests a corrected entry. */
+  public static String helpFor(String correctedEntry) {
+    return "write " + Texts.quote(correctedEntry);
+  }
+
   /**
    * Explains a syntax error that is caused by a malformed entry on the previous line.
    *
@@ -52,7 +57,8 @@ public final class MalformedEntry {
         .map(meant -> new Finding(
             SYNTAX,
             location,
-            "\"%s\" is text, not a field with a value".formatted(Texts.shortenForDisplay(entry)),
-            "write " + meant));
+            "YAML reads \"%s\" as plain text, not as a field"
+                .formatted(Texts.shortenForDisplay(entry)),
+            helpFor(meant)));
   }
 }

@@ -256,7 +256,8 @@ public final class YamlReader {
           location(file, event.getStartMark()),
           open
               ? "the alias *" + event.getAnchor() + " is inside the value that it refers to"
-              : "the alias *" + event.getAnchor() + " refers to no anchor above it",
+              : "the alias *" + event.getAnchor() + " is undefined, because there is no anchor &"
+                  + event.getAnchor() + " above it",
           "");
     }
     countValues(anchored.size(), event.getStartMark());
@@ -299,8 +300,8 @@ public final class YamlReader {
     if (event.isDQuoted() && hasUnpairedSurrogate(event.getValue())) {
       throw new SyntaxError(
           location(file, mark),
-          "an escape in this text is half a surrogate pair, not a character",
-          "write the character itself");
+          "this string contains a Unicode escape that is only half of a surrogate pair",
+          "replace the escape with the character itself");
     }
     if (startsWithTab(event)) {
       throw new SyntaxError(
@@ -495,7 +496,7 @@ public final class YamlReader {
         return Optional.of(syntaxFinding(
             SourceLocation.afterPrefix(file, new String(text, 0, at)),
             "the character U+%04X is not allowed in YAML".formatted(c),
-            "remove it, or write it as an escape in double quotes"));
+            "remove the character, or write it as an escape sequence in a double-quoted string"));
       }
     }
     return Optional.empty();

@@ -66,7 +66,7 @@ public final class YamlSource {
               findings,
               SourceLocation.ofFile(name),
               "this is a directory, not a file",
-              "name the file itself")
+              "give the path of the file, including the file name")
           : reportUnreadable(
               findings,
               SourceLocation.ofFile(name),

@@ -24,7 +24,10 @@ class EnvironmentAdviceHelpTest {
   @ValueSource(strings = {"set log.dirs", "set log.retention.ms", "change nodePools", "add tls"})
   void limitsHelpToTheEnvironmentThatOwnsTheLine(String help) {
     Finding advised = findingLimitedToDev("/environments/dev/spec/version", help);
-    assertEquals(help + " (make the change in environments.dev only)", advised.help());
+    assertEquals(
+        help
+            + " (this problem is in the environment \"dev\", so make the change under environments.dev in kafka.yaml)",
+        advised.help());
     assertFalse(advised.isInSharedLine());
   }
 
@@ -32,7 +35,7 @@ class EnvironmentAdviceHelpTest {
   void namesSharedFieldAndUnaffectedEnvironments() {
     Finding advised = findingLimitedToDev("/spec/config/log.dirs", "");
     assertEquals(
-        "make the change in environments.dev only, because spec.config.log.dirs also applies to prod",
+        "this problem is in the environment \"dev\", so make the change under environments.dev in kafka.yaml. Changing the shared spec.config.log.dirs would also affect the environment \"prod\"",
         advised.help());
     assertTrue(advised.withSeverity(Severity.INFO).isInSharedLine());
   }

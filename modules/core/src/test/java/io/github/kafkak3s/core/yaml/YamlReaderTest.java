@@ -164,7 +164,7 @@ class YamlReaderTest {
         "a: 1\\nb: 2\\na: 3          | 3:1 | the key \"a\" is duplicated. It already appears on line 1",
         "a: 1\\n\"a\": 3             | 2:1 | the key \"a\" is duplicated. It already appears on line 1",
         "{a: {b: 1, c: 2, b: 3}}    | 1:18 | the key \"b\" is duplicated. It already appears on line 1",
-        "a: *b                      | 1:4 | the alias *b refers to no anchor above it",
+        "a: *b                      | 1:4 | the alias *b is undefined, because there is no anchor &b above it",
         "a: &b {c: *b}              | 1:11 | the alias *b is inside the value that it refers to",
         "a: &b [*b]                 | 1:8 | the alias *b is inside the value that it refers to",
         "a: !!binary AAAA           | 1:4 | the tag !!binary is not supported",
@@ -176,8 +176,8 @@ class YamlReaderTest {
         "a: 1\\n---\\nb: 2           | 3:1 | a second document starts here, but this file must hold exactly one",
         "a: \"\\\\UFFFFFFFF\"          | 1:2 | a \\U escape after this position",
         "a: \"\\\\U00110000\"          | 1:7 | this is not valid YAML: found unknown escape character 00110000",
-        "a: \"\\\\ud800\"              | 1:4 | an escape in this text is half a surrogate pair",
-        "a: \"\\\\ud83dx\\\\ude00\"      | 1:4 | an escape in this text is half a surrogate pair",
+        "a: \"\\\\ud800\"              | 1:4 | this string contains a Unicode escape that is only half of a surrogate pair",
+        "a: \"\\\\ud83dx\\\\ude00\"      | 1:4 | this string contains a Unicode escape that is only half of a surrogate pair",
       })
   void reportsLocationOfSyntaxErrors(String text, String location, String message) {
     String unescaped = text.replace("\\n", "\n").replace("\\t", "\t").replace("\\\\", "\\");
@@ -311,7 +311,7 @@ class YamlReaderTest {
         List.of("{a=1}", "{b=2}"),
         documents.stream().map(d -> toPlainTree(d).toString()).toList());
     assertEquals(
-        "[f:7:4: error KK0001 syntax: the alias *x refers to no anchor above it]",
+        "[f:7:4: error KK0001 syntax: the alias *x is undefined, because there is no anchor &x above it]",
         findings.sorted().toString());
   }
 
