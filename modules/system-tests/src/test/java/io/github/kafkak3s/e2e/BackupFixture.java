@@ -208,10 +208,16 @@ final class BackupFixture {
     for (String broker : brokers) {
       Wait.until("the backup of " + broker + " has succeeded", () -> {
         abortIfJobFailed();
-        String lastSuccess = "-o=jsonpath={.status.lastSuccessfulTime}";
-        return !namespace()
-            .kubectl("get", "cronjob", broker + "-backup", lastSuccess)
-            .isBlank();
+        // Check this Job, because the CronJob also records the success of an earlier, scheduled
+        // run.
+        // A finished Job is deleted after a minute.
+        String state = namespace()
+            .kubectl(
+                "get",
+                "job/" + broker + "-now",
+                "--ignore-not-found",
+                "-o=jsonpath={.metadata.name} {.status.conditions[*].type}");
+        return state.isBlank() || state.contains("Complete");
       });
     }
     return Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
