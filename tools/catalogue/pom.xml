@@ -1,10 +1,10 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Writes and proves the option catalogue of one Kafka release. Not a module of the reactor: it needs Kafka itself.
+  Writes and verifies the catalogue of config properties of one Kafka release. It is not in the reactor, because it needs Kafka's server.
 
-    mvn -f tools/catalogue compile exec:java -Dkafka=4.4.0    writes the release's options into the tables
-    mvn -f tools/catalogue verify -Dkafka=4.4.0               asks Kafka whether data, release table and verdicts are right
-    tools/catalogue/verify-all                                the same for every release of the catalogue
+    mvn -f tools/catalogue compile exec:java -Dkafka=4.4.0    writes the release's config properties into the tables
+    mvn -f tools/catalogue verify -Dkafka=4.4.0               compares the tables and the plugin's validation with Kafka
+    tools/catalogue/verify-all                                verifies every release of the catalogue
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
@@ -23,6 +23,8 @@
 
   <properties>
     <kafka>4.4.0</kafka>
+    <!-- The parent would otherwise pin kafka-clients to the oldest supported release. -->
+    <kafka.version>${kafka}</kafka.version>
     <core.main>${project.basedir}/../../modules/core/src/main</core.main>
     <data>${core.main}/resources/io/github/kafkak3s/core/kafka</data>
   </properties>
@@ -34,6 +36,10 @@
       <version>${kafka}</version>
     </dependency>
     <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <version>5.14.0</version>
@@ -42,7 +48,7 @@
   </dependencies>
 
   <build>
-    <!-- One directory for each release, so that no class of another release is left in it. -->
+    <!-- Each release has its own directory, so that no classes of other releases remain. -->
     <directory>${project.basedir}/target/${kafka}</directory>
     <testResources>
       <testResource>
@@ -71,6 +77,8 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
+          <!-- Annotation processing would warn about the classes that the included ones pull in. -->
+          <proc>none</proc>
           <testIncludes>
             <testInclude>io/github/kafkak3s/catalogue/*.java</testInclude>
             <testInclude>io/github/kafkak3s/core/kafka/*.java</testInclude>
@@ -81,6 +89,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Kafka's own config parser does not work in the unusual locale of the other tests. -->
+          <argLine>-XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
             <kafka>${kafka}</kafka>
             <data>${data}</data>
