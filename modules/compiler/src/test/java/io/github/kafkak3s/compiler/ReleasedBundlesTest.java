@@ -155,6 +155,21 @@ class ReleasedBundlesTest {
         }));
   }
 
+  /** A shorter pause lets a pod become a leader while clients still have its old IP address. */
+  @Test
+  void restarterWaitsThirtySecondsWithOlderDefaults() throws IOException {
+    ReleasedBundle bundle =
+        new ReleasedBundle(SEVERAL_POOLS_CASE, Defaults.Level.PROGRAM_CONFIG_MAPS);
+    assertTrue(writeReleasedProject(bundle, project).toString().contains("minReadySeconds: 10"));
+
+    editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restarter: true\n"));
+
+    String files = compileToFiles(project).toString();
+    assertTrue(files.contains(DEFAULTS_ANNOTATION_PREFIX + bundle.level().number()));
+    assertTrue(files.contains("minReadySeconds: 30"));
+    assertFalse(files.contains("minReadySeconds: 10"));
+  }
+
   @TestFactory
   Stream<DynamicTest> fullRestartAdoptsNewestDefaults() throws IOException {
     return ReleasedBundle.all()
