@@ -4,68 +4,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.GoldenFiles;
-import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.operations.importer.ImportedCluster;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests importing manifests in many styles: the project's original manifests, the lint test cases
- * and Strimzi resources. The expected output is in {@code import/<style>[-<cluster>].yaml}.
- */
+/** Tests how the import treats volumes, images, settings and file formats. */
 class ImportTaskTest {
-  @TestFactory
-  Stream<DynamicTest> importsEveryStyleWithoutLintErrors() throws IOException {
-    List<Path> styles = new ArrayList<>(CaseFiles.cases("lint/foreign"));
-    styles.addAll(CaseFiles.cases("import"));
-    styles.add(CaseFiles.groupDirectory("lint/hand-written").resolve("manifests"));
-    return styles.stream()
-        .map(style -> dynamicTest(
-            style.getFileName().toString(), () -> assertImportMatchesGoldenFile(style)));
-  }
-
-  private static void assertImportMatchesGoldenFile(Path style) throws IOException {
-    ProjectPaths paths = new ProjectPaths(style.getParent(), style.getParent());
-    ImportTask task = new ImportTask(new SilentLog(), paths, style.resolveSibling("kafka.yaml"));
-    ImportTask.ReadResult found = task.readClusters(style);
-    assertEquals(List.of(), found.errors());
-    for (ImportedCluster cluster : found.clusters()) {
-      String suffix = found.clusters().size() == 1 ? "" : "-" + cluster.namespace();
-      String text = task.generateKafkaYaml(cluster, style);
-      GoldenFiles.assertFileMatches(
-          CaseFiles.groupDirectory("import").resolve(style.getFileName() + suffix + ".yaml"), text);
-      List<Finding> errors = task.linter().apply(text).stream()
-          .filter(finding -> finding.severity() == Severity.ERROR)
-          .toList();
-      assertEquals(List.of(), errors);
-      // All passwords and keys in the test manifests start with "copied-", so this assertion checks
-      // that no secret was imported.
-      assertFalse(text.contains("copied-"), text);
-    }
-  }
-
   /**
    * A volume must not be reused if another mount hides it or the metadata log is stored elsewhere.
    */

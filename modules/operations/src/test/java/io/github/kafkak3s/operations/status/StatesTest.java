@@ -12,7 +12,9 @@ import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +35,9 @@ class StatesTest {
           + " log: '[2026-12-20 18:36:04,444] INFO Kafka Server started',"
           + " events: [{reason: Unhealthy, time: '2026-12-20T18:44:50Z',"
           + " message: 'Readiness probe failed: %1$s copies 6 of 56 partitions'}]}");
+
+  /** The bundles by name. Hundreds of states share a few bundles, which are slow to compile. */
+  private static final Map<String, CommittedManifests> BUNDLES = new HashMap<>();
 
   @Test
   void messagesMatchGoldenFile() throws Exception {
@@ -127,6 +132,13 @@ class StatesTest {
 
   /** Loads the manifests from a directory next to {@code states.yaml}, or from a golden bundle. */
   static CommittedManifests loadCommittedManifests(String name) throws Exception {
+    if (!BUNDLES.containsKey(name)) {
+      BUNDLES.put(name, readBundle(name));
+    }
+    return BUNDLES.get(name);
+  }
+
+  private static CommittedManifests readBundle(String name) throws Exception {
     Path own = CaseFiles.groupDirectory("status").resolve(name);
     Path deploy = switch (name) {
       case "grown" -> GoldenBundles.compileScaledUpCluster();
