@@ -9,7 +9,6 @@ import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlTrees;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -151,19 +150,6 @@ class StatesTest {
             ? ScaledBundles.compileToDirectory(name)
             : Files.exists(own) ? own : GoldenBundles.compileToDirectory(name);
     };
-    if (!deploy.equals(own)) {
-      truncateJars(deploy);
-    }
     return CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
-  }
-
-  /** Shortens the jars in ConfigMaps, which every simulated query would otherwise parse again. */
-  private static void truncateJars(Path deploy) throws IOException {
-    try (Stream<Path> files = Files.walk(deploy)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Files.writeString(
-            file, Files.readString(file).replaceAll("(\\.jar: UEsD[A-Za-z0-9+/]{60})\\S+", "$1"));
-      }
-    }
   }
 }
