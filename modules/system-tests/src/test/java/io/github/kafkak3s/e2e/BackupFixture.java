@@ -208,9 +208,8 @@ final class BackupFixture {
     for (String broker : brokers) {
       Wait.until("the backup of " + broker + " has succeeded", () -> {
         abortIfJobFailed();
-        // Check this Job, because the CronJob also records the success of an earlier, scheduled
-        // run.
-        // A finished Job is deleted after a minute.
+        // Check this Job, because the CronJob also records the success of scheduled runs. A
+        // finished Job is deleted after a minute.
         String state = namespace()
             .kubectl(
                 "get",
