@@ -164,7 +164,8 @@
                  to gain from the optimizing JIT compiler. -->
             <argLine>@{coverage.agent} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
             <forkCount>${surefire.forks}</forkCount>
-            <runOrder>alphabetical</runOrder>
+            <!-- A fixed order. In most modules, this one starts the slowest classes early, which keeps both JVMs busy. -->
+            <runOrder>reversealphabetical</runOrder>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>

@@ -13,10 +13,6 @@
   <artifactId>kafka-k3s-core</artifactId>
   <description>YAML, facts about Kafka and Kubernetes, findings and certificates.</description>
 
-  <properties>
-    <surefire.forks>1</surefire.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.yaml</groupId>

@@ -16,7 +16,6 @@
   <properties>
     <maven.compiler.release>11</maven.compiler.release>
     <maven.compiler.testRelease>17</maven.compiler.testRelease>
-    <surefire.forks>1</surefire.forks>
   </properties>
 
   <dependencies>
