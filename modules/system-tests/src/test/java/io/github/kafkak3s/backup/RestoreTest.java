@@ -261,6 +261,23 @@ class RestoreTest {
   }
 
   @Test
+  void waitsForSpaceOfReplicaThatKafkaIsAboutToDelete() throws Exception {
+    Path logs = cluster.disk(0).logDirectory();
+    // Kafka renames a replica that has moved away, and deletes it a minute later.
+    Path moved = Files.createDirectory(logs.resolve("moved-0." + "0".repeat(32) + "-delete"));
+    Disk full = new Disk(logs.getParent(), logs, () -> Files.exists(moved) ? 0 : 1 << 20);
+    InProcessBackups.LogListener deleteReplica = line -> {
+      if (line.startsWith("Waiting for Kafka to free")) {
+        Files.deleteIfExists(moved);
+      }
+    };
+
+    cluster.restoreThrough(full, deleteReplica, "restore/topic/large=large.later");
+
+    assertEquals("restored 9 9", cluster.tableRow("large.later"));
+  }
+
+  @Test
   void refusesTimeInTheFuture() {
     Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
     assertRefused(
