@@ -94,7 +94,12 @@ final class ClientDeployment {
       }
       return !answer.append(exec(ask)).isEmpty();
     });
-    return RecordCounts.parse(answer.toString());
+    RecordCounts counts = RecordCounts.parse(answer.toString());
+    if (counts.pauseMillis() > ClientProgram.LOGGED_PAUSE_MILLIS) {
+      // The times in the log show which step of the scenario paused the writes.
+      System.out.print(namespace.kubectl("logs", "deployment/" + name, "--tail=20"));
+    }
+    return counts;
   }
 
   void delete() {

@@ -30,9 +30,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 public final class ClientProgram {
   static final String TOPIC = "drill";
+  static final long LOGGED_PAUSE_MILLIS = 2000;
 
   private static final int PARTITIONS = 3;
-  private static final Duration LOGGED_PAUSE = Duration.ofSeconds(2);
 
   private final Properties connection;
 
@@ -110,7 +110,7 @@ public final class ClientProgram {
     if (lastAcknowledged[partition] > 0) {
       long pause = now - lastAcknowledgedNanos[partition];
       pauseNanos = Math.max(pauseNanos, pause);
-      if (pause > LOGGED_PAUSE.toNanos()) {
+      if (pause > Duration.ofMillis(LOGGED_PAUSE_MILLIS).toNanos()) {
         log("partition " + partition + " paused for " + Duration.ofNanos(pause).toMillis() + " ms");
       }
     }

@@ -127,7 +127,10 @@ class RestarterE2E {
         });
   }
 
-  /** A broker whose second disk has failed keeps running, but cannot replicate to that disk. */
+  /**
+   * A broker whose second disk has failed keeps running, but cannot replicate to that disk. If a
+   * write is in flight when the disk fails, Kafka holds it until the request times out after 30 s.
+   */
   @Test
   @Order(60)
   void brokerThatCannotReplicateBlocksPushAndDrain() {
