@@ -86,6 +86,8 @@
         <!-- Inputs per fuzz test. -->
         <kafka-k3s.fuzz.runs>200000</kafka-k3s.fuzz.runs>
         <kafka-k3s.fuzz.time>24h</kafka-k3s.fuzz.time>
+        <!-- The highest level of the JIT compiler. Runs of a few minutes are faster with 1. -->
+        <kafka-k3s.fuzz.jit>4</kafka-k3s.fuzz.jit>
         <!-- 0 selects a random seed, which the fuzzer prints. -->
         <kafka-k3s.fuzz.seed>1</kafka-k3s.fuzz.seed>
         <kafka-k3s.fuzz.classes>io.github.kafkak3s.core.**,io.github.kafkak3s.manifests.**,io.github.kafkak3s.compiler.**,io.github.kafkak3s.lint.**,io.github.kafkak3s.brokers.**</kafka-k3s.fuzz.classes>
@@ -135,12 +137,11 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <argLine>-Xmx512m -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
+              <argLine>-Xmx512m -XX:TieredStopAtLevel=${kafka-k3s.fuzz.jit} -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
               <includes>
                 <include>**/*Fuzz.java</include>
               </includes>
               <skipTests>false</skipTests>
-              <forkCount>1</forkCount>
               <reuseForks>false</reuseForks>
               <environmentVariables>
                 <JAZZER_FUZZ>1</JAZZER_FUZZ>
