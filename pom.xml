@@ -43,7 +43,6 @@
     <!-- -DskipTests also skips the builds in src/it. -->
     <invoker.skip>${skipTests}</invoker.skip>
     <surefire.forks>2</surefire.forks>
-    <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- With -am, most modules do not contain the class that -Dtest names. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Tagged tests run in the profile of the same name. -->
@@ -165,6 +164,7 @@
                  to gain from the optimizing JIT compiler. -->
             <argLine>@{coverage.agent} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
             <forkCount>${surefire.forks}</forkCount>
+            <runOrder>alphabetical</runOrder>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>

@@ -15,8 +15,6 @@
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <!-- Starts ForwardedPortsTest first. It would otherwise run last, while the other JVM is idle. -->
-    <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>
