@@ -124,6 +124,11 @@
         <artifactId>java-diff-utils</artifactId>
         <version>4.15</version>
       </dependency>
+      <dependency>
+        <groupId>dev.cel</groupId>
+        <artifactId>cel</artifactId>
+        <version>0.11.1</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -1,5 +1,5 @@
-// Decides about requests by ValidatingAdmissionPolicies with the API server's own admission plugin: the same input and
-// output as tools/testing/cel/Admission.java.
+// Evaluates ValidatingAdmissionPolicies with the code of the API server, for AdmissionSimulator. It reads a JSON list of
+// {policies, bindings, namespaces, requests}, and prints each request's name with "allowed" or the denial message.
 package main
 
 import (

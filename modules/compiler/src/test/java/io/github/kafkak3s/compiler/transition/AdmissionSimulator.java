@@ -2,8 +2,8 @@ package io.github.kafkak3s.compiler.transition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.cel.common.CelException;
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.JsonWriter;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -18,19 +18,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Simulates the API server's admission control. Collects requests and evaluates them in one batch
- * with {@code tools/testing/cel}. The system property {@code kafka-k3s.admission} selects an
+ * with {@link PolicyEvaluator}. The system property {@code kafka-k3s.admission} selects an
  * alternative evaluator, which {@code tools/testing/admission/build} builds from the API server's
  * source code.
  */
 final class AdmissionSimulator {
-  private static final Path EVALUATOR_SOURCE_FILE =
-      CaseFiles.repositoryRoot().resolve("tools/testing/cel/Admission.java");
 
   private final List<Map<String, Object>> inputs = new ArrayList<>();
 
@@ -147,12 +143,18 @@ final class AdmissionSimulator {
   }
 
   /** Evaluates all requests and returns the decisions by request name, in order. */
-  Map<String, String> evaluateRequests() throws IOException, InterruptedException {
+  Map<String, String> evaluateRequests() throws CelException, IOException, InterruptedException {
+    String program = System.getProperty("kafka-k3s.admission");
+    return program == null ? PolicyEvaluator.evaluate(inputs) : evaluateWithProgram(program);
+  }
+
+  private Map<String, String> evaluateWithProgram(String program)
+      throws IOException, InterruptedException {
     Path directory = Files.createDirectories(CaseFiles.forkDirectory("admission"));
     Path input = Files.writeString(directory.resolve("requests.json"), JsonWriter.write(inputs));
     Path output = directory.resolve("decisions.txt");
     Path errors = directory.resolve("errors.txt");
-    Process process = new ProcessBuilder(evaluatorCommand())
+    Process process = new ProcessBuilder(program)
         .redirectInput(input.toFile())
         .redirectOutput(output.toFile())
         .redirectError(errors.toFile())
@@ -164,21 +166,6 @@ final class AdmissionSimulator {
       decisions.put(line.substring(0, colon), line.substring(colon + 2));
     });
     return decisions;
-  }
-
-  private static List<String> evaluatorCommand() throws IOException {
-    Optional<String> other = Optional.ofNullable(System.getProperty("kafka-k3s.admission"));
-    return other.isPresent()
-        ? List.of(other.get())
-        : List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            Classpath.of("cel").jars().stream()
-                .map(Path::toString)
-                .collect(Collectors.joining(System.getProperty("path.separator"))),
-            EVALUATOR_SOURCE_FILE.toString());
   }
 
   private static String read(Path file) {

@@ -1,5 +1,8 @@
+package io.github.kafkak3s.compiler.transition;
+
 import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelFactory;
+import dev.cel.common.CelException;
 import dev.cel.common.types.SimpleType;
 import dev.cel.extensions.CelExtensions;
 import dev.cel.parser.CelStandardMacro;
@@ -11,15 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
 
 /**
- * Evaluates ValidatingAdmissionPolicies like the API server. It reads a JSON list of {@code
- * {policies, namespaces, requests}} and prints each request's name with {@code allowed} or the
- * denial message.
+ * Evaluates ValidatingAdmissionPolicies like the API server, with the Java implementation of CEL.
  */
-final class Admission {
+final class PolicyEvaluator {
   private static final Cel CEL = CelFactory.standardCelBuilder()
       .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
       .addCompilerLibraries(CelExtensions.strings(), CelExtensions.optional())
@@ -36,25 +35,30 @@ final class Admission {
   private final Map<String, Object> namespaces = new HashMap<>();
   private final List<Map<String, Object>> policies;
 
-  private Admission(Map<String, Object> input) {
+  private PolicyEvaluator(Map<String, Object> input) {
     this.policies = list(input.get("policies"));
     for (Map<String, Object> namespace : list(input.get("namespaces"))) {
       namespaces.put((String) at(namespace, "metadata", "name"), namespace);
     }
   }
 
-  public static void main(String[] arguments) throws Exception {
-    LoaderOptions options = new LoaderOptions();
-    options.setCodePointLimit(Integer.MAX_VALUE);
-    for (Map<String, Object> input : list(plain(new Yaml(options).load(System.in)))) {
-      Admission admission = new Admission(input);
+  /**
+   * Returns {@code allowed} or the denial message for each request, by request name.
+   *
+   * @param inputs maps with the keys {@code policies}, {@code namespaces} and {@code requests}
+   */
+  static Map<String, String> evaluate(List<Map<String, Object>> inputs) throws CelException {
+    Map<String, String> decisions = new LinkedHashMap<>();
+    for (Map<String, Object> input : list(plain(inputs))) {
+      PolicyEvaluator evaluator = new PolicyEvaluator(input);
       for (Map<String, Object> request : list(input.get("requests"))) {
-        System.out.println(request.get("name") + ": " + admission.decide(request));
+        decisions.put((String) request.get("name"), evaluator.decide(request));
       }
     }
+    return decisions;
   }
 
-  private String decide(Map<String, Object> request) throws Exception {
+  private String decide(Map<String, Object> request) throws CelException {
     for (Map<String, Object> policy : policies) {
       Map<String, Object> spec = map(policy.get("spec"));
       if (isMatched(map(spec.get("matchConstraints")), request)) {
@@ -89,7 +93,7 @@ final class Admission {
     return values.contains(value) || values.contains("*");
   }
 
-  private String decide(Map<String, Object> spec, Map<String, Object> request) throws Exception {
+  private String decide(Map<String, Object> spec, Map<String, Object> request) throws CelException {
     Map<String, Object> admission = new HashMap<>();
     admission.put("operation", request.get("operation"));
     admission.put(
@@ -129,7 +133,7 @@ final class Admission {
     return value == null ? dev.cel.common.values.NullValue.NULL_VALUE : value;
   }
 
-  private static Object eval(Object expression, Map<String, Object> values) throws Exception {
+  private static Object eval(Object expression, Map<String, Object> values) throws CelException {
     CelRuntime.Program program = PROGRAMS.get(expression);
     if (program == null) {
       program = CEL.createProgram(CEL.compile((String) expression).getAst());
@@ -138,9 +142,10 @@ final class Admission {
     return program.eval(values);
   }
 
-  /** The policy's variables, evaluated only when an expression uses them. */
+  /** The policy's variables. As in the API server, each is evaluated once, on its first use. */
   private static final class Lazy extends AbstractMap<String, Object> {
     private final Map<String, Object> expressions = new LinkedHashMap<>();
+    private final Map<Object, Object> results = new HashMap<>();
     private final Map<String, Object> values;
 
     Lazy(List<Map<String, Object>> variables, Map<String, Object> values) {
@@ -156,8 +161,12 @@ final class Admission {
     @Override
     public Object get(Object key) {
       try {
-        return eval(expressions.get(key), values);
-      } catch (Exception e) {
+        // Variables refer to each other, and computeIfAbsent does not allow recursion.
+        if (!results.containsKey(key)) {
+          results.put(key, eval(expressions.get(key), values));
+        }
+        return results.get(key);
+      } catch (CelException e) {
         throw new IllegalStateException("variables." + key, e);
       }
     }
@@ -179,7 +188,9 @@ final class Admission {
       copy.values().removeIf(value -> value == null);
       return copy;
     }
-    return tree instanceof List<?> items ? items.stream().map(Admission::plain).toList() : tree;
+    return tree instanceof List<?> items
+        ? items.stream().map(PolicyEvaluator::plain).toList()
+        : tree;
   }
 
   private static Object at(Map<String, Object> tree, String... path) {
