@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
 
 /**
  * Tests help texts by following their advice in each rule's test cases, if {@link HelpApplier} or
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.TestFactory;
  *
  * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK7010}.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HelpTextTest {
   private static final String RULE_FILTER = System.getProperty("kafka-k3s.rule", "");
 
@@ -60,33 +62,42 @@ class HelpTextTest {
 
   private record AppliedHelp(Finding finding, RuleCase before, RuleCase after) {}
 
+  private final Map<String, AppliedHelp> appliedHelpByTestName;
+
+  HelpTextTest() throws IOException {
+    appliedHelpByTestName = collectAppliedHelp();
+  }
+
   @TestFactory
-  Stream<DynamicTest> applyingHelpResolvesFinding() throws IOException {
-    return collectAppliedHelp(RULE_FILTER.isEmpty() ? List.of() : List.of(RULE_FILTER))
-        .entrySet()
-        .stream()
+  Stream<DynamicTest> applyingHelpResolvesFinding() {
+    return appliedHelpByTestName.entrySet().stream()
         .map(each -> dynamicTest(each.getKey(), () -> assertHelpResolvesFinding(each.getValue())));
   }
 
   @Test
-  void appliesHelpOfEveryListedRule() throws IOException {
-    Set<String> taken = new TreeSet<>(RULES_WITH_TESTED_HELP);
-    collectAppliedHelp(RULES_WITH_TESTED_HELP)
-        .keySet()
-        .forEach(name -> taken.remove(name.substring(0, 6)));
-    assertEquals(Set.of(), taken);
+  void appliesHelpOfEveryListedRule() {
+    Set<String> untested = new TreeSet<>(RULES_WITH_TESTED_HELP);
+    untested.removeIf(id -> !isSelected(id));
+    appliedHelpByTestName
+        .values()
+        .forEach(help -> untested.remove(help.finding().rule().id()));
+    assertEquals(Set.of(), untested);
   }
 
-  private static Map<String, AppliedHelp> collectAppliedHelp(List<String> ids) throws IOException {
+  private static boolean isSelected(String ruleId) {
+    return RULE_FILTER.isEmpty() || RULE_FILTER.equals(ruleId);
+  }
+
+  private static Map<String, AppliedHelp> collectAppliedHelp() throws IOException {
     Map<String, AppliedHelp> all = new TreeMap<>();
     for (String id : RuleCases.ruleIds()) {
-      if (ids.isEmpty() || ids.contains(id)) {
+      if (isSelected(id)) {
         RuleCases.forRule(id).forEach((name, ruleCase) -> addAppliedHelp(id, name, ruleCase, all));
       }
     }
     Map<String, MutationBase> bases = new TreeMap<>();
     for (Mutation mutation : RuleCases.mutations()) {
-      if (ids.isEmpty() || ids.contains(mutation.rule())) {
+      if (isSelected(mutation.rule())) {
         if (!bases.containsKey(mutation.base())) {
           bases.put(mutation.base(), MutationBase.read(mutation.base()));
         }

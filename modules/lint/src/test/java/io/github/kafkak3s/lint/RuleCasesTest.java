@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.github.kafkak3s.core.diagnostics.Finding;
 import java.io.IOException;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -44,12 +46,13 @@ class RuleCasesTest {
         .map(mark -> mark.split(" ")[1])
         .collect(Collectors.toCollection(TreeSet::new));
     judged.add(id);
-    SortedSet<String> found = ruleCase.findings().stream()
+    List<Finding> findings = ruleCase.findings();
+    SortedSet<String> found = findings.stream()
         .filter(finding -> judged.contains(finding.rule().id()))
         .map(RuleCase::formatFinding)
         .collect(Collectors.toCollection(TreeSet::new));
     assertEquals(String.join("\n", ruleCase.expected()), String.join("\n", found));
-    ruleCase.findings().forEach(finding -> {
+    findings.forEach(finding -> {
       String text = finding.message() + finding.consequence() + finding.help();
       assertFalse(UNFILLED_FORMAT_SPECIFIER.matcher(text).find(), text);
     });
