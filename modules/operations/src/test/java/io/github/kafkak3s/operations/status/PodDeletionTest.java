@@ -92,7 +92,7 @@ class PodDeletionTest {
     List<Problem> problems =
         Status.queryAndDiagnose(committed, queries, line -> {}).problems();
     List<PodState> pods = committed.selectKafkaPods(
-        StatusContext.parseNamespaceObjects(queries.namespaceObjects()).pods());
+        StatusContext.parseNamespaceObjects(queries.pods()).pods());
     ControllerPods controllers = ControllerPods.of(committed, pods);
     List<String> starting = problems.stream()
         .filter(each -> each.isInfo() && each.cause().matches(".*(is starting|are terminating).*"))

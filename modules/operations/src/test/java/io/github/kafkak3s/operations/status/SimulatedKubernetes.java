@@ -330,6 +330,17 @@ final class SimulatedKubernetes implements ClusterQueries {
         items.add(object);
       }
     });
+    return toJsonList(items);
+  }
+
+  private QueryResult listObjectsOfKind(String kind) {
+    return toJsonList(objects.entrySet().stream()
+        .filter(object -> object.getKey().startsWith(kind + "/"))
+        .map(Map.Entry::getValue)
+        .toList());
+  }
+
+  private static QueryResult toJsonList(List<?> items) {
     Map<String, Object> list = new LinkedHashMap<>();
     list.put("kind", "List");
     list.put("items", items);
@@ -338,7 +349,7 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   @Override
   public QueryResult pods() {
-    return namespaceObjects();
+    return listObjectsOfKind("Pod");
   }
 
   @Override
@@ -354,9 +365,8 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   @Override
   public QueryResult allPods() {
-    List<Object> items =
-        stateItems("elsewhere").stream().map(YamlTrees::toSortedTree).toList();
-    return new QueryResult(JsonWriter.write(Map.of("kind", "List", "items", items)), "");
+    return toJsonList(
+        stateItems("elsewhere").stream().map(YamlTrees::toSortedTree).toList());
   }
 
   @Override
@@ -437,7 +447,7 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   @Override
   public QueryResult cronJobs() {
-    return namespaceObjects();
+    return listObjectsOfKind("CronJob");
   }
 
   @Override
