@@ -16,6 +16,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,11 @@ public final class RuntimeJars {
     entries.put("META-INF/MANIFEST.MF", manifest.getBytes(UTF_8));
     Path jar = output.resolve(ROOT_PACKAGE).resolve(name).resolve(name + ".jar");
     Files.createDirectories(jar.getParent());
-    Files.write(jar, zip(entries));
+    byte[] content = zip(entries);
+    // A new modification time would make Maven recompile every module that depends on this module.
+    if (!Files.exists(jar) || !Arrays.equals(content, Files.readAllBytes(jar))) {
+      Files.write(jar, content);
+    }
   }
 
   private static void compile(Path sources, Path classes) throws IOException {
