@@ -47,10 +47,20 @@ jobs:
           - LostClusterE2E,CaRotationE2E
           - RestarterE2E
           - RestarterPoolsE2E,RestarterGrowthE2E
+          - KeptFilesE2E,OldMetadataE2E
+          - CertificateE2E,ListenerCertificateE2E
+          - ControllerCertificateE2E
+          - CertManagerE2E,CertManagerMutualTlsE2E
+          - GatewayE2E
+        include:
+          # K3s includes the CRDs of Gateway API from 1.37 on.
+          - tests: GatewayE2E
+            k3s: v1.37.1-k3s1
     env:
       K3D_VERSION: v5.8.3
       # Without an image, k3d starts the K3s release that was current when k3d was built.
-      K3S_IMAGE: rancher/k3s:v1.36.1-k3s1
+      K3S_IMAGE: rancher/k3s:${{ matrix.k3s || 'v1.36.1-k3s1' }}
+      CERT_MANAGER_VERSION: v1.21.3
     steps:
       - uses: actions/checkout@v4
         with:
@@ -66,8 +76,30 @@ jobs:
           chmod +x "$RUNNER_TEMP/k3d"
           "$RUNNER_TEMP/k3d" cluster create e2e --image "$K3S_IMAGE" --agents 2 --wait --kubeconfig-update-default=false
           echo "KUBECONFIG=$("$RUNNER_TEMP/k3d" kubeconfig write e2e)" >>"$GITHUB_ENV"
+      - name: Install cert-manager
+        if: contains(matrix.tests, 'CertManager')
+        run: |
+          kubectl apply -f "https://github.com/cert-manager/cert-manager/releases/download/$CERT_MANAGER_VERSION/cert-manager.yaml"
+          kubectl -n cert-manager wait --for=condition=Available deployment --all --timeout=5m
+      - name: Enable the Gateway provider of Traefik, with an entry point for Kafka
+        if: contains(matrix.tests, 'Gateway')
+        run: |
+          kubectl wait --for=create crd/helmchartconfigs.helm.cattle.io --timeout=5m
+          kubectl apply -f - <<'YAML'
+          apiVersion: helm.cattle.io/v1
+          kind: HelmChartConfig
+          metadata: {name: traefik, namespace: kube-system}
+          spec:
+            valuesContent: |
+              providers: {kubernetesGateway: {enabled: true}}
+              ports: {kafka: {port: 9094, exposedPort: 9094, expose: {default: true}}}
+          YAML
+          kubectl -n kube-system wait --for=create service/traefik deployment/traefik --timeout=5m
+          kubectl -n kube-system wait --for=jsonpath='{.spec.ports[?(@.name=="kafka")].port}'=9094 service/traefik --timeout=5m
+          kubectl -n kube-system rollout status deployment/traefik --timeout=5m
+          echo "TRAEFIK_IP=$(kubectl -n kube-system get service traefik -o jsonpath='{.spec.clusterIP}')" >>"$GITHUB_ENV"
       # The cluster pulls the published apache/kafka image.
       - name: Run the tests, and fail if any is skipped
         env:
           TESTS: ${{ matrix.tests }}
-        run: .ci/e2e --required "-Dtest=$TESTS"
+        run: .ci/e2e --required "-Dtest=$TESTS" "-Dkafka-k3s.e2e.gateway=${TRAEFIK_IP:-}"

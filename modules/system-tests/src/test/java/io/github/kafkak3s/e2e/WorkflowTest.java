@@ -1,0 +1,46 @@
+package io.github.kafkak3s.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.yaml.YamlLimits;
+import io.github.kafkak3s.core.yaml.YamlReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The GitHub workflow lists the end-to-end classes by name, so an unlisted class never runs. */
+class WorkflowTest {
+  private static final String WORKFLOW = ".github/workflows/build.yml";
+
+  @Test
+  void workflowRunsEveryEndToEndClassOnce() throws IOException {
+    assertEquals(endToEndClasses(), classesInWorkflow(), "Update the matrix in " + WORKFLOW);
+  }
+
+  private static List<String> endToEndClasses() throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.endsWith("E2E.java"))
+          .map(name -> name.replace(".java", ""))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private static List<String> classesInWorkflow() throws IOException {
+    String text = Files.readString(CaseFiles.repositoryRoot().resolve(WORKFLOW));
+    return YamlReader.readSingleDocument(WORKFLOW, text, YamlLimits.MANIFESTS, new Findings())
+        .orElseThrow()
+        .scalarsAt("jobs", "end-to-end", "strategy", "matrix", "tests")
+        .stream()
+        .flatMap(job -> Stream.of(job.text().split(",")))
+        .sorted()
+        .toList();
+  }
+}
