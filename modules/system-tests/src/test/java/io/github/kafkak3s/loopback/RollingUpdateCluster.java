@@ -9,6 +9,7 @@ import io.github.kafkak3s.brokers.local.LocalPod;
 import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
+import io.github.kafkak3s.brokers.local.TestKafkaJars;
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public final class RollingUpdateCluster implements AutoCloseable {
     LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.kafkaJarsWithTestClasses(release),
+        TestKafkaJars.of(release),
         new LocalSettings(
             directory.resolve("pods"), Addressing.OWN_ADDRESSES, Optional.empty(), false));
     try {

@@ -11,6 +11,7 @@ import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.brokers.local.Provisioner;
+import io.github.kafkak3s.brokers.local.TestKafkaJars;
 import io.github.kafkak3s.brokers.local.UserClient;
 import io.github.kafkak3s.core.certificates.CertificateAuthority;
 import io.github.kafkak3s.core.certificates.CertificateAuthority.KeyType;
@@ -157,7 +158,7 @@ final class ProvisionUserCases {
     return LocalCluster.prepare(
         observed,
         observed.clusters().get(0),
-        LocalBundles.kafkaJarsWithTestClasses(release),
+        TestKafkaJars.of(release),
         new LocalSettings(directory.resolve(bundle), Addressing.OWN_PORTS, Optional.empty(), true));
   }
 
@@ -605,10 +606,7 @@ final class ProvisionUserCases {
     ProvisionerRun run = runsInTestJvm
         ? ProvisionerRun.inTestJvm(arguments, output)
         : ProvisionerRun.asProcess(
-            LocalBundles.kafkaJarsWithTestClasses(release),
-            arguments,
-            output,
-            directory.resolve("errors-" + number));
+            TestKafkaJars.of(release), arguments, output, directory.resolve("errors-" + number));
     runs.add(run);
     return run;
   }

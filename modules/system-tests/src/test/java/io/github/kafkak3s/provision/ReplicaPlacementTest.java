@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.brokers.local.LocalBundles;
+import io.github.kafkak3s.brokers.local.TestKafkaJars;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
@@ -161,7 +161,7 @@ class ReplicaPlacementTest {
   /** Runs the provisioner with the client of the brokers' Kafka release, as in a pod. */
   private static ProvisionerRun runMover(Path directory, String state) throws IOException {
     return ProvisionerRun.asProcess(
-        LocalBundles.kafkaJarsWithTestClasses(SampleBundles.RELEASE),
+        TestKafkaJars.of(SampleBundles.RELEASE),
         List.of(
             Files.writeString(directory.resolve("cluster.state"), state).toString(),
             Files.writeString(

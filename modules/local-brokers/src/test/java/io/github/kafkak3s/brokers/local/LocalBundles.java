@@ -95,16 +95,6 @@ public final class LocalBundles {
         Optional.empty());
   }
 
-  /** Returns the jars for a release, plus the test classes. */
-  public static KafkaJars kafkaJarsWithTestClasses(String release) throws IOException {
-    KafkaJars jars = jars(release);
-    List<Path> all = new ArrayList<>(jars.jars());
-    // The tests' own main classes are in the module that is being tested.
-    all.add(Path.of("target/test-classes").toAbsolutePath());
-    all.add(Classpath.locationOf(CaseFiles.class));
-    return new KafkaJars(jars.release(), all, jars.childClasses(), jars.archives());
-  }
-
   /** Starts every pod of a cluster and waits until all are ready. */
   public static void startAndAwaitReady(LocalCluster cluster)
       throws IOException, InterruptedException, LocalException {

@@ -26,7 +26,7 @@ public final class BareNodeEnvironment implements AutoCloseable {
       throws IOException {
     this.directory = directory;
     this.loopback = loopback;
-    KafkaJars jars = LocalBundles.kafkaJarsWithTestClasses(release);
+    KafkaJars jars = TestKafkaJars.of(release);
     this.java = JavaCommand.of(jars, directory.path(), false);
     this.logging = DefaultLogging.writeConfig(jars.release(), directory.path());
     List<String> lines = new ArrayList<>();
@@ -38,7 +38,7 @@ public final class BareNodeEnvironment implements AutoCloseable {
   }
 
   private BareNodeEnvironment(String release, BareNodeEnvironment machine) throws IOException {
-    KafkaJars jars = LocalBundles.kafkaJarsWithTestClasses(release);
+    KafkaJars jars = TestKafkaJars.of(release);
     Path own = Files.createDirectories(machine.directory().resolve(release));
     this.directory = machine.directory;
     this.loopback = machine.loopback;

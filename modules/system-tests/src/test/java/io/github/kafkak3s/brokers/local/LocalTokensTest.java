@@ -32,7 +32,7 @@ class LocalTokensTest {
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.kafkaJarsWithTestClasses(SampleBundles.RELEASE),
+        TestKafkaJars.of(SampleBundles.RELEASE),
         new LocalSettings(run, Addressing.OWN_PORTS, Optional.empty(), true))) {
       assertTrue(
           cluster.untestedParts().stream().noneMatch(each -> each.contains("OAUTHBEARER")),

@@ -12,6 +12,7 @@ import io.github.kafkak3s.brokers.local.LocalPod;
 import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
+import io.github.kafkak3s.brokers.local.TestKafkaJars;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.PodInfo;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
@@ -110,7 +111,7 @@ class GeneratedBundleStartupTest {
     return LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.kafkaJarsWithTestClasses(release),
+        TestKafkaJars.of(release),
         new LocalSettings(run, Addressing.OWN_ADDRESSES, Optional.empty(), false));
   }
 

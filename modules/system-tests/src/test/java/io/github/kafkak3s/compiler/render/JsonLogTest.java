@@ -8,6 +8,7 @@ import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalPod;
 import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
+import io.github.kafkak3s.brokers.local.TestKafkaJars;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -47,7 +48,7 @@ class JsonLogTest {
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.kafkaJarsWithTestClasses(release),
+        TestKafkaJars.of(release),
         new LocalSettings(run, Addressing.OWN_PORTS, Optional.empty(), true))) {
       LocalBundles.startAndAwaitReady(cluster);
       LocalPod pod = cluster.pods().get(0);

@@ -9,6 +9,7 @@ import io.github.kafkak3s.brokers.local.LocalPod;
 import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
+import io.github.kafkak3s.brokers.local.TestKafkaJars;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.LoopbackClient;
@@ -42,10 +43,7 @@ class StoppedClusterTest {
     LocalSettings settings =
         new LocalSettings(run, Addressing.OWN_ADDRESSES, Optional.empty(), false);
     try (LocalCluster cluster = LocalCluster.prepare(
-        bundle,
-        bundle.clusters().get(0),
-        LocalBundles.kafkaJarsWithTestClasses(SampleBundles.RELEASE),
-        settings)) {
+        bundle, bundle.clusters().get(0), TestKafkaJars.of(SampleBundles.RELEASE), settings)) {
       assertEquals(3, cluster.pods().size(), "a stopped cluster is tried as it will run");
       LocalBundles.startAndAwaitReady(cluster);
       try (LoopbackClient client = connectClient(cluster)) {

@@ -9,6 +9,7 @@ import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
+import io.github.kafkak3s.brokers.local.TestKafkaJars;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Verdict;
 import io.github.kafkak3s.brokers.rehearse.RehearsalRun;
@@ -164,7 +165,7 @@ class SecuredAllReleasesTest {
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.kafkaJarsWithTestClasses(release),
+        TestKafkaJars.of(release),
         new LocalSettings(run, addressing, Optional.empty(), isSingleNode))) {
       LocalBundles.startAndAwaitReady(cluster);
       Path client = cluster.writeClientProperties(cluster.preferredClientListener());
