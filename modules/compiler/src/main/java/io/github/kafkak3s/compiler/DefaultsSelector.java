@@ -23,9 +23,9 @@ import java.util.Set;
  *
  * <p>A new cluster gets the newest defaults. A cluster with a committed bundle keeps its defaults,
  * so that a plugin upgrade alone does not change any file. The Kafka pods, the provisioner with the
- * backup, and the admission policy are each upgraded only when a change to kafka.yaml affects them
- * anyway. To detect such a change, the cluster is first rendered with its existing defaults, and
- * then rendered again with the newer defaults if needed.
+ * backup, the restarter and the admission policy are each upgraded only when a change to kafka.yaml
+ * affects them anyway. To detect such a change, the cluster is first rendered with its existing
+ * defaults, and then rendered again with the newer defaults if needed.
  */
 final class DefaultsSelector {
   private final Optional<CommittedBundles> bundles;
@@ -108,6 +108,15 @@ final class DefaultsSelector {
       now = tryRenderWith(
               defaults(now).withAdmissionPolicy(AdmissionPolicyVersion.CURRENT),
               "the newer version of the admission policy",
+              now,
+              committed)
+          .orElse(now);
+    }
+    if (defaults(now).keepsReleasedJar(BundledProgram.RESTARTER)
+        && committed.areChangedBy(now.texts())) {
+      now = tryRenderWith(
+              defaults(now).withCurrentRestarter(),
+              "the newer version of the restarter",
               now,
               committed)
           .orElse(now);

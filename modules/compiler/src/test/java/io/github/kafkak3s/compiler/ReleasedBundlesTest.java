@@ -65,6 +65,7 @@ class ReleasedBundlesTest {
   private static final String END_TO_END_CASE = "end-to-end";
 
   private static final String BACKUP_CASE = "backup";
+  private static final String UNATTENDED_CASE = "unattended";
   private static final String SEVERAL_POOLS_CASE = "several-pools";
 
   private static final String OVERRIDDEN_VARIABLE_MESSAGE =
@@ -106,6 +107,7 @@ class ReleasedBundlesTest {
         case PATCHED_VARIABLE_CASE, "drill" -> Defaults.Level.READINESS_AGENT;
         case END_TO_END_CASE -> Defaults.Level.CERTIFICATE_RELOAD;
         case BACKUP_CASE, SEVERAL_POOLS_CASE -> Defaults.Level.PROGRAM_CONFIG_MAPS;
+        case UNATTENDED_CASE, "backup-without-topics" -> Defaults.Level.LIVE_READINESS;
         default -> Defaults.Level.INITIAL;
       };
       return level == whole && Files.exists(directory().resolve("deploy/images.txt"));
@@ -501,6 +503,27 @@ class ReleasedBundlesTest {
             new Findings())
         .steps()
         .toString();
+  }
+
+  @Test
+  void releasedRestarterIsReplacedWithTheNextUpdate() throws IOException {
+    String file = "kafka/kafka-restarter.jar-configmap.yaml";
+    SortedMap<String, String> before = writeReleasedProject(
+        new ReleasedBundle(UNATTENDED_CASE, Defaults.Level.LIVE_READINESS), project);
+
+    editKafkaYaml(project, text -> text.replace("partitions: 6", "partitions: 9"));
+    SortedMap<String, String> afterTopicChange = compileToFiles(project);
+    for (String kept : List.of(file, "kafka/kafka-statefulset.yaml")) {
+      assertEquals(before.get(kept), afterTopicChange.get(kept), kept);
+    }
+    assertTrue(afterTopicChange
+        .get("kafka/kafka-provision-program-configmap.yaml")
+        .contains(BundledProgram.PROVISION.jar().sha256()));
+
+    editKafkaYaml(project, text -> text + "  restart: now\n");
+    assertTrue(compileToFiles(project)
+        .get(file)
+        .contains(BundledProgram.RESTARTER.jar().sha256()));
   }
 
   @Test

@@ -73,7 +73,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
                   .formatted(Threshold.GUARDED_FORMAT.since()));
     }
     if ((backup.restoresAutomatically() || backup.restore().isPresent())
-        && !cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP)
+        && !cluster.defaults().keepsFirstBackupJar()
         && !cluster.release().isAtLeast(Threshold.CLEANER_KEEPS_LAST_BATCH)) {
       findings.add(
           WRONG_TYPE,

@@ -113,6 +113,9 @@ public record Defaults(
     /** The first provisioner with the {@code mover} container, as in defaults version 8. */
     FIRST_MOVER,
 
+    /** The last provisioner that applies the declared state only once per commit. */
+    ONE_PASS,
+
     CURRENT
   }
 
@@ -169,7 +172,12 @@ public record Defaults(
   public Defaults withCurrentProvisioner() {
     return withProvisionerAndJars(
         ProvisionerVersion.CURRENT,
-        releasedJarsWithout(BundledProgram.PROVISION, BundledProgram.BACKUP));
+        releasedJarsWithout(
+            BundledProgram.PROVISION, BundledProgram.BACKUP, BundledProgram.PLACEMENT));
+  }
+
+  public Defaults withCurrentRestarter() {
+    return withProvisionerAndJars(provisioner, releasedJarsWithout(BundledProgram.RESTARTER));
   }
 
   public Defaults withAdmissionPolicy(AdmissionPolicyVersion version) {
@@ -187,6 +195,14 @@ public record Defaults(
    */
   public boolean keepsReleasedJar(BundledProgram program) {
     return releasedJars.containsKey(program);
+  }
+
+  /**
+   * Returns whether the bundle keeps the backup objects of defaults version 8, the only version
+   * without {@code placement.jar}.
+   */
+  public boolean keepsFirstBackupJar() {
+    return keepsReleasedJar(BundledProgram.BACKUP) && !keepsReleasedJar(BundledProgram.PLACEMENT);
   }
 
   /** Returns whether the bundle uses the given defaults version or a later one. */

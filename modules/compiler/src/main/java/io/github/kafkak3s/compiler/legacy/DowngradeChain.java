@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Defaults.Level;
@@ -38,7 +37,7 @@ public final class DowngradeChain implements LegacyOutputHooks {
     if (defaults.provisioner().compareTo(ProvisionerVersion.FIRST_MOVER) < 0) {
       downgrades.add(new ReleasedProvisioner(cluster));
     }
-    if (defaults.keepsReleasedJar(BundledProgram.BACKUP)) {
+    if (defaults.keepsFirstBackupJar()) {
       downgrades.add(new ReleasedBackup(cluster));
     }
     if (defaults.admissionPolicy() != AdmissionPolicyVersion.CURRENT) {

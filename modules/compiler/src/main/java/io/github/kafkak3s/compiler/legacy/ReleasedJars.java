@@ -27,6 +27,9 @@ public final class ReleasedJars {
   private static final String FIRST_MOVER_SHA256 =
       "466e668cbaea27f38cfa0261888198d1efc22fb18b73d0cdbf4c0353f17d1972";
 
+  private static final String ONE_PASS_SHA256 =
+      "654925b29f0d8d15d635167d865d41592cc41dace833276a9284a97186b7c859";
+
   private static final List<ReleasedJar> RELEASED_JARS = List.of(
       new ReleasedJar(
           BundledProgram.NODE,
@@ -56,7 +59,20 @@ public final class ReleasedJars {
       new ReleasedJar(
           BundledProgram.BACKUP,
           Level.PROGRAM_CONFIG_MAPS,
-          "41ea3a36e4045fd30fa1af8c07432dce18b731487645b72dd2bd984e0be51e93"));
+          "41ea3a36e4045fd30fa1af8c07432dce18b731487645b72dd2bd984e0be51e93"),
+      new ReleasedJar(BundledProgram.PROVISION, Level.LIVE_READINESS, ONE_PASS_SHA256),
+      new ReleasedJar(
+          BundledProgram.BACKUP,
+          Level.LIVE_READINESS,
+          "cb14bf41ce8e3a03ebb4270f534302a892045f34f453d178194a44e011c44f31"),
+      new ReleasedJar(
+          BundledProgram.PLACEMENT,
+          Level.LIVE_READINESS,
+          "bf0ac85db780d34f07d779317cb351d68690f869792d7fdbd5f1619d8c79a2da"),
+      new ReleasedJar(
+          BundledProgram.RESTARTER,
+          Level.LIVE_READINESS,
+          "913f8e4a4f19100e08401bbb0e7cc8e382b46b659595728951514d6816d00a9e"));
 
   private ReleasedJars() {}
 
@@ -94,11 +110,16 @@ public final class ReleasedJars {
       Map<BundledProgram, BundledProgram.Jar> jars) {
     BundledProgram.Jar jar = jars.get(BundledProgram.PROVISION);
     if (jar == null) {
-      return ProvisionerVersion.CURRENT;
+      // A released bundle can have backups without a provisioner.
+      return jars.containsKey(BundledProgram.BACKUP)
+          ? ProvisionerVersion.ONE_PASS
+          : ProvisionerVersion.CURRENT;
     }
-    return jar.sha256().equals(FIRST_MOVER_SHA256)
-        ? ProvisionerVersion.FIRST_MOVER
-        : ProvisionerVersion.INIT_CONTAINER;
+    return switch (jar.sha256()) {
+      case ONE_PASS_SHA256 -> ProvisionerVersion.ONE_PASS;
+      case FIRST_MOVER_SHA256 -> ProvisionerVersion.FIRST_MOVER;
+      default -> ProvisionerVersion.INIT_CONTAINER;
+    };
   }
 
   /**

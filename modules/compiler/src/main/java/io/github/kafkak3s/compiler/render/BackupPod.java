@@ -77,7 +77,7 @@ final class BackupPod {
 
   /** Returns the jars on the class path. A released {@code backup.jar} needs no other jar. */
   static List<BundledProgram> programsOf(Cluster cluster) {
-    return cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP)
+    return cluster.defaults().keepsFirstBackupJar()
         ? List.of(BundledProgram.BACKUP)
         : List.of(BundledProgram.BACKUP, BundledProgram.PLACEMENT);
   }

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.github.kafkak3s.compiler.cluster.Backup;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
@@ -58,7 +57,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
       cluster.brokers().forEach(broker -> add.accept(renderBackupCronJob(broker, interval, name)));
       // Suspend pruning during a restore, so that the backups that it needs do not expire.
       add.accept(renderNightlyCronJob("prune", "47 3", backup.restore().isPresent(), name));
-      if (!cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP)) {
+      if (!cluster.defaults().keepsFirstBackupJar()) {
         add.accept(renderNightlyCronJob("verify", "37 5", false, name));
         if (!isClusterStopped()) {
           var unused = addWithHashedName.apply(renderCheckJob(name));

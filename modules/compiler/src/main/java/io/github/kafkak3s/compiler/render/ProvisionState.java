@@ -1,6 +1,5 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.ReplicaMoves;
@@ -66,7 +65,7 @@ public final class ProvisionState {
     }
     cluster.backup().ifPresent(backup -> {
       text.append("backup enabled\n");
-      if (backup.isScheduled() && !cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP)) {
+      if (backup.isScheduled() && !cluster.defaults().keepsFirstBackupJar()) {
         text.append("history guarded\n");
       }
       backup.restoreId().ifPresent(id -> text.append("restore ").append(id).append('\n'));
