@@ -46,7 +46,7 @@ public record ExplainTask(
 
   private void printPage(String givenName) throws TaskFailureException {
     String name = ManualPages.canonicalName(givenName);
-    String text = ManualPages.readPage(name);
+    String text = Diagrams.replaceWithDescriptions(ManualPages.readPage(name));
     printEvenIfQuiet(
         GitOpsPage.NAME.equals(name + ".md")
             ? GitOpsPage.fillForCurrentBuild(text, module, clusters.get())
