@@ -1,22 +1,20 @@
 package io.github.kafkak3s.backup;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A restic snapshot: one backup of one broker. */
 final class Snapshot {
-  private static final Pattern SNAPSHOT_START = Pattern.compile("\\{\\s*(?=\"time\"\\s*:)");
-
-  private static final Pattern TAGS = Pattern.compile("\"tags\"\\s*:\\s*\\[([^\\]]*)\\]");
-
   /** The label whose value is the {@link History#idOf id} of the cluster that made a snapshot. */
   static final String HISTORY_LABEL = "history";
 
@@ -44,12 +42,19 @@ final class Snapshot {
   }
 
   /**
-   * Parses the output of {@code restic snapshots --json}, newest first. Kafka's client library has
-   * no JSON parser, and none of the values that a backup writes needs escaping.
+   * Parses the output of {@code restic snapshots --json}, newest first.
+   *
+   * @throws IOException if the output is not a list of snapshots
    */
-  static List<Snapshot> parseAll(String json) {
+  static List<Snapshot> parseAll(String json) throws IOException {
+    JsonNode list = new ObjectMapper().readTree(json);
+    if (!list.isArray()) {
+      throw new IOException("restic did not print a list of snapshots.");
+    }
     List<Snapshot> snapshots = new ArrayList<>();
-    SNAPSHOT_START.splitAsStream(json).skip(1).forEach(object -> snapshots.add(parse(object)));
+    for (JsonNode object : list) {
+      snapshots.add(parse(object));
+    }
     snapshots.sort(Comparator.comparing((Snapshot snapshot) -> snapshot.time).reversed());
     return snapshots;
   }
@@ -100,19 +105,22 @@ final class Snapshot {
     return false;
   }
 
-  private static Snapshot parse(String object) {
-    Matcher tags = TAGS.matcher(object);
-    return new Snapshot(
-        firstStringValue(object, "id"),
-        OffsetDateTime.parse(firstStringValue(object, "time")).toInstant(),
-        firstStringValue(object, "hostname"),
-        tags.find() ? tags.group(1).replaceAll("[\"\\s]", "") : "",
-        firstStringValue(object, "paths"));
-  }
-
-  private static String firstStringValue(String object, String key) {
-    Matcher value = Pattern.compile("\"" + key + "\"\\s*:[\\s\\[]*\"([^\"]*)\"").matcher(object);
-    return value.find() ? value.group(1) : "";
+  private static Snapshot parse(JsonNode object) throws IOException {
+    if (!object.path("id").isTextual()) {
+      throw new IOException("restic listed a snapshot without an id.");
+    }
+    List<String> tags = new ArrayList<>();
+    object.path("tags").forEach(tag -> tags.add(tag.asText()));
+    try {
+      return new Snapshot(
+          object.path("id").asText(),
+          OffsetDateTime.parse(object.path("time").asText()).toInstant(),
+          object.path("hostname").asText(),
+          String.join(",", tags),
+          object.path("paths").path(0).asText());
+    } catch (DateTimeParseException e) {
+      throw new IOException("restic listed a snapshot without a valid time.", e);
+    }
   }
 
   String id() {

@@ -2,16 +2,36 @@ package io.github.kafkak3s.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotTest {
   @Test
-  void readsClusterTagAndHistoryInEitherOrder() {
+  void readsKeysInAnyOrderAndIgnoresNestedObjects() throws IOException {
+    Snapshot snapshot = Snapshot.parseAll("""
+        [{"summary":{"time":"x","id":"y"},"id":"1","paths":["/a\\"b"],"hostname":"kafka-0",
+          "time":"2026-01-01T01:00:00.5+01:00"}]""").get(0);
+    assertEquals("1", snapshot.id());
+    assertEquals("2026-01-01T00:00:01Z (kafka-0)", snapshot.toString());
+    assertEquals("/a\"b/manifest.properties", snapshot.manifestPath());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "<html>", "{}", "[{", "[{}]", "[{\"id\":\"1\",\"time\":\"noon\"}]"})
+  void unreadableOutputIsNotAnEmptyRepository(String output) {
+    assertThrows(IOException.class, () -> Snapshot.parseAll(output));
+  }
+
+  @Test
+  void readsClusterTagAndHistoryInEitherOrder() throws IOException {
     List<Snapshot> snapshots = Snapshot.parseAll("""
         [{"time":"2026-01-01T00:00:03Z","tags":["history=a-_b","shop/kafka"],"id":"3"},
          {"time":"2026-01-01T00:00:02Z","tags":["shop/kafka","history=c"],"id":"2"},
