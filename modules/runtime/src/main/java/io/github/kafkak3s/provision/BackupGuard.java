@@ -2,157 +2,278 @@ package io.github.kafkak3s.provision;
 
 import io.github.kafkak3s.provision.DesiredState.Item;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.common.KafkaException;
 
 /**
  * Keeps the provisioner from interfering with a restore, and from creating empty topics in place of
- * topics that can be restored. An instance is a snapshot of the topic names and of the
- * {@link BackupLedger}.
+ * topics that can be restored. An instance serves one pass, and never waits.
  */
 final class BackupGuard {
+  /** The reasons why the provisioner must leave a topic alone. */
+  enum Reason {
+    AWAITING_CHECK,
+    LOST_CLUSTER,
+    AWAITING_RESTORE,
+    LEDGER_OFFLINE,
+    VANISHED,
+    UNFINISHED_RESTORE;
+
+    /** Returns whether this is a failure of the topic, instead of a wait for another program. */
+    boolean needsUser() {
+      return this == VANISHED || this == UNFINISHED_RESTORE;
+    }
+  }
+
+  /** A reason with its message. */
+  static final class Block {
+    private final Reason reason;
+    private final String message;
+
+    private Block(Reason reason, String message) {
+      this.reason = reason;
+      this.message = message;
+    }
+
+    Reason reason() {
+      return reason;
+    }
+
+    String message() {
+      return message;
+    }
+  }
+
+  private static final Block RESTORE_PENDING =
+      new Block(Reason.AWAITING_RESTORE, "Waiting until the restore in kafka.yaml is complete.");
+  private static final Block OFFLINE = new Block(
+      Reason.LEDGER_OFFLINE,
+      "Waiting until the topic " + BackupLedger.TOPIC
+          + " is online, because it records which topics have backups.");
+
   private final DesiredState state;
   private final BackupLedger ledger;
-  private final Set<String> existingTopics;
-  private final Map<String, String> entries;
+  private final Map<String, TopicListing> topics;
+  private final boolean isLedgerOffline;
+  private final boolean hasBackup;
+  private final List<Item> restores;
 
   private BackupGuard(
       DesiredState state,
       BackupLedger ledger,
-      Set<String> existingTopics,
-      Map<String, String> entries) {
+      Map<String, TopicListing> topics,
+      boolean isLedgerOffline) {
     this.state = state;
     this.ledger = ledger;
-    this.existingTopics = existingTopics;
-    this.entries = entries;
+    this.topics = topics;
+    this.isLedgerOffline = isLedgerOffline;
+    this.hasBackup = !state.itemsOfKind("backup").isEmpty();
+    this.restores = state.itemsOfKind("restore");
+  }
+
+  /** Lists the topics and refreshes the ledger. An unreadable ledger is not an error. */
+  static BackupGuard read(Admin admin, DesiredState state, BackupLedger ledger)
+      throws ExecutionException, InterruptedException {
+    // List the topics first. A restore writes a topic's entries before it creates the topic, so the
+    // ledger then has the entries of every listed topic.
+    Map<String, TopicListing> topics = admin.listTopics().namesToListings().get();
+    boolean isLedgerOffline = false;
+    try {
+      if (topics.containsKey(BackupLedger.TOPIC)) {
+        ledger.refresh(admin);
+      } else {
+        ledger.clear();
+      }
+    } catch (ExecutionException | KafkaException e) {
+      isLedgerOffline = true;
+    }
+    return new BackupGuard(state, ledger, topics, isLedgerOffline);
   }
 
   static BackupGuard read(Admin admin, DesiredState state, Properties client)
       throws ExecutionException, InterruptedException {
-    Map<String, Object> config = new HashMap<>();
-    client.stringPropertyNames().forEach(name -> config.put(name, client.getProperty(name)));
-    BackupLedger ledger = new BackupLedger(config);
-    // List the topics first. A restore writes a topic's hold before it creates the topic, so the
-    // ledger then has the hold of every listed topic.
-    Set<String> topics = admin.listTopics().names().get();
-    return new BackupGuard(
-        state, ledger, topics, topics.contains(BackupLedger.TOPIC) ? ledger.read() : Map.of());
+    return read(admin, state, new BackupLedger(client));
   }
 
-  /** Returns why topics and users must not be created yet, or empty if they may be. */
-  Optional<String> reasonToWait(Admin admin) throws ExecutionException, InterruptedException {
-    for (Item restore : state.itemsOfKind("restore")) {
-      if (!entries.containsKey(BackupLedger.restoreKey(restore.name()))) {
-        return Optional.of("waiting until the restore in kafka.yaml is complete");
-      }
+  Optional<String> reasonToWait(Admin admin) {
+    return (isRestorePending() ? Optional.of(RESTORE_PENDING) : pendingRecovery())
+        .map(Block::message);
+  }
+
+  List<Item> existingTopicsWithoutHold() {
+    List<Item> declared = state.itemsOfKind("topic");
+    declared.removeIf(
+        topic -> !topics.containsKey(topic.name()) || !heldConfigs(topic.name()).isEmpty());
+    return declared;
+  }
+
+  List<Item> excludeMissingTopicsWithBackup(ChangeSet changes) {
+    List<Item> declared = state.itemsOfKind("topic");
+    for (Item topic : List.copyOf(declared)) {
+      blockOf(topic.name()).filter(block -> !topic.isAbsent()).ifPresent(block -> {
+        declared.remove(topic);
+        changes.recordRefusal(block.message());
+      });
     }
-    String history = entries.get(BackupLedger.HISTORY_KEY);
-    if (!state.hasItem("history", "guarded") || BackupLedger.OWN_HISTORY.equals(history)) {
+    return declared;
+  }
+
+  /** Returns why a topic must not be created or altered now. It may always be deleted. */
+  Optional<Block> blockOf(String topic) {
+    return topics.containsKey(topic) ? blockOfExisting(topic) : blockOfMissing(topic);
+  }
+
+  private Optional<Block> blockOfExisting(String topic) {
+    if (isLedgerOffline && !restores.isEmpty()) {
+      return Optional.of(OFFLINE); // The topic may have a hold.
+    }
+    if (!isUnfinished(topic)) {
       return Optional.empty();
     }
-    if (history != null) {
-      return Optional.of("waiting for a restore, because the repository has backups of an earlier"
-          + " cluster: " + BackupLedger.restorePointOf(history));
+    return Optional.of(pendingRestoreOf(topic)
+        .orElseGet(() -> new Block(
+            Reason.UNFINISHED_RESTORE,
+            "The restore of topic " + topic + " was interrupted, so the topic may lack partitions,"
+                + " replicas and group offsets. Add the same restore to kafka.yaml again, or delete the"
+                + " topic.")));
+  }
+
+  private Optional<Block> blockOfMissing(String topic) {
+    if (!hasBackup) {
+      return Optional.empty();
     }
-    // Only a new cluster waits for the verdict, so that an unreachable repository cannot stop a
-    // cluster that still has its data.
-    return isNewCluster(admin)
-        ? Optional.of("waiting until the backup repository has been checked for backups of an"
-            + " earlier cluster")
-        : Optional.empty();
+    if (isLedgerOffline) {
+      return Optional.of(OFFLINE);
+    }
+    return pendingRestoreOf(topic)
+        .or(() -> ledger
+            .get(BackupLedger.topicKey(topic))
+            .filter(expiry -> Instant.parse(expiry).isAfter(Instant.now()))
+            .map(expiry -> new Block(
+                Reason.VANISHED,
+                "Topic " + topic
+                    + " has vanished, and is not created empty because it has a backup."
+                    + " Restore it (mvn kafka-k3s:explain -Dpage=backup), or create it with"
+                    + " kafka-topics to start empty.")));
   }
 
-  /**
-   * Returns whether the cluster shows no trace of earlier use. If topics are declared, undeclared
-   * topics prove nothing, because applications such as Kafka Streams create their own topics as
-   * soon as the brokers run.
-   */
-  private boolean isNewCluster(Admin admin) throws ExecutionException, InterruptedException {
-    List<Item> declared = state.itemsOfKind("topic");
-    declared.removeIf(Item::isAbsent);
-    boolean hasTopics = declared.isEmpty()
-        ? existingTopics.stream().anyMatch(topic -> !topic.startsWith("__"))
-        : declared.stream().map(Item::name).anyMatch(existingTopics::contains);
-    return !hasTopics
-        && entries.keySet().stream().noneMatch(key -> key.startsWith(BackupLedger.TOPIC_KEY_PREFIX))
-        && (state.itemsOfKind("allow").isEmpty()
-            || admin.describeAcls(AclBindingFilter.ANY).values().get().isEmpty());
+  private Optional<Block> pendingRestoreOf(String topic) {
+    if (isRestorePending() && state.hasItem("restoring", topic)) {
+      return Optional.of(RESTORE_PENDING);
+    }
+    return pendingRecovery();
   }
 
-  /** Returns the declared topics that exist and whose configs no restore has overridden. */
-  List<Item> existingTopicsWithoutHold() {
-    List<Item> topics = state.itemsOfKind("topic");
-    topics.removeIf(topic -> !existingTopics.contains(topic.name())
-        || entries.containsKey(BackupLedger.holdKey(topic.name())));
-    return topics;
+  /** Returns why a restore of all topics is still to come, or may be. */
+  Optional<Block> pendingRecovery() {
+    if (isRestorePending() && state.itemsOfKind("restoring").isEmpty()) {
+      return Optional.of(RESTORE_PENDING);
+    }
+    if (!state.hasItem("history", "guarded") || ledger.hasOwnHistory()) {
+      return Optional.empty();
+    }
+    Optional<String> verdict = ledger.get(BackupLedger.HISTORY_KEY);
+    if (verdict.isEmpty()) {
+      return Optional.of(
+          new Block(
+              Reason.AWAITING_CHECK,
+              "Waiting until the backup repository has been checked for backups of an earlier cluster."));
+    }
+    return Optional.of(new Block(
+        Reason.LOST_CLUSTER,
+        "Waiting for a restore, because the repository has backups of an earlier cluster, up to "
+            + BackupLedger.restorePointOf(verdict.get()) + "."));
+  }
+
+  private boolean isRestorePending() {
+    return restores.stream()
+        .anyMatch(restore -> ledger.get(BackupLedger.restoreKey(restore.name())).isEmpty());
+  }
+
+  /** Returns the existing topics, declared or not, that a restore has not finished loading. */
+  Set<String> unfinishedTopics() {
+    return topics.keySet().stream()
+        .filter(this::isUnfinished)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private boolean isUnfinished(String topic) {
+    return !isGone(topic)
+        && RestoredTopic.find(ledger, topic).filter(each -> !each.isDone()).isPresent();
+  }
+
+  /** Returns whether a restored topic was deleted, even if another topic now has its name. */
+  private boolean isGone(String topic) {
+    return !topics.containsKey(topic)
+        || RestoredTopic.find(ledger, topic)
+            .flatMap(RestoredTopic::topicId)
+            .filter(id -> !id.equals(topics.get(topic).topicId().toString()))
+            .isPresent();
   }
 
   /** Returns the names of a topic's configs that a restore has overridden. */
   Set<String> heldConfigs(String topic) {
-    String hold = entries.get(BackupLedger.holdKey(topic));
-    return hold == null ? Set.of() : BackupLedger.originalsOfHold(hold).keySet();
+    return ledger
+        .get(BackupLedger.holdKey(topic))
+        .filter(hold -> !isGone(topic))
+        .map(hold -> BackupLedger.originalsOfHold(hold).keySet())
+        .orElse(Set.of());
   }
 
   /**
-   * Ends the holds of restores that kafka.yaml no longer requests. An undeclared topic gets its
-   * original configs back. A declared topic is left to the comparison with its declaration.
+   * Resumes the retention of restored topics once kafka.yaml has no {@code restore}. Also forgets
+   * the backups of topics that are declared absent, so that they can be declared again.
    */
   void releaseHolds(Admin admin, Log log) throws ExecutionException, InterruptedException {
+    if (isLedgerOffline) {
+      return;
+    }
     Map<String, String> tombstones = new HashMap<>();
-    for (Map.Entry<String, String> entry : entries.entrySet()) {
-      if (!entry.getKey().startsWith(BackupLedger.HOLD_KEY_PREFIX)
-          || state.hasItem("restore", BackupLedger.restoreIdOfHold(entry.getValue()))) {
+    for (String topic : ledger.entriesBelow(BackupLedger.holdKey("")).keySet()) {
+      if (pendingRestoreOf(topic).isPresent()) {
         continue;
       }
-      String topic = entry.getKey().substring(BackupLedger.HOLD_KEY_PREFIX.length());
-      if (existingTopics.contains(topic) && !state.hasItem("topic", topic)) {
-        Map<String, String> originals = BackupLedger.originalsOfHold(entry.getValue());
-        originals.replaceAll((name, value) -> value.isEmpty() ? null : value);
-        new DynamicConfigs(admin).alter(DynamicConfigs.topicResource(topic), originals);
+      if (isGone(topic)) {
+        if (!topics.containsKey(topic) && admin.listTopics().names().get().contains(topic)) {
+          continue; // A restore has created the topic since this pass began.
+        }
+        tombstones.put(BackupLedger.holdKey(topic), null);
+        tombstones.put(RestoredTopic.key(topic), null);
+      } else if (restores.isEmpty() && !isUnfinished(topic)) {
+        new DynamicConfigs(admin)
+            .alter(DynamicConfigs.topicResource(topic), configsAfterHold(topic));
         log.printLine("topic " + topic + ": resume retention after the restore");
+        tombstones.put(BackupLedger.holdKey(topic), null);
       }
-      tombstones.put(entry.getKey(), null);
     }
-    if (!tombstones.isEmpty()) {
-      ledger.write(tombstones);
+    for (Item topic : state.itemsOfKind("topic")) {
+      if (topic.isAbsent() && ledger.get(BackupLedger.topicKey(topic.name())).isPresent()) {
+        tombstones.put(BackupLedger.topicKey(topic.name()), null);
+      }
     }
+    ledger.write(tombstones);
   }
 
-  /**
-   * Returns the declared topics, excluding topics that have a backup but no longer exist in the
-   * cluster. Reports each excluded topic as a refused change.
-   */
-  List<Item> excludeMissingTopicsWithBackup(ChangeSet changes)
-      throws ExecutionException, InterruptedException {
-    List<Item> topics = state.itemsOfKind("topic");
-    if (state.itemsOfKind("backup").isEmpty()) {
-      return topics;
-    }
-    for (Item topic : List.copyOf(topics)) {
-      String key = BackupLedger.topicKey(topic.name());
-      if (!entries.containsKey(key)) {
-        continue;
-      }
-      if (topic.isAbsent()) {
-        // Forget a deliberately deleted topic, so that it can be declared and created again.
-        ledger.write(Collections.singletonMap(key, null));
-      } else if (!existingTopics.contains(topic.name())
-          && Instant.parse(entries.get(key)).isAfter(Instant.now())) {
-        topics.remove(topic);
-        changes.recordRefusal(
-            "Topic " + topic.name() + " has vanished, and is not created empty because"
-                + " it has a backup. Restore it (mvn kafka-k3s:explain -Dpage=backup), or create it"
-                + " with kafka-topics to start empty.");
+  /** Returns the declared values of the held configs, or the originals for an undeclared topic. */
+  private Map<String, String> configsAfterHold(String topic) {
+    Map<String, String> configs =
+        BackupLedger.originalsOfHold(ledger.get(BackupLedger.holdKey(topic)).orElseThrow());
+    configs.replaceAll((name, value) -> value.isEmpty() ? null : value);
+    for (Item declared : state.itemsOfKind("topic")) {
+      if (declared.name().equals(topic)) {
+        configs.replaceAll((name, value) -> declared.options().get(name));
       }
     }
-    return topics;
+    return configs;
   }
 }

@@ -185,10 +185,10 @@ class LostClusterTest {
     Disk.deleteRecursively(cluster.disk(0).workDirectory());
   }
 
-  private static String verdictInLedger() throws IOException {
-    return new BackupLedger(cluster.settings().clientConfig())
-        .read()
-        .getOrDefault(BackupLedger.HISTORY_KEY, "none");
+  private static String verdictInLedger() throws Exception {
+    BackupLedger ledger = new BackupLedger(cluster.settings().clientConfig());
+    ledger.refresh(cluster.admin());
+    return ledger.get(BackupLedger.HISTORY_KEY).orElse("none");
   }
 
   /** Returns text that restic cannot compress much, so that it fills most of a pack file. */

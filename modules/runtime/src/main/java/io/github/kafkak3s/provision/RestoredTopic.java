@@ -1,0 +1,116 @@
+package io.github.kafkak3s.provision;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The ledger entry of a topic that a restore has created, or is about to create. The entry names
+ * the topic's id and its source, so that any later restore can tell what the topic contains.
+ */
+public final class RestoredTopic {
+  private static final String KEY_PREFIX = "v1/loaded/";
+  private static final String UNKNOWN_ID = "?";
+  private static final String LOADING = "loading";
+  private static final String DONE = "done";
+
+  private final boolean isDone;
+  private final String topicId;
+  private final String restoreId;
+  private final String sourceTopicId;
+  private final Instant moment;
+  private final List<Long> endOffsets;
+
+  private RestoredTopic(
+      boolean isDone,
+      String topicId,
+      String restoreId,
+      String sourceTopicId,
+      Instant moment,
+      List<Long> endOffsets) {
+    this.isDone = isDone;
+    this.topicId = topicId;
+    this.restoreId = restoreId;
+    this.sourceTopicId = sourceTopicId;
+    this.moment = moment;
+    this.endOffsets = List.copyOf(endOffsets);
+  }
+
+  /** Returns the entry of a topic that does not exist yet. */
+  public static RestoredTopic planned(
+      String restoreId, String sourceTopicId, Instant moment, List<Long> endOffsets) {
+    return new RestoredTopic(false, UNKNOWN_ID, restoreId, sourceTopicId, moment, endOffsets);
+  }
+
+  /** Returns the entry for a topic name. It may describe an earlier topic with that name. */
+  public static Optional<RestoredTopic> find(BackupLedger ledger, String topic) {
+    return ledger.get(key(topic)).map(RestoredTopic::parse);
+  }
+
+  /** Returns the ledger key for a topic name. */
+  public static String key(String topic) {
+    return KEY_PREFIX + topic;
+  }
+
+  private static RestoredTopic parse(String value) {
+    String[] fields = value.split(" ", -1);
+    List<Long> ends =
+        Stream.of(fields[5].split(",", -1)).map(Long::valueOf).collect(Collectors.toList());
+    return new RestoredTopic(
+        fields[0].equals(DONE), fields[1], fields[2], fields[3], Instant.parse(fields[4]), ends);
+  }
+
+  /** Returns the value to store in the ledger. */
+  public String toLedgerValue() {
+    String ends = endOffsets.stream().map(String::valueOf).collect(Collectors.joining(","));
+    return String.join(
+        " ", isDone ? DONE : LOADING, topicId, restoreId, sourceTopicId, moment.toString(), ends);
+  }
+
+  /** Returns a copy with the id that Kafka has given to the topic. */
+  public RestoredTopic withTopicId(String id) {
+    return new RestoredTopic(isDone, id, restoreId, sourceTopicId, moment, endOffsets);
+  }
+
+  /** Returns a copy for a topic whose group offsets were reset to another restore point. */
+  public RestoredTopic withMoment(Instant restorePoint) {
+    return new RestoredTopic(isDone, topicId, restoreId, sourceTopicId, restorePoint, endOffsets);
+  }
+
+  /** Returns a copy for a topic that is completely restored. */
+  public RestoredTopic asDone() {
+    return new RestoredTopic(true, topicId, restoreId, sourceTopicId, moment, endOffsets);
+  }
+
+  /** Returns whether the topic has all its partitions, offsets and replicas. */
+  public boolean isDone() {
+    return isDone;
+  }
+
+  /** Returns the topic's id, or empty if the restore has not recorded it yet. */
+  public Optional<String> topicId() {
+    return Optional.of(topicId).filter(id -> !id.equals(UNKNOWN_ID));
+  }
+
+  /** Returns the id of the restore that loaded the topic. */
+  public String restoreId() {
+    return restoreId;
+  }
+
+  /** Returns the id that the topic has in the backup. */
+  public String sourceTopicId() {
+    return sourceTopicId;
+  }
+
+  /** Returns the restore point that the topic was restored to. */
+  public Instant moment() {
+    return moment;
+  }
+
+  /** Returns the end offsets of the restored records, by partition number. */
+  public List<Long> endOffsets() {
+    return endOffsets;
+  }
+}
