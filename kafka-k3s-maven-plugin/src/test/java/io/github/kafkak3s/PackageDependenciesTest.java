@@ -3,6 +3,7 @@ package io.github.kafkak3s;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -160,4 +161,39 @@ class PackageDependenciesTest {
       .should()
       .dependOnClassesThat()
       .resideInAPackage(ROOT_PACKAGE_PREFIX + "manifests");
+
+  /** Each step of {@code status} uses only the model and the results of earlier steps. */
+  @ArchTest
+  static final ArchRule statusCollectsThenDiagnosesThenPrints = layeredArchitecture()
+      .consideringOnlyDependenciesInLayers()
+      .layer("kubectl")
+      .definedBy("..operations.kubectl..")
+      .layer("collect")
+      .definedBy("..operations.status.collect..")
+      .layer("model")
+      .definedBy("..operations.status.model..")
+      .layer("problem")
+      .definedBy("..operations.status.problem..")
+      .layer("advice")
+      .definedBy("..operations.status.advice..")
+      .layer("diagnosis")
+      .definedBy("..operations.status.diagnosis..")
+      .layer("report")
+      .definedBy("..operations.status.report..")
+      .whereLayer("model")
+      .mayNotAccessAnyLayer()
+      .whereLayer("collect")
+      .mayOnlyAccessLayers("kubectl", "model")
+      .whereLayer("problem")
+      .mayOnlyAccessLayers("model")
+      .whereLayer("advice")
+      .mayOnlyAccessLayers("model", "problem")
+      .whereLayer("diagnosis")
+      .mayOnlyAccessLayers("model", "problem", "advice")
+      .whereLayer("report")
+      .mayOnlyAccessLayers("model", "problem", "diagnosis");
+
+  @ArchTest
+  static final ArchRule statusPackagesHaveNoCycles =
+      slices().matching(ROOT_PACKAGE_PREFIX + "operations.status.(**)").should().beFreeOfCycles();
 }

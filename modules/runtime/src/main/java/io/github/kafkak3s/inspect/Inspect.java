@@ -5,17 +5,20 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.io.StringReader;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /**
  * Prints the state of a cluster for the {@code status} goal, using read-only requests. This program
@@ -74,36 +77,49 @@ public final class Inspect {
     Runtime.getRuntime().halt(0);
   }
 
-  /** Prints the state of the cluster without exiting the JVM. */
+  /**
+   * Prints the state of the cluster without exiting the JVM. Each section is one line of JSON with
+   * either {@code data} or {@code error}, and is printed as soon as it is known. A caller that
+   * times out can therefore use the sections that it has received.
+   */
   public static void printClusterState(Properties client, PrintStream out) {
-    CompletableFuture<String> names = runInDaemonThread(() -> {
-      InetAddress.getByName(API_SERVER_HOST);
-      return "Host names resolve.\n";
-    });
+    CompletableFuture<?> dns =
+        printSection("dns", () -> InetAddress.getByName(API_SERVER_HOST).getHostAddress(), out);
     try (Admin admin = Admin.create(client)) {
-      ClusterDescriptions answers = new ClusterDescriptions(admin);
-      CompletableFuture<String> quorum = runInDaemonThread(answers::describeQuorum);
-      CompletableFuture<String> options = runInDaemonThread(answers::describeDynamicConfigs);
-      CompletableFuture<String> brokers = runInDaemonThread(answers::describeBrokers);
-      CompletableFuture<String> logDirs = runInDaemonThread(answers::describeLogDirs);
-      printResultOrError(runInDaemonThread(answers::describeTopics), out);
-      printResultOrError(quorum, out);
-      printResultOrError(options, out);
-      printResultOrError(brokers, out);
-      printResultOrError(logDirs, out);
+      ClusterDescriptions cluster = new ClusterDescriptions(admin);
+      CompletableFuture.allOf(
+              printSection("topics", cluster::describeTopics, out),
+              printSection("quorum", cluster::describeQuorum, out),
+              printSection("dynamicConfigs", cluster::describeDynamicConfigs, out),
+              printSection("brokers", cluster::describeBrokers, out),
+              printSection("logDirs", cluster::describeLogDirs, out),
+              printSection("users", new UserDescriptions(admin)::describeUsers, out))
+          .join();
     } catch (RuntimeException e) {
-      e.printStackTrace(out);
+      out.println(errorLine("client", e));
     }
-    printResultOrError(names, out);
+    dns.join();
   }
 
-  private static void printResultOrError(CompletableFuture<String> answer, PrintStream out) {
-    try {
-      out.print(answer.join());
-    } catch (CompletionException e) {
-      e.getCause().printStackTrace(out);
-    }
-    out.flush();
+  private static CompletableFuture<?> printSection(
+      String section, Callable<Object> query, PrintStream out) {
+    return runInDaemonThread(() -> line(section, "data", query.call()))
+        .exceptionally(error -> errorLine(section, error))
+        .thenAccept(line -> {
+          out.println(line);
+          out.flush();
+        });
+  }
+
+  private static String errorLine(String section, Throwable error) {
+    StringWriter stackTrace = new StringWriter();
+    error.printStackTrace(new PrintWriter(stackTrace));
+    String code = error.getCause() instanceof TimeoutException ? "timeout" : "failed";
+    return line(section, "error", Map.of("code", code, "stackTrace", stackTrace.toString()));
+  }
+
+  static String line(String section, String field, Object value) {
+    return "{\"section\":\"" + section + "\",\"" + field + "\":" + JsonText.of(value) + "}";
   }
 
   private static CompletableFuture<String> runInDaemonThread(Callable<String> task) {

@@ -9,6 +9,16 @@ import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.node.DegradedCluster;
 import io.github.kafkak3s.node.Polling;
+import io.github.kafkak3s.operations.kubectl.QueryResult;
+import io.github.kafkak3s.operations.status.collect.KafkaTools;
+import io.github.kafkak3s.operations.status.model.BrokerRegistration;
+import io.github.kafkak3s.operations.status.model.DynamicBrokerSetting;
+import io.github.kafkak3s.operations.status.model.KafkaQuery;
+import io.github.kafkak3s.operations.status.model.KafkaState;
+import io.github.kafkak3s.operations.status.model.LogDirs;
+import io.github.kafkak3s.operations.status.model.Partition;
+import io.github.kafkak3s.operations.status.model.Quorum;
+import io.github.kafkak3s.operations.status.model.Topics;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -51,7 +62,7 @@ class InspectTest {
 
   private static DegradedCluster cluster;
   private static ClusterDescriptions descriptions;
-  private static String topicsOfNewCluster;
+  private static Topics topicsOfNewCluster;
 
   @TempDir
   Path directory;
@@ -62,7 +73,8 @@ class InspectTest {
   static void startCluster() throws Exception {
     cluster = new DegradedCluster();
     cluster.start(config -> config.with("broker.rack", "zone-a"));
-    topicsOfNewCluster = new ClusterDescriptions(cluster.admin()).describeTopics();
+    topicsOfNewCluster = read("topics", new ClusterDescriptions(cluster.admin()).describeTopics())
+        .topics();
     cluster.createTopics(List.of(
         new NewTopic("orders", Map.of(0, List.of(1, 0)))
             .configs(Map.of("cleanup.policy", "compact,delete")),
@@ -86,39 +98,40 @@ class InspectTest {
 
   @Test
   void reportsExplicitlyThatClusterHasNoTopics() {
-    assertEquals("The cluster has no topics.\n", topicsOfNewCluster);
+    assertTrue(topicsOfNewCluster.isComplete());
+    assertEquals(List.of(), topicsOfNewCluster.partitions());
   }
 
   @Test
   void describesOverridesAndInheritedMinIsrButNoOtherDefaults() throws Exception {
-    String header = topicLines("orders").get(0);
-    assertEquals(
-        Set.of("cleanup.policy=compact,delete", "min.insync.replicas=1"),
-        Set.of(header.replace("Topic: orders\tConfigs: ", "").split(",(?=[a-z.]+=)")));
+    assertEquals(Map.of("cleanup.policy", "compact,delete"), topics().configs().get("orders"));
+    assertEquals(1, partitionOf("orders").minIsr());
   }
 
   @Test
   void describesUnderReplicatedPartitionInReplicaOrder() throws Exception {
-    assertEquals(
-        "\tTopic: orders\tPartition: 0\tLeader: 0\tReplicas: 1,0\tIsr: 0\tElr: ",
-        topicLines("orders").get(1));
+    Partition partition = partitionOf("orders");
+    assertTrue(partition.hasLeader());
+    assertEquals(List.of(1, 0), partition.replicas());
+    assertEquals(List.of(0), partition.inSync());
   }
 
   @Test
   void describesOfflinePartitionWithItsEligibleLeader() throws Exception {
-    assertEquals(
-        "\tTopic: offline\tPartition: 0\tLeader: none\tReplicas: 1\tIsr: \tElr: 1",
-        topicLines("offline").get(1));
+    Partition partition = partitionOf("offline");
+    assertFalse(partition.hasLeader());
+    assertEquals(List.of(), partition.inSync());
+    assertEquals(List.of(1), partition.eligible());
   }
 
   /** The reassignment cannot finish, because its target is the stopped broker. */
   @Test
   void describesRunningReassignment() throws Exception {
     cluster.reassign("moving", List.of(1));
-    assertEquals(
-        "\tTopic: moving\tPartition: 0\tLeader: 0\tReplicas: 1,0\tIsr: 0"
-            + "\tAdding Replicas: 1\tRemoving Replicas: 0\tElr: ",
-        Polling.until(() -> topicLines("moving").get(1), line -> line.contains("\tReplicas: 1,0")));
+    Partition partition =
+        Polling.until(() -> partitionOf("moving"), each -> each.replicas().size() == 2);
+    assertEquals(List.of(1), partition.adding());
+    assertEquals(List.of(0), partition.removing());
   }
 
   @Test
@@ -128,10 +141,8 @@ class InspectTest {
         .toList());
     assertEquals(
         BULK_TOPICS,
-        descriptions
-            .describeTopics()
-            .lines()
-            .filter(line -> line.matches("Topic: bulk[0-9]+\tConfigs: min.insync.replicas=1"))
+        topics().configs().keySet().stream()
+            .filter(name -> name.startsWith("bulk"))
             .count());
   }
 
@@ -140,49 +151,51 @@ class InspectTest {
     setBrokerConfig("0", PASSWORD_PROPERTY, "secret");
     setBrokerConfig("0", "log.cleaner.backoff.ms", "7000");
     setBrokerConfig("", "log.retention.ms", "86400000");
-    String text = Polling.until(
-        descriptions::describeDynamicConfigs,
-        all -> all.contains("log.retention.ms") && all.contains("log.cleaner.backoff.ms"));
+    List<DynamicBrokerSetting> expected = List.of(
+        new DynamicBrokerSetting("", "log.retention.ms", "86400000"),
+        new DynamicBrokerSetting("0", "log.cleaner.backoff.ms", "7000"));
+    List<DynamicBrokerSetting> settings = Polling.until(
+        () -> read("dynamicConfigs", descriptions.describeDynamicConfigs())
+            .brokers()
+            .dynamicSettings(),
+        all -> all.containsAll(expected));
     // Kafka sets a cluster-wide min.insync.replicas by itself when ELR is enabled.
-    assertEquals("""
-        Default configs for brokers in the cluster are:
-          log.retention.ms=86400000 sensitive=false synonyms={}
-        Dynamic configs for broker 0 are:
-          log.cleaner.backoff.ms=7000 sensitive=false synonyms={}
-        """, text.replaceAll("  min.insync.replicas=.*\n", ""));
+    assertEquals(
+        expected,
+        settings.stream()
+            .filter(each -> !each.name().equals("min.insync.replicas"))
+            .toList());
   }
 
   @Test
   void listsOnlyRunningBrokersWithKafka39Client() throws Exception {
-    assertEquals(brokerLine(0, "zone-a unfenced"), descriptions.describeBrokers());
+    assertEquals(
+        List.of(new BrokerRegistration(0, "zone-a", false)),
+        read("brokers", descriptions.describeBrokers()).brokers().registered());
   }
 
   @Test
   void describesDisksOfRunningBrokersOnly() throws Exception {
-    String json = Polling.until(
-        descriptions::describeLogDirs,
-        all -> all.contains("{\"partition\":\"orders-0\",\"size\":0}"));
-    assertEquals(
-        "{\"brokers\":[{\"broker\":0,\"logDirs\":"
-            + "[{\"totalBytes\":N,\"usableBytes\":N,\"partitions\":[]}]}]}\n",
-        json.replaceAll("\\{\"partition\":\"[^\"]+\",\"size\":0},?", "")
-            .replaceAll("Bytes\":[1-9][0-9]*", "Bytes\":N"));
+    LogDirs logDirs = Polling.until(
+        () -> read("logDirs", descriptions.describeLogDirs()).logDirs(),
+        all -> all.fullestDisk(0)
+            .filter(disk -> disk.replicas().containsKey("orders-0"))
+            .isPresent());
+    assertEquals(Set.of(0), logDirs.disks().keySet());
+    assertTrue(logDirs.fullestDisk(0).orElseThrow().free() > 0);
   }
 
   @Test
   void programPrintsEverySectionAndDeletesItsJar() throws Exception {
     startProgram(API_SERVER_HOSTS_ENTRY, "bootstrap.servers=" + cluster.address(0));
     String output = awaitExit(0);
-    for (String expected : List.of(
-        "\tTopic: orders\tPartition: 0\tLeader: 0\t",
-        "LeaderId: 0\nCurrentVoters: [0]\n",
-        "Dynamic configs for broker 0 are:\n",
-        brokerLine(0, "zone-a unfenced"),
-        brokerLine(1, "null fenced"),
-        "{\"brokers\":[{\"broker\":0,",
-        "Host names resolve.\n")) {
-      assertTrue(output.contains(expected), expected + " is missing from:\n" + output);
-    }
+    KafkaState state = parse(output);
+    assertEquals(Quorum.of(0, 1), state.quorum());
+    assertTrue(state.topics().configs().containsKey("orders"), output);
+    assertEquals(List.of(1), state.brokers().stoppedIds());
+    assertEquals(Set.of(0), state.logDirs().disks().keySet());
+    assertEquals(Optional.of(Map.of()), state.users());
+    assertEquals(KafkaQuery.DnsState.RESOLVED, state.query().dnsState());
     assertFalse(output.contains("Exception"), output);
     assertFalse(Files.exists(directory.resolve("inspect.jar")));
   }
@@ -195,19 +208,17 @@ class InspectTest {
         "request.timeout.ms=500",
         "default.api.timeout.ms=500");
     String output = awaitExit(0);
-    assertTrue(output.contains("TimeoutException"), output);
-    assertFalse(output.contains("The cluster has no topics."), output);
-    assertFalse(output.contains("LeaderId"), output);
-    assertTrue(output.endsWith("Host names resolve.\n"), output);
+    KafkaState state = parse(output);
+    assertTrue(state.query().isSlow(), output);
+    assertEquals(Quorum.UNKNOWN, state.quorum());
+    assertEquals(KafkaQuery.DnsState.RESOLVED, state.query().dnsState());
   }
 
   @Test
   void programReportsHostNamesThatDoNotResolve() throws Exception {
     startProgram("", "bootstrap.servers=kafka-0:9092");
     String output = awaitExit(0);
-    assertTrue(output.contains("No resolvable bootstrap"), output);
-    assertTrue(output.contains("UnknownHostException"), output);
-    assertFalse(output.contains("Host names resolve."), output);
+    assertEquals(KafkaQuery.DnsState.UNRESOLVED, parse(output).query().dnsState(), output);
   }
 
   /** A program that outlived {@code kubectl exec} would keep using the broker's memory. */
@@ -215,19 +226,7 @@ class InspectTest {
   void programExitsWhenCallerDisconnects() throws Exception {
     startProgram(API_SERVER_HOSTS_ENTRY, "bootstrap.servers=" + cluster.address(1));
     program.getOutputStream().close();
-    assertEquals("", awaitExit(3));
-  }
-
-  private static List<String> topicLines(String topic) throws Exception {
-    return descriptions
-        .describeTopics()
-        .lines()
-        .filter(line -> line.contains("Topic: " + topic + "\t"))
-        .toList();
-  }
-
-  private static String brokerLine(int id, String rackAndState) {
-    return id + " " + cluster.nodes().address(id) + " 9092 " + rackAndState + " broker\n";
+    assertEquals(Quorum.UNKNOWN, parse(awaitExit(3)).quorum());
   }
 
   private static void setBrokerConfig(String broker, String name, String value) throws Exception {
@@ -271,5 +270,26 @@ class InspectTest {
     String output = Files.readString(directory.resolve("output"));
     assertEquals(exitCode, program.exitValue(), output);
     return output;
+  }
+
+  private static Topics topics() throws Exception {
+    return read("topics", descriptions.describeTopics()).topics();
+  }
+
+  private static Partition partitionOf(String topic) throws Exception {
+    return topics().partitions().stream()
+        .filter(each -> each.topic().equals(topic))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Reads one section as the {@code status} goal does, which needs a quorum leader to trust it. */
+  private static KafkaState read(String section, Object data) {
+    return parse(Inspect.line("quorum", "data", Map.of("leader", 0)) + "\n"
+        + Inspect.line(section, "data", data));
+  }
+
+  private static KafkaState parse(String output) {
+    return KafkaTools.parse(new QueryResult(output, ""), Map.of());
   }
 }

@@ -4,7 +4,7 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.operations.runbook.RunbookPage;
-import io.github.kafkak3s.operations.status.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.github.kafkak3s.tasks;
 
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
-import io.github.kafkak3s.operations.status.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.operations.kubectl.Kubectl;
 import io.github.kafkak3s.operations.kubectl.QueryResult;
-import io.github.kafkak3s.operations.status.ClusterUnreachableException;
+import io.github.kafkak3s.operations.status.collect.ClusterUnreachableException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -51,7 +51,8 @@ public interface ClusterQueries {
   QueryResult log(String pod, String container, boolean isPrevious);
 
   /**
-   * Returns Kafka's quorum state, partitions, dynamic settings, brokers and disks, in the output
+   * Returns Kafka's quorum state, partitions, dynamic settings, brokers and disks. A live cluster
+   * returns the JSON lines of the inspect program, which also list the users. Saved output has the
    * formats of {@code kafka-metadata-quorum describe --status}, {@code kafka-topics --describe},
    * {@code kafka-configs --describe --entity-type brokers}, {@code kafka-cluster list-endpoints}
    * and {@code kafka-log-dirs --describe}.

@@ -5,7 +5,7 @@ import io.github.kafkak3s.manifests.ToolCommands;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Workload;
-import io.github.kafkak3s.operations.status.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,19 @@
 package io.github.kafkak3s.operations.status;
 
-import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.kubectl.ClusterQueries;
 import io.github.kafkak3s.operations.kubectl.QueryResult;
+import io.github.kafkak3s.operations.status.collect.ClusterUnreachableException;
+import io.github.kafkak3s.operations.status.collect.KafkaTools;
+import io.github.kafkak3s.operations.status.collect.KubectlOutput;
+import io.github.kafkak3s.operations.status.model.BrokerRegistration;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.KafkaState;
+import io.github.kafkak3s.operations.status.model.LiveObjects;
+import io.github.kafkak3s.operations.status.model.PendingMoves;
+import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.text.NameLists;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,7 +60,7 @@ public final class RolloutWatcher {
   private final Consumer<String> progress;
   private final Clock clock;
 
-  RolloutWatcher(
+  public RolloutWatcher(
       CommittedManifests committed,
       Supplier<QueryResult> objects,
       Supplier<KafkaState> kafka,
@@ -115,7 +124,7 @@ public final class RolloutWatcher {
    */
   private List<String> listPendingResources(boolean isFirst) throws ClusterUnreachableException {
     try {
-      return listPendingResources(StatusContext.parseNamespaceObjects(objects.get()));
+      return listPendingResources(KubectlOutput.parseNamespaceObjects(objects.get()));
     } catch (ClusterUnreachableException e) {
       if (isFirst) {
         throw e;
@@ -141,7 +150,7 @@ public final class RolloutWatcher {
     }
     if (missing.isEmpty()) {
       committed.provisioners().stream()
-          .filter(each -> !isProvisionerDone(live, each))
+          .filter(each -> !live.isProvisionerDone(each))
           .map(K8sObject::displayName)
           .forEach(missing::add);
     }
@@ -162,7 +171,7 @@ public final class RolloutWatcher {
       // Keep waiting if Kafka is slow or has no leader. Other query failures, such as a missing
       // pods/exec permission, may be permanent, so in those cases wait only if a broker is
       // draining.
-      boolean isNeeded = state.isSlow()
+      boolean isNeeded = state.query().isSlow()
           || state.isLeaderless()
           || !moves.declaredState().drainingBrokers().isEmpty();
       return isNeeded ? Optional.of("Kafka to list its partitions") : Optional.empty();
@@ -170,50 +179,12 @@ public final class RolloutWatcher {
     if (moves.isPending()) {
       return Optional.of("partitions to move (" + moves.describeProgress() + ")");
     }
-    return state.brokers().stream()
+    return state.brokers().registered().stream()
         .map(BrokerRegistration::id)
         .filter(id -> moves.declaredState().removedBrokers().contains(id)
             && state.topics().replicasOn(id) == 0)
         .findFirst()
         .map(id -> "broker " + id + " to be unregistered");
-  }
-
-  /** Returns whether a provisioner has applied topics and users, or has given up. */
-  static boolean isProvisionerDone(LiveObjects live, K8sObject provisioner) {
-    return provisioner.hasKind("Job")
-        ? isFinished(live, provisioner)
-        : isRolledOut(live, provisioner);
-  }
-
-  /** Returns whether a Job has finished. A failed Job counts, because it does not run again. */
-  private static boolean isFinished(LiveObjects live, K8sObject job) {
-    return live.find("Job", job.name())
-        .map(each ->
-            PodState.isConditionTrue(each, "Complete") || PodState.isConditionTrue(each, "Failed"))
-        .orElse(!job.node().textAt("spec", "ttlSecondsAfterFinished").isEmpty());
-  }
-
-  private static boolean isRolledOut(LiveObjects live, K8sObject deployment) {
-    return live.find(deployment)
-        .map(each -> isLatestGenerationObserved(each)
-            && readIntField(each, "status", "updatedReplicas")
-                == readIntField(each, "status", "replicas")
-            && (readIntField(each, "status", "readyReplicas") == LiveObjects.desiredReplicas(each)
-                || live.podsOf(each).stream().anyMatch(RolloutWatcher::hasCompletedInitContainer)))
-        .orElse(false);
-  }
-
-  /**
-   * Returns whether the provisioner pod's init container has applied topics and users. Pod
-   * readiness is not a usable signal, because the pod is unready while a partition move is stuck.
-   */
-  private static boolean hasCompletedInitContainer(PodState pod) {
-    return pod.isConditionTrue("Initialized") && !pod.isTerminating();
-  }
-
-  private static boolean isLatestGenerationObserved(K8sObject workload) {
-    return readIntField(workload, "status", "observedGeneration")
-        >= readIntField(workload, "metadata", "generation");
   }
 
   private void addPendingPods(
@@ -224,12 +195,8 @@ public final class RolloutWatcher {
         .filter(pod -> !pod.isReady() || pod.hasOldRevision(liveWorkload))
         .forEach(pod -> missing.add(pod.name() + (pod.isReady() ? " (old revision)" : "")));
     if (missing.isEmpty()
-        && (pods.size() < replicas || !isLatestGenerationObserved(liveWorkload))) {
+        && (pods.size() < replicas || !LiveObjects.isLatestGenerationObserved(liveWorkload))) {
       missing.add(liveWorkload.displayName() + " (" + pods.size() + " of " + replicas + " pods)");
     }
-  }
-
-  private static int readIntField(K8sObject object, String... path) {
-    return Math.max(0, Digits.parseOrMinusOne(object.node().textAt(path), 9));
   }
 }

@@ -7,7 +7,7 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.operations.status.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

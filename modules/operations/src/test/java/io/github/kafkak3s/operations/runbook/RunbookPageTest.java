@@ -8,7 +8,7 @@ import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.operations.status.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

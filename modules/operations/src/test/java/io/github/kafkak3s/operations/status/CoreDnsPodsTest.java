@@ -3,6 +3,10 @@ package io.github.kafkak3s.operations.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.operations.kubectl.QueryResult;
+import io.github.kafkak3s.operations.status.collect.KubectlOutput;
+import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
+import io.github.kafkak3s.operations.status.model.KubernetesNodes;
+import io.github.kafkak3s.operations.status.model.LiveObjects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -22,15 +26,16 @@ class CoreDnsPodsTest {
       "coredns-bc-m4v8d  0/1     CrashLoopBackOff   4 (9s ago)   5m   10.42.1.7   node-1   <none>\n";
 
   private static Optional<String> diagnoseDns(String... pods) throws Exception {
-    LiveObjects nodes = LiveObjects.read("test", """
+    LiveObjects nodes = KubectlOutput.parseObjects("test", """
         {"kind": "List", "items": [
           {"kind": "Node", "metadata": {"name": "node-1"},
            "status": {"conditions": [{"type": "Ready", "status": "True"}]}},
           {"kind": "Node", "metadata": {"name": "node-3"},
            "status": {"conditions": [{"type": "Ready", "status": "Unknown"}]}}]}
         """);
-    return CoreDnsPods.of(new QueryResult(HEADER + String.join("", pods), ""))
-        .diagnoseDns(new KubernetesNodes(nodes), KafkaState.unavailable(), word -> word)
+    return DnsProblems.diagnoseCoreDns(
+            KubectlOutput.parseCoreDnsPods(new QueryResult(HEADER + String.join("", pods), "")),
+            new KubernetesNodes(nodes))
         .map(problem -> problem.cause().replaceFirst("\\. .*", ""));
   }
 

@@ -4,13 +4,33 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.advice.ApiServerErrors;
+import io.github.kafkak3s.operations.status.advice.AuthorizerErrors;
+import io.github.kafkak3s.operations.status.advice.DiskDeletion;
+import io.github.kafkak3s.operations.status.advice.ErrorContext;
+import io.github.kafkak3s.operations.status.advice.ErrorTable;
+import io.github.kafkak3s.operations.status.advice.KafkaErrors;
+import io.github.kafkak3s.operations.status.advice.KnownError;
+import io.github.kafkak3s.operations.status.advice.KubeletErrors;
+import io.github.kafkak3s.operations.status.advice.NodePressureErrors;
+import io.github.kafkak3s.operations.status.advice.PodDeletion;
+import io.github.kafkak3s.operations.status.advice.ProbeErrors;
+import io.github.kafkak3s.operations.status.advice.RegistryErrors;
+import io.github.kafkak3s.operations.status.advice.SchedulerErrors;
+import io.github.kafkak3s.operations.status.collect.ClusterCollector;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Problem;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -51,51 +71,7 @@ class DataSafetyTest {
 
   /** Matches the words of advice that may affect data. */
   private static final Pattern DATA_VERB = Pattern.compile(
-      "(?i)\\b(mounts? an|delete|replace|format|reformat|overwrite|rmdir|fsck|discard)\\b|remove (\\{file|the finalizer)");
-
-  /** The templates that use such words, and whose advice has been checked against the page. */
-  private static final Set<String> REVIEWED_TEMPLATES = Set.of(
-      "lost disks",
-      "no majority",
-      "topic not deleted",
-      "cannot drain",
-      "stuck in Terminating",
-      "lost claim",
-      "removed node",
-      "renamed node",
-      "node down",
-      "finalizer",
-      "immutable field",
-      "refused certificate",
-      "{nodes DiskPressure} too little free disk space or too few free inodes (DiskPressure)",
-      "The Kubernetes node evicted the pod, because the node was low on $1",
-      "{Node} holds the pod's volume, but the pod cannot be scheduled there{other reason}",
-      "The volume is still attached to another Kubernetes node",
-      "The directory of the pod's volume is missing or inaccessible on node {node}",
-      "The Kubernetes node has no disk space left for the image {image}",
-      "The disk is full",
-      "The disk is full or has failed",
-      "The data volume has become read-only, which usually follows I/O errors",
-      "The container cannot write {path}, because its root file system is read-only",
-      "Kafka cannot read or write its disk",
-      "The disk belongs to another Kafka cluster. It has the cluster id $2, but the other pods run with $1",
-      "The disk has the cluster id $2, but the manifests have $1",
-      "The disks belong to different Kafka clusters (INCONSISTENT_CLUSTER_ID)",
-      "The controller has a new disk, but the quorum still expects its old disk",
-      "$1",
-      "The controller's disk is empty, and the setting \"bootstrap: false\" in"
-          + " kafka.yaml forbids formatting it",
-      "The disk holds records of another Kafka installation ($1)",
-      "Kafka finds no meta.properties in its log directory",
-      "The checkpoint file $1 is damaged, which can happen after a power cut",
-      "The file $1, which holds the topic id of a partition, is damaged",
-      "A file on the disk is damaged",
-      "Kafka's configuration refers to $1, but the pod has no volume there. The pod"
-          + " was created before that mount was added",
-      "Another Kafka process uses the same log directory",
-      "log.dirs is the root of a volume, and Kafka mistakes the directory lost+found for a partition",
-      "The private key in the Secret does not belong to its certificate",
-      "");
+      "(?i)\\b(mounts? an|delete|replace|format|reformat|overwrite|rmdir|fsck|discard)\\b|remove (the damaged file|the finalizer)");
 
   private static CommittedManifests threeBrokers;
   private static CommittedManifests oneBroker;
@@ -106,27 +82,59 @@ class DataSafetyTest {
     oneBroker = StatesTest.loadCommittedManifests("single");
   }
 
-  /** A new template that touches data fails this test until it has been reviewed. */
+  /**
+   * A new message that touches data fails this test. Check its advice against the page, and then
+   * add it to the list by hand.
+   */
   @Test
-  void everyTemplateThatTouchesDataIsReviewed() {
+  void everyMessageThatTouchesDataIsReviewed() throws Exception {
+    StatusContext context = contextOf(oneBroker);
     Set<String> found = new TreeSet<>();
-    for (YamlMap.Entry cause : KnownError.loadTable("causes.yaml").entries()) {
-      if (touchesData(cause.value())) {
-        found.add(cause.name());
+    for (Class<?> messages : StatusSources.classes("Messages")) {
+      for (Method method : messages.getDeclaredMethods()) {
+        if (method.getReturnType() == Problem.class && touchesData(sampleOf(method, context))) {
+          found.add(messages.getSimpleName() + "." + method.getName());
+        }
       }
     }
-    for (YamlMap.Entry source : KnownError.loadTable("errors.yaml").entries()) {
-      source.value().itemsAt().stream()
-          .filter(DataSafetyTest::touchesData)
-          .forEach(row -> found.add(row.textAt("what")));
-    }
-    assertEquals(new TreeSet<>(REVIEWED_TEMPLATES), found);
+    ErrorContext error = new ErrorContext(
+        context,
+        context.kafkaPods().get(0),
+        "kafka",
+        "/opt/gc.log: Read-only file system",
+        "MESSAGE");
+    Stream.of(
+            KafkaErrors.TABLE,
+            KubeletErrors.TABLE,
+            RegistryErrors.TABLE,
+            SchedulerErrors.TABLE,
+            ProbeErrors.TABLE)
+        .forEach(table -> found.addAll(causesThatTouchData(table, error)));
+    Stream.of(ApiServerErrors.TABLE, NodePressureErrors.TABLE, AuthorizerErrors.TABLE)
+        .forEach(table -> found.addAll(causesThatTouchData(table, new Advice(context))));
+    assertEquals(
+        Files.readString(CaseFiles.groupDirectory("status").resolve("reviewed-advice.txt")),
+        String.join("\n", found) + "\n");
   }
 
-  private static boolean touchesData(YamlNode row) {
-    return Stream.of("help", "steps")
-        .flatMap(key -> row.scalarsAt(key).stream())
-        .anyMatch(line -> DATA_VERB.matcher(line.text()).find());
+  private static Problem sampleOf(Method message, StatusContext context)
+      throws ReflectiveOperationException {
+    Map<Class<?>, Object> samples = Map.of(
+        StatusContext.class, context, String.class, "X", int.class, 1, List.class, List.of("X"));
+    message.setAccessible(true);
+    return (Problem) message.invoke(
+        null, Stream.of(message.getParameterTypes()).map(samples::get).toArray());
+  }
+
+  private static <C> List<String> causesThatTouchData(ErrorTable<C> table, C context) {
+    return table.entries().stream()
+        .map(entry -> entry.problem().apply(context, new KnownError.Match(List.of("$1", "$2"))))
+        .filter(DataSafetyTest::touchesData)
+        .map(problem -> problem.cause().strip()).toList();
+  }
+
+  private static boolean touchesData(Problem problem) {
+    return DATA_VERB.matcher(problem.help()).find();
   }
 
   /** An error of the operating system says nothing about the content of the file that it names. */
@@ -164,8 +172,8 @@ class DataSafetyTest {
     String file = LOG_DIRECTORY + "/orders-0/00000000000000000000.log";
     List<String> harmful = new ArrayList<>();
     StatusContext context = contextOf(oneBroker);
-    for (YamlNode row : KnownError.loadTable("errors.yaml").itemsAt("kafka")) {
-      Pattern sign = Pattern.compile(row.textAt("sign"));
+    for (KnownError<ErrorContext> error : KafkaErrors.TABLE.entries()) {
+      Pattern sign = error.pattern();
       List<String> messages = exampleMessages().filter(sign.asPredicate()).toList();
       assertFalse(messages.isEmpty(), "add an example for " + sign);
       for (String message : messages) {
@@ -383,11 +391,12 @@ class DataSafetyTest {
   }
 
   private static StatusContext contextOf(CommittedManifests committed) throws Exception {
-    return StatusContext.queryCluster(committed, new SimulatedKubernetes(committed), answers -> {});
+    return ClusterCollector.queryCluster(
+        committed, new SimulatedKubernetes(committed), answers -> {});
   }
 
   private static List<Problem> diagnose(StatusContext context, String message) {
-    return new ErrorContext(context, context.kafkaPods().get(0), "kafka")
-        .matchKnownError("kafka", message).stream().toList();
+    return new ErrorContext(context, context.kafkaPods().get(0), "kafka", message)
+        .explainWith(KafkaErrors.TABLE).stream().toList();
   }
 }

@@ -3,6 +3,7 @@ package io.github.kafkak3s.operations.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.operations.status.model.FailureLog;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -127,7 +128,7 @@ class FailureLogTest {
     String reason = new FailureLog(log).findFailureReason().orElseThrow();
     String name = option.replaceFirst("^-X(X:\\+?)?", "").replaceFirst("[=:].*", "");
     assertTrue(reason.contains(name), log + reason);
-    String help = KnownError.match("kafka", reason, word -> word).orElseThrow().help();
+    String help = KnownErrorTest.explainKafkaError(reason).help();
     assertTrue(help.contains("jvmOptions") || help.contains("heap"), reason + help);
   }
 

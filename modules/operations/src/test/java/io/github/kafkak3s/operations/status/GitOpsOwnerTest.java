@@ -2,6 +2,7 @@ package io.github.kafkak3s.operations.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.operations.status.model.GitOpsOwner;
 import org.junit.jupiter.api.Test;
 
 /** Tests the commands for an Argo CD Application. */

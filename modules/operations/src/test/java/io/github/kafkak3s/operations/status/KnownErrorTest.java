@@ -1,15 +1,15 @@
 package io.github.kafkak3s.operations.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.operations.kubectl.QueryResult;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import io.github.kafkak3s.operations.status.advice.ErrorContext;
+import io.github.kafkak3s.operations.status.advice.KafkaErrors;
+import io.github.kafkak3s.operations.status.collect.ClusterCollector;
+import io.github.kafkak3s.operations.status.collect.ClusterUnreachableException;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Problem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,34 +42,20 @@ class KnownErrorTest {
             + "java.io.IOException: Non 200 status code (503 Service Unavailable)",
         "The OAuth validator configuration encountered an error when initializing the VerificationKeyResolver"
       })
-  void recognizesUnreachableOauthProvider(String message) {
+  void recognizesUnreachableOauthProvider(String message) throws Exception {
     assertEquals(
         "Kafka cannot start, because it needs the signing keys of the OAuth provider,"
             + " which does not respond",
-        KnownError.match("kafka", message, word -> word).orElseThrow().cause());
+        explainKafkaError(message).cause());
   }
 
-  /**
-   * Assumes that the first string literal after {@code Causes.of(} is a template name, unless the
-   * name is in a variable.
-   */
-  @Test
-  void causesYamlMatchesNamesUsedInCode() throws Exception {
-    StringBuilder code = new StringBuilder();
-    try (Stream<Path> sources =
-        Files.list(Path.of("src/main/java/io/github/kafkak3s/operations/status"))) {
-      for (Path source : sources.toList()) {
-        code.append(Files.readString(source));
-      }
-    }
-    Set<String> names = KnownError.loadTable("causes.yaml").byName().keySet();
-    for (String name : names) {
-      assertTrue(code.indexOf('"' + name + '"') >= 0, name);
-      assertFalse(Causes.of(word -> word, name, 1, 2, 3, 4, 5).cause().isEmpty(), name);
-    }
-    Pattern.compile("Causes\\.of\\(\\s*context,\\s*\"([^\"]+)\"")
-        .matcher(code)
-        .results()
-        .forEach(call -> assertTrue(names.contains(call.group(1)), call.group(1)));
+  /** Explains an error that the first pod of a generated cluster has logged. */
+  static Problem explainKafkaError(String message) throws Exception {
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    StatusContext context =
+        ClusterCollector.queryCluster(committed, new SimulatedKubernetes(committed), answers -> {});
+    return new ErrorContext(context, context.kafkaPods().get(0), "kafka", message)
+        .explainWith(KafkaErrors.TABLE)
+        .orElseThrow();
   }
 }

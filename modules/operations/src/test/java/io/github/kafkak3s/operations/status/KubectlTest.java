@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.operations.kubectl.Kubectl;
 import io.github.kafkak3s.operations.kubectl.SavedKubectlOutput;
 import io.github.kafkak3s.operations.kubectl.ToolPod;
+import io.github.kafkak3s.operations.status.collect.ClusterUnreachableException;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.operations.kubectl.ClusterQueries;
+import io.github.kafkak3s.operations.status.collect.KubectlOutput;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.ControllerPods;
+import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.problem.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PodDeletionTest {
   private static final Pattern DISRUPTIVE_COMMAND_IN_SOURCE =
       Pattern.compile("(?i)delete pods? |delete[^\\n]* pod/"
-          + "|rollout restart|set restart |restart (all pods|them)|and restart the pods|\\{pods}");
+          + "|rollout restart|set restart |restart (all pods|them)|and restart the pods");
 
   private static final Pattern DELETE_COMMAND_IN_HELP =
       Pattern.compile("delete pod ([a-z0-9][a-z0-9 -]*)");
@@ -28,16 +33,12 @@ class PodDeletionTest {
 
   @Test
   void deleteAndRestartCommandsAppearOnlyInPodDeletionClass() throws Exception {
-    for (String directory : List.of("java", "resources")) {
-      try (Stream<Path> sources =
-          Files.list(Path.of("src/main", directory, "io/github/kafkak3s/operations/status"))) {
-        for (Path source :
-            sources.filter(each -> !each.endsWith("PodDeletion.java")).toList()) {
-          DISRUPTIVE_COMMAND_IN_SOURCE
-              .matcher(Files.readString(source))
-              .results()
-              .forEach(found -> harmful.add(source.getFileName() + ": " + found.group()));
-        }
+    for (Path source : StatusSources.files()) {
+      if (!source.endsWith("PodDeletion.java")) {
+        DISRUPTIVE_COMMAND_IN_SOURCE
+            .matcher(Files.readString(source))
+            .results()
+            .forEach(found -> harmful.add(source.getFileName() + ": " + found.group()));
       }
     }
     assertEquals(List.of(), harmful);
@@ -92,7 +93,7 @@ class PodDeletionTest {
     List<Problem> problems =
         Status.queryAndDiagnose(committed, queries, line -> {}).problems();
     List<PodState> pods = committed.selectKafkaPods(
-        StatusContext.parseNamespaceObjects(queries.pods()).pods());
+        KubectlOutput.parseNamespaceObjects(queries.pods()).pods());
     ControllerPods controllers = ControllerPods.of(committed, pods);
     List<String> starting = problems.stream()
         .filter(each -> each.isInfo() && each.cause().matches(".*(is starting|are terminating).*"))

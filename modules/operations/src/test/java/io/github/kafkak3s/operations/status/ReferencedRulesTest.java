@@ -10,24 +10,18 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReferencedRulesTest {
   @Test
   void everyReferencedRuleHasAPage() throws Exception {
     TreeSet<String> named = new TreeSet<>();
-    for (String directory : List.of("java", "resources")) {
-      try (Stream<Path> sources =
-          Files.list(Path.of("src/main", directory, "io/github/kafkak3s/operations/status"))) {
-        for (Path source : sources.toList()) {
-          Pattern.compile("KK[0-9]{4}")
-              .matcher(Files.readString(source))
-              .results()
-              .map(MatchResult::group)
-              .forEach(named::add);
-        }
-      }
+    for (Path source : StatusSources.files()) {
+      Pattern.compile("KK[0-9]{4}")
+          .matcher(Files.readString(source))
+          .results()
+          .map(MatchResult::group)
+          .forEach(named::add);
     }
     assertTrue(named.size() > 10, named.toString());
     assertEquals(

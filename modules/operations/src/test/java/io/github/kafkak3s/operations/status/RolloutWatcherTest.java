@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.operations.kubectl.QueryResult;
+import io.github.kafkak3s.operations.status.collect.KafkaTools;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -7,6 +7,8 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.operations.kubectl.SavedKubectlOutput;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.problem.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;

@@ -9,6 +9,8 @@ import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlTrees;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.problem.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

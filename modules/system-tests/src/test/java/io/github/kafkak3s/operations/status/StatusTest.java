@@ -12,6 +12,7 @@ import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.loopback.GeneratedCluster;
 import io.github.kafkak3s.operations.kubectl.Kubectl;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,0 +1,125 @@
+package io.github.kafkak3s.operations.status.advice;
+
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Help;
+import io.github.kafkak3s.operations.status.text.NameLists;
+import io.github.kafkak3s.operations.status.text.Timestamps;
+import java.util.List;
+
+/**
+ * The parts of help texts that depend on the cluster. A method that takes two alternatives uses the
+ * first for generated manifests, and the second for third-party manifests.
+ */
+public record Advice(StatusContext context) {
+  public static final String WAIT_FOR_ROLLOUT =
+      "no action is needed. To wait until the rollout is done, run the status goal with"
+          + " -Dkafka-k3s.wait=600";
+
+  public static final String RENEWAL_ADVICE =
+      "renew the certificate (docs/security.md, \"Renewal\")";
+
+  /** A sentence of the help for pods that reload their certificates. */
+  public static final String NO_RESTART_HINT =
+      "the pods load it within two minutes, without a restart";
+
+  /**
+   * Returns how to correct a field. The problem needs {@code Trait.EDITS_MANIFESTS}, as for all
+   * edits.
+   */
+  public String correct(String inKafkaYaml, String inManifests) {
+    return edit(
+        "correct " + inKafkaYaml,
+        "correct " + inManifests + " in " + context.committed().directory()
+            + ", and deploy the change");
+  }
+
+  public String correctSetting() {
+    return correct("the Kafka setting under \"config\"", "the Kafka setting");
+  }
+
+  public String edit(String change) {
+    return edit(change, change);
+  }
+
+  public String edit(String inKafkaYaml, String inManifests) {
+    return context.committed().isGenerated()
+        ? inKafkaYaml + CommittedManifests.APPLY_EDIT_ADVICE
+        : inManifests;
+  }
+
+  /** Returns how to make a change that {@code generate} refuses unless the rule is accepted. */
+  public String editAndAccept(String rule, String inKafkaYaml, String inManifests) {
+    return context.committed().isGenerated()
+        ? inKafkaYaml + CommittedManifests.applyEditAdvice(" -Dkafka-k3s.accept=" + rule)
+        : inManifests + " in " + context.committed().directory();
+  }
+
+  /**
+   * Returns the steps after a certificate has expired, given the date from Java's error message.
+   */
+  String renewCertificate(String expiry) {
+    return new PodDeletion(context)
+        .adviceAfterCertificateExpiry(Timestamps.parseCertificateDate(expiry));
+  }
+
+  public String restartAllPods() {
+    return new PodDeletion(context).rollingRestartAdvice();
+  }
+
+  /**
+   * Returns the start of a sentence about the Kubernetes nodes with a condition, such as
+   * {@code Node a has}.
+   */
+  String nodesThatHave(String condition) {
+    return NameLists.nodesWithVerb(context.nodes().nodesWithCondition(condition), "has", "have");
+  }
+
+  String kubectl(String arguments) {
+    return context.kubectlCommand(arguments);
+  }
+
+  public String namespace() {
+    return context.committed().namespace();
+  }
+
+  public String deploy() {
+    return context.gitOpsOwner().isPresent()
+        ? "to deploy Kafka to this cluster, run " + context.applyCommand()
+        : "to deploy Kafka to this cluster, start a sync if you use Argo CD or Flux. Otherwise, run "
+            + context.applyCommand();
+  }
+
+  /**
+   * Returns the line that leads to the restore, unless a running broker shows that the disks exist.
+   */
+  public String restoreLostCluster() {
+    boolean hasBrokers = context.kafkaPods().stream()
+        .anyMatch(pod -> pod.isServing() && context.committed().isBrokerPod(pod.name()));
+    boolean isDeleted = context.namespace().filter(PodState::isBeingDeleted).isPresent();
+    return hasBrokers && !isDeleted
+        ? ""
+        : new BackupAdvice(context).forLostCluster().orElse("");
+  }
+
+  String restartUnreadyPod() {
+    List<PodState> unready = context.kafkaPods(pod -> !pod.isReady());
+    return unready.isEmpty()
+        ? ""
+        : Help.sentences(
+            "if a pod is still not ready, it needs a restart",
+            new PodDeletion(context).safeDeletionAdvice(unready));
+  }
+
+  /**
+   * Returns advice on when a corrected Secret reaches the pods. The advice includes a command that
+   * annotates the pods, which makes the kubelet refresh their volumes immediately.
+   */
+  public String refreshSecret() {
+    return "a corrected Secret takes up to 90 seconds to reach the pods. To speed that up, run "
+        + context.kubectlCommand(
+            "annotate pod " + String.join(" ", PodState.names(context.kafkaPods()))
+                + " --overwrite kafka-k3s/refreshed=" + context.time().getEpochSecond());
+  }
+}

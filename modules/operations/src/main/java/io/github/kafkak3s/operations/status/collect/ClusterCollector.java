@@ -1,0 +1,105 @@
+package io.github.kafkak3s.operations.status.collect;
+
+import io.github.kafkak3s.core.yaml.YamlScalar;
+import io.github.kafkak3s.operations.kubectl.Background;
+import io.github.kafkak3s.operations.kubectl.ClusterQueries;
+import io.github.kafkak3s.operations.kubectl.QueryResult;
+import io.github.kafkak3s.operations.kubectl.ToolPod;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.KafkaState;
+import io.github.kafkak3s.operations.status.model.KubernetesNodes;
+import io.github.kafkak3s.operations.status.model.LiveObjects;
+import io.github.kafkak3s.operations.status.model.MountedCertificates;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.text.Lines;
+import io.github.kafkak3s.operations.status.text.Timestamps;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Queries a cluster and builds its model. */
+public final class ClusterCollector {
+  private ClusterCollector() {}
+
+  /**
+   * Queries the cluster and waits for the API server's responses. The Kafka query continues in the
+   * background.
+   *
+   * @param onQueriesStarted a callback that is invoked once the API server queries have started,
+   *     with a future for their completion
+   * @throws ClusterUnreachableException if the cluster does not respond
+   */
+  public static StatusContext queryCluster(
+      CommittedManifests committed,
+      ClusterQueries queries,
+      Consumer<CompletableFuture<?>> onQueriesStarted)
+      throws ClusterUnreachableException {
+    CompletableFuture<KafkaState> tools =
+        Background.run(new KafkaTools(committed, queries)::queryKafkaState);
+    CompletableFuture<QueryResult> namespace = Background.run(queries::namespaceObjects);
+    CompletableFuture<QueryResult> cluster = Background.run(queries::clusterObjects);
+    CompletableFuture<QueryResult> dns = Background.run(queries::coreDnsPods);
+    CompletableFuture<QueryResult> certificates = committed.hasKind("Certificate")
+        ? Background.run(queries::certificates)
+        : CompletableFuture.completedFuture(QueryResult.failure(""));
+    onQueriesStarted.accept(CompletableFuture.allOf(namespace, cluster, dns, certificates));
+    QueryResult objects = namespace.join();
+    LiveObjects live = KubectlOutput.parseNamespaceObjects(objects);
+    ContainerLogCache logs = new ContainerLogCache(queries);
+    live.pods().stream()
+        .filter(pod -> committed.owner(pod).isPresent())
+        .forEach(pod -> logs.prefetch(pod, committed.isKafkaPod(pod.name())));
+    LiveObjects others =
+        KubectlOutput.parseObjects("the list of nodes", cluster.join().text());
+    return new StatusContext(
+        live,
+        KubectlOutput.parseObjects(
+                "the list of certificates", certificates.join().text())
+            .ofKind("Certificate"),
+        new KubernetesNodes(others),
+        KubectlOutput.parseCoreDnsPods(dns.join()),
+        committed,
+        new DetailQueries(
+            queries,
+            logs,
+            tools,
+            startCertificateQuery(committed, queries, live)
+                .thenApply(answer -> MountedCertificates.parse(answer.text()))),
+        queries.queryTime().orElseGet(() -> newestTimestamp(live, others)),
+        objects.error(),
+        Stream.of(objects, cluster.join(), certificates.join())
+            .map(QueryResult::lastError)
+            .map(Lines::escapeAndTruncate)
+            .filter(error -> !error.isBlank())
+            .toList());
+  }
+
+  private static CompletableFuture<QueryResult> startCertificateQuery(
+      CommittedManifests committed, ClusterQueries queries, LiveObjects live) {
+    return live.pods().stream()
+        .filter(pod ->
+            pod.isServing() && (pod.reloadsCertificates() || !committed.hasKind("Certificate")))
+        .flatMap(pod -> committed.node(pod.name()).flatMap(ToolPod::of).stream())
+        .filter(pod -> pod.certificateFile().isPresent())
+        .findFirst()
+        .map(pod ->
+            Background.run(() -> queries.certificate(pod, pod.certificateFile().orElseThrow())))
+        .orElseGet(() -> CompletableFuture.completedFuture(QueryResult.failure("")));
+  }
+
+  /** Returns the newest timestamp in saved output, which approximates when it was saved. */
+  private static Instant newestTimestamp(LiveObjects... answers) {
+    return Stream.of(answers)
+        .flatMap(each -> Stream.concat(
+            each.eventTimes(),
+            each.all().stream()
+                .flatMap(object -> object.node().scalarsAt("status").stream())
+                .map(YamlScalar::text)
+                .filter(text -> text.endsWith("Z"))
+                .flatMap(text -> Timestamps.parse(text).stream())))
+        .max(Comparator.naturalOrder())
+        .orElse(Instant.EPOCH);
+  }
+}

@@ -1,0 +1,101 @@
+package io.github.kafkak3s.operations.status.collect;
+
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.operations.kubectl.Background;
+import io.github.kafkak3s.operations.kubectl.ClusterQueries;
+import io.github.kafkak3s.operations.kubectl.QueryResult;
+import io.github.kafkak3s.operations.status.model.BackupReport;
+import io.github.kafkak3s.operations.status.model.ClusterDetails;
+import io.github.kafkak3s.operations.status.model.ContainerState;
+import io.github.kafkak3s.operations.status.model.CpuStats;
+import io.github.kafkak3s.operations.status.model.FailureLog;
+import io.github.kafkak3s.operations.status.model.KafkaState;
+import io.github.kafkak3s.operations.status.model.Listing;
+import io.github.kafkak3s.operations.status.model.LiveObjects;
+import io.github.kafkak3s.operations.status.model.MountedCertificates;
+import io.github.kafkak3s.operations.status.model.PodState;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Collects the details of a cluster from live or saved kubectl output. */
+record DetailQueries(
+    ClusterQueries queries,
+    ContainerLogCache logs,
+    CompletableFuture<KafkaState> kafka,
+    CompletableFuture<MountedCertificates> certificates)
+    implements ClusterDetails {
+  @Override
+  public MountedCertificates certificateFiles() {
+    return certificates.join();
+  }
+
+  @Override
+  public FailureLog log(PodState pod, ContainerState container, boolean isPrevious) {
+    return logs.get(pod, container, isPrevious);
+  }
+
+  @Override
+  public List<String> podsWithLogTimeout() {
+    return logs.timedOutPods();
+  }
+
+  @Override
+  public Optional<String> kubeletError(String pod) {
+    return logs.kubeletError(pod);
+  }
+
+  @Override
+  public CompletableFuture<Optional<CpuStats>> cpuStats(KafkaNode node) {
+    return Background.run(() ->
+        CpuStats.of(queries.cpuStats(node.podName(), node.container().name()).text()));
+  }
+
+  @Override
+  public boolean hasSecret(String name) {
+    return queries.secretNames().text().lines().anyMatch(line -> line.startsWith(name + " "));
+  }
+
+  @Override
+  public Listing allPods() {
+    return toListing("the list of pods in all namespaces", queries.allPods());
+  }
+
+  @Override
+  public Listing certificateRequestsAndIssuers() {
+    return toListing("the list of issuers", queries.certificateRequestsAndIssuers());
+  }
+
+  @Override
+  public Listing cronJobs() {
+    return toListing("the list of CronJobs", queries.cronJobs());
+  }
+
+  @Override
+  public CompletableFuture<BackupReport> backupReport(String pod, String file) {
+    return Background.run(
+        () -> BackupReport.parse(queries.backupReport(pod, file).text()));
+  }
+
+  private static Listing toListing(String name, QueryResult answer) {
+    try {
+      Optional<String> error =
+          answer.error().isEmpty() ? Optional.empty() : Optional.of(answer.lastError());
+      return new Listing(
+          KubectlOutput.parseObjects(name, answer.text()), coverageOf(answer), error);
+    } catch (ClusterUnreachableException e) {
+      return new Listing(
+          new LiveObjects(List.of()), Listing.Coverage.UNKNOWN, Optional.of(e.getMessage()));
+    }
+  }
+
+  private static Listing.Coverage coverageOf(QueryResult answer) {
+    if (answer.isUnknownKind()) {
+      return Listing.Coverage.KIND_NOT_INSTALLED;
+    }
+    if (answer.isEmpty()) {
+      return Listing.Coverage.UNKNOWN;
+    }
+    return answer.error().isEmpty() ? Listing.Coverage.COMPLETE : Listing.Coverage.PARTIAL;
+  }
+}

@@ -1,0 +1,82 @@
+package io.github.kafkak3s.operations.status.diagnosis;
+
+import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
+
+/**
+ * The checks of the diagnosis, and the one place that states which problem explains which. Causes
+ * come before their consequences: problems are reported in this order, and each check names the
+ * earlier problems that make its own redundant.
+ */
+enum Check {
+  DEPLOYMENT(ExplainedBy.NOTHING),
+  FINALIZERS(ExplainedBy.NOTHING),
+  KUBERNETES_NODES(ExplainedBy.NOTHING),
+  DNS(ExplainedBy.NOTHING),
+  POLICIES_BETWEEN_PODS(ExplainedBy.NOTHING),
+  CERTIFICATE_ERRORS(ExplainedBy.NOTHING),
+  CLIENT_CONNECTION(ExplainedBy.SAME_RULE),
+  MISSING_VOTERS(ExplainedBy.NOTHING),
+  LOST_DISKS(ExplainedBy.NOTHING),
+  MISSING_PODS(ExplainedBy.NOTHING),
+  /** Skips the pods for which an earlier check has found a problem that is as severe. */
+  KAFKA_PODS(ExplainedBy.NOTHING),
+  SERVICES(ExplainedBy.NOTHING),
+  HELD_UPDATES(ExplainedBy.NOTHING),
+  RESTARTER(ExplainedBy.NOTHING),
+  UPDATES_IN_PROGRESS(ExplainedBy.ANY_AS_SEVERE),
+  /** Skips the differences that an earlier problem mentions. */
+  DRIFT(ExplainedBy.REPORTED_DRIFT),
+  UNREACHABLE_PEERS(ExplainedBy.ANY_AS_SEVERE),
+  REPEATED_WARNINGS(ExplainedBy.ANY_AS_SEVERE),
+  QUORUM_AND_PARTITIONS(ExplainedBy.NOTHING),
+  OUT_OF_SYNC_BROKERS(ExplainedBy.ANY_AS_SEVERE),
+  /** A restore, or a cluster that waits for one, explains why topics are missing. */
+  RESTORE(ExplainedBy.NOTHING),
+  PROVISIONER(ExplainedBy.ANY_AS_SEVERE),
+  TOPICS(ExplainedBy.NOTHING),
+  PROVISIONING_PROGRESS(ExplainedBy.ANY_AS_SEVERE),
+  LOST_RECORDS(ExplainedBy.NOTHING),
+  BACKUPS(ExplainedBy.NOTHING),
+  BLOCKED_CLIENTS(ExplainedBy.NOTHING),
+  REJECTED_CLIENTS(ExplainedBy.NOTHING),
+  /**
+   * Less certain than the earlier causes, so it precedes only the problems that have
+   * {@code Trait.FOLLOWS_CPU_SHORTAGE}.
+   */
+  CPU_SHORTAGE(ExplainedBy.NOTHING),
+  SLOW_RESPONSE(ExplainedBy.ANY_AS_SEVERE),
+  OTHER_DEPLOYMENTS(ExplainedBy.ANY_AS_SEVERE),
+  WAITING_UPDATE(ExplainedBy.NOTHING),
+  CERTIFICATE_WARNINGS(ExplainedBy.SAME_RULE);
+
+  private enum ExplainedBy {
+    NOTHING,
+    SAME_RULE,
+    ANY_AS_SEVERE,
+    REPORTED_DRIFT
+  }
+
+  private final ExplainedBy explainedBy;
+
+  Check(ExplainedBy explainedBy) {
+    this.explainedBy = explainedBy;
+  }
+
+  /** Returns whether a problem of an earlier check explains a problem of this check. */
+  boolean explains(Problem earlier, Problem own) {
+    return switch (explainedBy) {
+      case NOTHING -> false;
+      case SAME_RULE -> !own.rule().isEmpty() && earlier.rule().equals(own.rule());
+      case ANY_AS_SEVERE -> earlier.isAsSevereAs(own.severity());
+      case REPORTED_DRIFT -> earlier.hasTrait(Trait.REPORTS_DRIFT);
+    };
+  }
+
+  /**
+   * Returns whether the problems of this check are reported before a problem of an earlier check.
+   */
+  boolean precedes(Problem earlier) {
+    return this == CPU_SHORTAGE && earlier.hasTrait(Trait.FOLLOWS_CPU_SHORTAGE);
+  }
+}

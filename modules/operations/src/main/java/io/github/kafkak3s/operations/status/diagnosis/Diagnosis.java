@@ -1,0 +1,296 @@
+package io.github.kafkak3s.operations.status.diagnosis;
+
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.operations.status.advice.DiskDeletion;
+import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
+import io.github.kafkak3s.operations.status.diagnosis.certificates.CertificateProblems;
+import io.github.kafkak3s.operations.status.diagnosis.kafka.KafkaProblems;
+import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
+import io.github.kafkak3s.operations.status.diagnosis.network.NetworkProblems;
+import io.github.kafkak3s.operations.status.diagnosis.nodes.BusyNodeProblems;
+import io.github.kafkak3s.operations.status.diagnosis.nodes.NodeProblems;
+import io.github.kafkak3s.operations.status.diagnosis.pods.FinalizerProblems;
+import io.github.kafkak3s.operations.status.diagnosis.pods.MissingPodProblems;
+import io.github.kafkak3s.operations.status.diagnosis.pods.PodProblems;
+import io.github.kafkak3s.operations.status.diagnosis.rollout.DriftProblems;
+import io.github.kafkak3s.operations.status.diagnosis.rollout.RestarterProblems;
+import io.github.kafkak3s.operations.status.diagnosis.rollout.StaleRevisions;
+import io.github.kafkak3s.operations.status.diagnosis.topics.ClientProblems;
+import io.github.kafkak3s.operations.status.diagnosis.topics.MoveProblems;
+import io.github.kafkak3s.operations.status.diagnosis.topics.ProvisionMessages;
+import io.github.kafkak3s.operations.status.diagnosis.topics.ProvisionProblems;
+import io.github.kafkak3s.operations.status.diagnosis.topics.TopicProblems;
+import io.github.kafkak3s.operations.status.model.FieldDifference;
+import io.github.kafkak3s.operations.status.model.ManifestDrift;
+import io.github.kafkak3s.operations.status.model.PendingMoves;
+import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the problems of a cluster, subject by subject. {@link Check} relates them to each other.
+ */
+public final class Diagnosis {
+  private final StatusContext context;
+  private final ManifestDrift differences;
+  private final PendingMoves moves;
+  private final BackupStatus backups;
+  private final MoveProblems moveProblems;
+  private final KafkaProblems kafkaProblems;
+  private final List<Problem> cpuShortage;
+  private final CheckResults results = new CheckResults();
+
+  public Diagnosis(
+      StatusContext context, ManifestDrift differences, PendingMoves moves, BackupStatus backups) {
+    this.context = context;
+    this.differences = differences;
+    this.moves = moves;
+    this.backups = backups;
+    moveProblems = new MoveProblems(context, context.kafka(), moves);
+    kafkaProblems = new KafkaProblems(
+        context, context.kafka(), differences, context.controllers(), moveProblems);
+    cpuShortage = new BusyNodeProblems(context, context.kafka()).findProblems();
+  }
+
+  /** Returns the problems, with causes ordered before their consequences. */
+  public List<Problem> findProblems() {
+    if (!checkDeployment()) {
+      return results.causesFirst();
+    }
+    checkKubernetesNodes();
+    checkNetwork();
+    checkCertificates();
+    checkPods();
+    checkRollout();
+    checkKafka();
+    checkTopics();
+    checkClients();
+    checkBackups();
+    return withOutageError(withDataLossWarnings(results.causesFirst()));
+  }
+
+  /** Returns whether the cluster exists, and is not being deleted. */
+  private boolean checkDeployment() {
+    Optional<Problem> absence = new MissingPodProblems(context)
+        .diagnoseTerminatingNamespace()
+        .or(this::diagnoseNotDeployed);
+    results.put(Check.DEPLOYMENT, absence);
+    results.put(Check.FINALIZERS, new FinalizerProblems(context).findProblems());
+    return absence.isEmpty();
+  }
+
+  private void checkKubernetesNodes() {
+    results.put(Check.KUBERNETES_NODES, new NodeProblems(context, context.kafka()).findProblems());
+    results.put(Check.CPU_SHORTAGE, cpuShortage);
+  }
+
+  private void checkNetwork() {
+    NetworkProblems network = new NetworkProblems(context);
+    results.put(Check.DNS, new DnsProblems(context).diagnoseDns());
+    results.put(Check.POLICIES_BETWEEN_PODS, network.diagnoseBlockingPolicy());
+    results.put(Check.SERVICES, network.diagnoseServices());
+    results.put(Check.UNREACHABLE_PEERS, network.diagnoseUnreachablePeers());
+  }
+
+  private void checkCertificates() {
+    List<Problem> problems = new CertificateProblems(context).findProblems();
+    results.put(
+        Check.CERTIFICATE_ERRORS, problems.stream().filter(Problem::isError).toList());
+    results.put(
+        Check.CERTIFICATE_WARNINGS,
+        problems.stream().filter(each -> !each.isError()).toList());
+  }
+
+  private void checkPods() {
+    results.put(Check.MISSING_PODS, diagnoseMissingPods(context.committed().kafkaWorkloads()));
+    results.put(Check.KAFKA_PODS, this::diagnoseKafkaPods);
+    results.put(Check.OTHER_DEPLOYMENTS, diagnoseOtherDeployments());
+  }
+
+  private void checkRollout() {
+    StaleRevisions revisions = new StaleRevisions(context);
+    results.put(Check.HELD_UPDATES, revisions.diagnoseHeldUpdates());
+    results.put(Check.UPDATES_IN_PROGRESS, revisions.diagnoseUpdatesInProgress());
+    DriftProblems drift = new DriftProblems(context, differences);
+    results.put(
+        Check.DRIFT, earlier -> drift.diagnoseRemainingDrift(earlier).stream().toList());
+    RestarterProblems restarter = new RestarterProblems(context);
+    Optional<Problem> failure = restarter.diagnoseRestarter();
+    results.put(Check.RESTARTER, failure);
+    if (failure.isEmpty()) {
+      results.put(
+          Check.WAITING_UPDATE,
+          earlier -> restarter.diagnoseUpdate(earlier).stream().toList());
+    }
+  }
+
+  private void checkKafka() {
+    results.put(Check.CLIENT_CONNECTION, kafkaProblems.diagnoseClientConnection());
+    results.put(Check.MISSING_VOTERS, kafkaProblems.diagnoseMissingVoters());
+    results.put(Check.LOST_DISKS, kafkaProblems.diagnoseLostDisks());
+    results.put(Check.REPEATED_WARNINGS, kafkaProblems.diagnoseRepeatedWarnings());
+    // A pod with an info-level problem is still starting.
+    results.put(
+        Check.QUORUM_AND_PARTITIONS,
+        earlier -> kafkaProblems.findProblems(affectedPods(earlier, Problem::isInfo)));
+    results.put(Check.OUT_OF_SYNC_BROKERS, kafkaProblems.diagnoseOutOfSyncBrokers());
+    results.put(Check.SLOW_RESPONSE, kafkaProblems.diagnoseSlowResponse());
+  }
+
+  private void checkTopics() {
+    TopicProblems topics = new TopicProblems(context, context.kafka().topics(), moves, backups);
+    results.put(Check.LOST_RECORDS, topics.diagnoseLostRecords());
+    if (!backups.holdsProvisioner()) {
+      results.put(Check.PROVISIONER, new ProvisionProblems(context).findProblems());
+    }
+    List<Problem> problems = new ArrayList<>(moveProblems.findBlockingProblems());
+    List<Problem> drift = topics.diagnoseDeclaredTopics();
+    // Differences are expected until the provisioner has applied the committed topics.
+    if (context.hasAppliedDesiredState()
+        && differences.all().stream().noneMatch(this::concernsProvisioner)) {
+      problems.addAll(drift);
+      problems.sort(Comparator.comparing(Problem::severity));
+      results.put(Check.PROVISIONING_PROGRESS, moveProblems.diagnoseMoveProgress());
+    } else if (!backups.holdsProvisioner() && (moves.isPending() || !drift.isEmpty())) {
+      results.put(Check.PROVISIONING_PROGRESS, List.of(ProvisionMessages.notYetProvisioned()));
+    }
+    results.put(Check.TOPICS, problems);
+  }
+
+  private void checkClients() {
+    if (context.kafkaPods().stream().anyMatch(PodState::isServing)) {
+      results.put(Check.BLOCKED_CLIENTS, new NetworkProblems(context).diagnoseBlockedClients());
+      results.put(Check.REJECTED_CLIENTS, new ClientProblems(context).findProblems());
+    }
+  }
+
+  private void checkBackups() {
+    results.put(backups.holdsProvisioner() ? Check.RESTORE : Check.BACKUPS, backups.findProblems());
+  }
+
+  /** Returns the problems of the Kafka pods, or the drift that causes them. */
+  private List<Problem> diagnoseKafkaPods(List<Problem> earlier) {
+    List<Problem> problems = new ArrayList<>();
+    context
+        .kafkaPods(
+            pod -> !pod.isReady() && !pod.isTerminating() && !pod.nodeName().isEmpty())
+        .forEach(
+            pod -> new PodProblems(context).diagnoseVolumesInUse(pod).ifPresent(problems::add));
+    // Terminating pods come first, because the other pods may be waiting for their replacement.
+    List<Problem> failing = context.kafkaPods().stream()
+        .sorted(Comparator.comparing(pod -> !pod.isTerminating()))
+        .flatMap(pod -> diagnoseKafkaPod(pod, earlier))
+        .sorted(Comparator.comparing(Problem::severity))
+        .toList();
+    Optional<Problem> drift =
+        new DriftProblems(context, differences).diagnoseDriftThatBreaksPods(failing);
+    drift.ifPresent(cause -> problems.add(cause.withTraits(Trait.REPORTS_DRIFT)));
+    failing.stream()
+        .filter(each -> drift.isEmpty() || !drift.get().pods().containsAll(each.pods()))
+        .forEach(problems::add);
+    return problems;
+  }
+
+  private Stream<Problem> diagnoseKafkaPod(PodState pod, List<Problem> earlier) {
+    if (pod.isReady()) {
+      return diagnosePod(pod);
+    }
+    if (kafkaProblems.podsJoiningQuorum().contains(pod.name())) {
+      return Stream.empty();
+    }
+    return diagnosePod(pod)
+        .filter(own -> !affectedPods(earlier, cause -> cause.isAsSevereAs(own.severity()))
+            .contains(pod.name()))
+        .filter(own -> cpuShortage.isEmpty() || !own.hasTrait(Trait.PROBE_TIMEOUT))
+        .map(own -> new StaleRevisions(context).withRevisionAdvice(pod, own));
+  }
+
+  /**
+   * Returns the problems of Deployments such as an exporter. Clients do not depend on them, so none
+   * is an error.
+   */
+  private List<Problem> diagnoseOtherDeployments() {
+    List<Workload> deployments = context.committed().nonKafkaDeployments().stream()
+        .filter(each -> !backups.holdsProvisioner()
+            || !context.committed().provisioners().contains(each.object()))
+        .toList();
+    Stream<PodState> pods =
+        deployments.stream().flatMap(each -> context.live().podsOf(each.object()).stream());
+    return Stream.concat(diagnoseMissingPods(deployments).stream(), pods.flatMap(this::diagnosePod))
+        .map(each -> each.isError() ? each.withSeverity(Severity.WARNING) : each)
+        .toList();
+  }
+
+  private static List<String> affectedPods(List<Problem> problems, Predicate<Problem> filter) {
+    return problems.stream()
+        .filter(filter)
+        .flatMap(each -> each.pods().stream())
+        .toList();
+  }
+
+  private List<Problem> withDataLossWarnings(List<Problem> problems) {
+    return problems.stream().map(new DiskDeletion(context)::withDataLossWarning).toList();
+  }
+
+  /**
+   * Adds an outage error if clients cannot write but no error has been found. In that case, also
+   * moves the problems of unavailable pods to the front of the list.
+   */
+  private List<Problem> withOutageError(List<Problem> problems) {
+    WriteAvailability writes = WriteAvailability.of(context);
+    if (!writes.isOutage() || problems.stream().anyMatch(Problem::isError)) {
+      return problems;
+    }
+    List<String> down = context.podNames(pod -> !pod.isServing());
+    List<Problem> all = new ArrayList<>(problems);
+    all.sort(Comparator.comparing(each -> Collections.disjoint(each.pods(), down)));
+    all.add(ClusterMessages.outage(writes.text()));
+    return all;
+  }
+
+  /**
+   * Returns whether a difference is in the provisioner's Deployment or Job. That object contains a
+   * hash of the declared state, so it changes whenever the declared state changes.
+   */
+  private boolean concernsProvisioner(FieldDifference difference) {
+    return context.committed().provisioners().stream()
+        .anyMatch(each -> each.hasKind(difference.kind()) && each.name().equals(difference.name()));
+  }
+
+  private List<Problem> diagnoseMissingPods(List<Workload> workloads) {
+    MissingPodProblems problems = new MissingPodProblems(context);
+    return workloads.stream()
+        .flatMap(each -> problems.diagnoseWorkload(each).stream())
+        .toList();
+  }
+
+  private Stream<Problem> diagnosePod(PodState pod) {
+    PodProblems problems = new PodProblems(context);
+    return pod.isReady()
+        ? problems.diagnoseReadyPod(pod).stream()
+        : Stream.of(problems.diagnoseUnreadyPod(pod));
+  }
+
+  private Optional<Problem> diagnoseNotDeployed() {
+    List<K8sObject> workloads =
+        context.committed().kafkaWorkloads().stream().map(Workload::object).toList();
+    if (!context.kafkaPods().isEmpty()
+        || workloads.stream().anyMatch(each -> !context.isMissing(each.kind(), each.name()))) {
+      return Optional.empty();
+    }
+    String namespace = context.committed().namespace();
+    String where = namespace.isEmpty() ? "the current namespace" : "namespace " + namespace;
+    return Optional.of(
+        ClusterMessages.notDeployed(context, context.committed().directory(), where));
+  }
+}

@@ -1,0 +1,111 @@
+package io.github.kafkak3s.operations.status.diagnosis;
+
+import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.operations.status.advice.KafkaErrors;
+import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
+import io.github.kafkak3s.operations.status.model.KafkaState;
+import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import java.util.List;
+
+/**
+ * A summary of whether clients can write, which is the first thing that {@code status} reports.
+ *
+ * @param isOutage whether some or all clients cannot write although the cluster is supposed to be
+ *     running
+ */
+public record WriteAvailability(boolean isOutage, String text) {
+  private static final String CAN_WRITE = "clients can write";
+  private static final String CANNOT_WRITE = "clients cannot write";
+  private static final String ONLY_CONNECTED_CLIENTS_PREFIX =
+      "only clients that are already connected can write, because ";
+
+  public static WriteAvailability of(StatusContext context) {
+    KafkaState kafka = context.kafka();
+    List<KafkaNode> brokers = context.committed().brokers();
+    List<String> serving = context.podNames(PodState::isServing);
+    long down =
+        brokers.stream().filter(each -> !serving.contains(each.podName())).count();
+    if (context.isStopped()) {
+      return new WriteAvailability(
+          false,
+          CANNOT_WRITE + ", because the cluster "
+              + (context.kafkaPods().isEmpty() ? "is stopped" : "is stopping") + " on purpose");
+    }
+    if (down == brokers.size()) {
+      return outage(CANNOT_WRITE + ", because no broker is running");
+    }
+    if (new DnsProblems(context).diagnoseDns().isPresent()) {
+      return outage(ONLY_CONNECTED_CLIENTS_PREFIX + "host names do not resolve");
+    }
+    if (kafka.leader().isEmpty()) {
+      return inferFromPodStates(context, down);
+    }
+    int all = kafka.partitions().size();
+    int blocked =
+        kafka.partitions(each -> !each.hasLeader() || each.isReadOnly()).size();
+    return blocked == 0
+        ? new WriteAvailability(false, CAN_WRITE)
+        : outage(CANNOT_WRITE
+            + (blocked == all ? "" : " to %s of %s partitions".formatted(blocked, all)));
+  }
+
+  /**
+   * Infers from the pod states whether clients can write. Used when Kafka has not reported an
+   * active controller.
+   */
+  private static WriteAvailability inferFromPodStates(StatusContext context, long down) {
+    KafkaState kafka = context.kafka();
+    List<KafkaNode> brokers = context.committed().brokers();
+    boolean isOfTools =
+        context.isTlsErrorLimitedToCliTools() || KafkaErrors.hasUnusableCertificateFiles(kafka);
+    if (kafka.hasTlsError() && !isOfTools) {
+      return outage(ONLY_CONNECTED_CLIENTS_PREFIX + "TLS rejects new connections");
+    }
+    boolean hasMajority = context.controllers().hasMajority() || context.hasLeader();
+    if (kafka.isLeaderless() || !hasMajority) {
+      // Without an active controller the ISR cannot shrink, so writes succeed only while every
+      // broker is running.
+      String why =
+          ", because the controller quorum has no " + (hasMajority ? "leader" : "majority");
+      return down == 0
+          ? new WriteAvailability(false, CAN_WRITE + " only until a broker stops" + why)
+          : outage(CANNOT_WRITE + why);
+    }
+    int minimum = intSetting(brokers.get(0), "min.insync.replicas");
+    if (brokers.size() - down < minimum && down > 0) {
+      return outage(CANNOT_WRITE + " with acks=all, because " + down + " of " + brokers.size()
+          + " brokers are down");
+    }
+    // The number of brokers that can be down while partitions with default settings accept writes.
+    int spare = intSetting(brokers.get(0), "default.replication.factor") - minimum;
+    // Do not trust the pod states if a Kubernetes node may be down, because its pods stay ready for
+    // up to a minute after it fails.
+    boolean arePodsConclusive =
+        down <= spare && kafka.query().unreachable().isEmpty() && !kafka.query().isSlow();
+    String answer = kafka.query().clientError().isEmpty()
+        ? "did not answer the status query"
+        : "rejected a new connection";
+    return new WriteAvailability(
+        false,
+        (arePodsConclusive
+                ? CAN_WRITE + ", judging by the pod states alone"
+                : "it is unknown whether " + CAN_WRITE)
+            + (isOfTools
+                ? " (Kafka's command-line tools cannot use the TLS Secret)"
+                : " (Kafka " + answer + ")"));
+  }
+
+  private static WriteAvailability outage(String text) {
+    return new WriteAvailability(true, text);
+  }
+
+  private static int intSetting(KafkaNode broker, String option) {
+    return broker
+        .effectiveConfig()
+        .value(option)
+        .map(value -> Digits.parseOrMinusOne(value, 4))
+        .orElse(1);
+  }
+}

@@ -1,0 +1,2 @@
+/** Diagnoses backups and restores. */
+package io.github.kafkak3s.operations.status.diagnosis.backups;

@@ -1,0 +1,91 @@
+package io.github.kafkak3s.operations.status.diagnosis.nodes;
+
+import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
+
+/** The messages about Kubernetes nodes. */
+final class NodeMessages {
+  private NodeMessages() {}
+
+  static Problem silentK3s(String node) {
+    return Problem.warning(
+            "K3s on node " + node + " does not respond, but Kafka is still running there")
+        .withEffect("cannot be stopped or replaced")
+        .withHelp("restart K3s on that node. Run systemctl restart k3s-agent on an agent node,"
+            + " or systemctl restart k3s on a server node");
+  }
+
+  static Problem removedNode(String node) {
+    return Problem.error("Node " + node
+            + " was removed from the Kubernetes cluster, so the volumes on it are unavailable")
+        .withEffect("cannot move to another node without those volumes")
+        .withHelp(
+            "add the node to the Kubernetes cluster again under the same name",
+            "if the node is gone for good, follow docs/replace-a-disk.md")
+        .withTraits(Trait.REPLACES_DISK);
+  }
+
+  static Problem renamedNode(String oldName, String newName) {
+    return Problem.error("Node \"" + oldName + "\" was renamed to \"" + newName
+            + "\", but the volumes on it are bound to the old name")
+        .withEffect("cannot run until the node has its old name again")
+        .withHelp("keep the PVCs, because the records are intact (docs/kubernetes-nodes.md, \"A"
+            + " node was renamed\")")
+        .withSteps(
+            "on that node, set \"node-name: " + oldName
+                + "\" in /etc/rancher/k3s/config.yaml, or pass that name in --node-name or"
+                + " K3S_NODE_NAME",
+            "restart K3s on that node",
+            "remove the Node object with the new name: kubectl delete node " + newName);
+  }
+
+  static Problem unreachableNode(String nodesWithVerb) {
+    return Problem.warning(nodesWithVerb + " not respond to the API server")
+        .withEffect("may be down")
+        .withHelp(
+            "check that each node named above has power and network. Kubernetes needs up"
+                + " to a minute to report a failed node",
+            "if a node is running, allow connections from the K3s servers to its port 10250");
+  }
+
+  static Problem nodeDown(
+      String nodesWithVerb, String nodes, String terminatingSuffix, String nounWithVerb) {
+    return Problem.error(nodesWithVerb + " down")
+        .withEffect("cannot run until " + nounWithVerb + " back")
+        .withHelp(
+            "bring " + nodes + " back online. The pods then start by themselves"
+                + terminatingSuffix,
+            "if a node is gone for good, follow docs/replace-a-disk.md")
+        .withTraits(Trait.REPLACES_DISK);
+  }
+
+  static Problem nodeNotReady(
+      String nodesWithVerb, String nodes, String terminatingSuffix, String nounWithVerb) {
+    return Problem.error(nodesWithVerb + " not ready")
+        .withEffect("cannot run until " + nounWithVerb + " ready again")
+        .withHelp("look for the cause on " + nodes
+            + " with journalctl -u k3s -u k3s-agent. Then restart K3s, or reboot the node"
+            + terminatingSuffix);
+  }
+
+  static Problem cpuLimit(StatusContext context) {
+    Advice advice = new Advice(context);
+    return Problem.warning("The CPU limit of the pods is too low for Kafka")
+        .withEffect("cannot respond in time")
+        .withHelp(
+            advice.edit(
+                "remove or raise the node pool's resources.limits.cpu",
+                "remove or raise limits.cpu"),
+            "Kafka does not need a CPU limit")
+        .withTraits(Trait.EDITS_MANIFESTS);
+  }
+
+  static Problem busyNodes(String nodes) {
+    return Problem.warning("Kafka gets too little CPU time on " + nodes)
+        .withEffect("cannot respond in time")
+        .withHelp("stop or move other workloads that use much CPU. To find them, run \"top\" on"
+            + " the node, or run kubectl top pods -A --sort-by=cpu");
+  }
+}

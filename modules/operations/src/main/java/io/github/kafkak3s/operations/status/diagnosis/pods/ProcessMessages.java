@@ -1,0 +1,125 @@
+package io.github.kafkak3s.operations.status.diagnosis.pods;
+
+import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
+
+/** The messages about the process in a container. */
+public final class ProcessMessages {
+  private ProcessMessages() {}
+
+  public static Problem outOfSync(StatusContext context, String pod, String partitions) {
+    return Problem.info("Broker " + pod + " is still catching up on " + partitions)
+        .withHelp("wait until the broker is in sync. If the number of partitions does not"
+            + " fall, read the broker's log: " + context.kubectlCommand("logs " + pod))
+        .withQuotedValues(pod, partitions);
+  }
+
+  static Problem cannotJoin() {
+    return Problem.error("Kafka exits, because it cannot join the controller quorum")
+        .withHelp("look for the reason in the logs of the controller pods");
+  }
+
+  static Problem correctedSecret(String deletionAdvice) {
+    return Problem.info("The pod failed with an earlier version of the TLS Secret. The Secret has"
+            + " since been fixed")
+        .withHelp(
+            "you can wait, because Kubernetes restarts the container within five"
+                + " minutes. Recreating the pod is faster",
+            deletionAdvice);
+  }
+
+  static Problem killed(String container, String node) {
+    return Problem.error(
+            "Container \"" + container + "\" was killed (exit code 137), but not by Kubernetes")
+        .withHelp(
+            "on node " + node + ", check whether Linux ran out of memory: dmesg | grep -i oom")
+        .withRule("KK7016")
+        .withQuotedValues(container);
+  }
+
+  static Problem exited(
+      StatusContext context, String pod, String container, int exitCode, String lastLineSuffix) {
+    return Problem.error(
+            "Container \"" + container + "\" exited with code " + exitCode + lastLineSuffix)
+        .withHelp("look for the reason in the container's log: "
+            + context.kubectlCommand("logs --previous " + pod + " -c " + container))
+        .withQuotedValues(container, lastLineSuffix);
+  }
+
+  static Problem oomKilled(StatusContext context, String container, String available) {
+    Advice advice = new Advice(context);
+    return Problem.error("Container \"" + container
+            + "\" was OOMKilled, because it used more memory than " + available)
+        .withHelp(
+            "keep the heap at no more than about half of the memory limit",
+            advice.correct(
+                "the node pool's heap size and memory limit", "the heap size and the memory limit"))
+        .withRule("KK7010")
+        .withQuotedValues(container, available)
+        .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE);
+  }
+
+  static Problem killedByProbe(String container, String probe) {
+    return Problem.error("The kubelet kills container \"" + container + "\", because its " + probe
+            + " probe fails")
+        .withHelp("check why the container does not respond in time. If a broker needs longer"
+            + " to recover its logs, raise failureThreshold of the startup probe")
+        .withRule("KK7001")
+        .withTraits(Trait.FOLLOWS_CPU_SHORTAGE)
+        .withQuotedValues(container, probe);
+  }
+
+  static Problem kafkaStarts(StatusContext context, String pod) {
+    return Problem.info("Kafka is starting")
+        .withHelp("wait until Kafka has started. To watch its progress, run "
+            + context.kubectlCommand("logs -f " + pod));
+  }
+
+  static Problem kafkaRecovers(StatusContext context, String pod) {
+    return Problem.info("Kafka is starting after an unclean shutdown")
+        .withHelp("wait until the broker has recovered its partitions. To watch its progress, run "
+            + context.kubectlCommand("logs -f " + pod));
+  }
+
+  static Problem probeTimeout() {
+    return Problem.warning("Kafka is running, but its readiness probe times out")
+        .withHelp("check whether the pod's Kubernetes node is overloaded: kubectl top nodes")
+        .withTraits(Trait.PROBE_TIMEOUT);
+  }
+
+  static Problem wrongSetting(StatusContext context, String cause) {
+    Advice advice = new Advice(context);
+    return Problem.error(cause)
+        .withHelp(advice.correctSetting())
+        .withQuotedValues(cause)
+        .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE, Trait.WRONG_SETTING);
+  }
+
+  static Problem unknownError(StatusContext context, String cause, String logArguments) {
+    return Problem.error(cause)
+        .withHelp("look for the cause in the full log: " + context.kubectlCommand(logArguments))
+        .withQuotedValues(cause);
+  }
+
+  static Problem notProbed(StatusContext context, String pod) {
+    return Problem.info("Kafka has started, but the kubelet has not probed it yet")
+        .withHelp("wait a few seconds. If the pod stays unready, read its events: "
+            + context.kubectlCommand("describe pod " + pod));
+  }
+
+  static Problem noLongerReady(StatusContext context, String pod) {
+    return Problem.warning("Kafka is running, but its pod is no longer ready")
+        .withHelp("look for the reason in the pod's log: " + context.kubectlCommand("logs " + pod));
+  }
+
+  static Problem failingProbe(StatusContext context) {
+    Advice advice = new Advice(context);
+    return Problem.error("Kafka is running, but the readiness probe of its pod fails")
+        .withHelp(advice.correct(
+            "the spec.patches entry for the probe", "the port and command of the probe"))
+        .withRule("KK7020")
+        .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE);
+  }
+}

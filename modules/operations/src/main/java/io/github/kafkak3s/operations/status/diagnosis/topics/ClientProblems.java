@@ -1,0 +1,176 @@
+package io.github.kafkak3s.operations.status.diagnosis.topics;
+
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.advice.AuthorizerErrors;
+import io.github.kafkak3s.operations.status.advice.PodDeletion;
+import io.github.kafkak3s.operations.status.model.ContainerState;
+import io.github.kafkak3s.operations.status.model.FailureLog.TimedMatch;
+import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.ReleasedMessage;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Help;
+import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.text.Timestamps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reports clients that the brokers reject because of a wrong password or missing ACLs. */
+public record ClientProblems(StatusContext context) {
+  private static final int MIN_ATTEMPTS = 3;
+  private static final Duration LOOKBACK = Duration.ofMinutes(10);
+
+  /**
+   * Matches a broker's log message about a wrong password. In this pattern and the next, group 1 is
+   * the client address.
+   */
+  private static final Pattern WRONG_PASSWORD_MESSAGE = Pattern.compile("Failed authentication with"
+      + " [^/ ]*/(\\S+) .*\\((Authentication failed.*(?:credentials|password).*)\\) \\(");
+
+  private static final Pattern ACCESS_DENIED_MESSAGE = Pattern.compile(
+      "Principal = .* is Denied operation = \\S+ from host = (\\S+) .*?(?= \\([\\w.]+\\)$|$)");
+
+  public List<Problem> findProblems() {
+    return Stream.concat(
+            diagnoseRejectedClients(ACCESS_DENIED_MESSAGE, this::diagnoseMissingAcl),
+            diagnoseRejectedClients(WRONG_PASSWORD_MESSAGE, this::diagnoseWrongPassword))
+        .toList();
+  }
+
+  /** Returns one problem per rejected client, based on its last attempt. */
+  private Stream<Problem> diagnoseRejectedClients(
+      Pattern logPattern, Function<List<TimedMatch>, Problem> problemFactory) {
+    boolean isApplying = context
+        .provisionerPods()
+        .anyMatch(pod -> pod.phase().equals("Pending")
+            && !pod.isFailing()
+            && context.wasCreatedWithin(pod.object(), 10));
+    return context.kafkaPods().stream()
+        .flatMap(pod -> context.log(pod).matchesSince(context.time().minus(LOOKBACK), logPattern))
+        .sorted(Comparator.comparing(TimedMatch::time))
+        .collect(
+            Collectors.groupingBy(line -> line.match().group(1), TreeMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .filter(attempts -> !hasRecovered(attempts))
+        .map(problemFactory)
+        .map(each -> isApplying
+            ? each.withSeverity(Severity.INFO)
+                .withHelp("wait, because the users and ACLs of kafka.yaml are still being applied")
+            : each);
+  }
+
+  private Problem diagnoseMissingAcl(List<TimedMatch> attempts) {
+    TimedMatch last = attempts.get(attempts.size() - 1);
+    return AuthorizerErrors.TABLE
+        .match(last.match().group(), new Advice(context))
+        .orElseThrow()
+        .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.WARNING : Severity.ERROR)
+        .withPods(List.of(clientName(last)), "received an authorization error")
+        .withEvidence(last.time(), last.match().group());
+  }
+
+  private Problem diagnoseWrongPassword(List<TimedMatch> attempts) {
+    TimedMatch last = attempts.get(attempts.size() - 1);
+    Problem problem = Problem.warning("Kafka rejects the password of a client")
+        .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.INFO : Severity.WARNING)
+        .withPods(
+            List.of(clientName(last)),
+            attempts.size() == 1 ? "could not connect" : "cannot connect")
+        .withEvidence(last.time(), last.match().group(2))
+        .withHelp(context.committed().provisioners().stream()
+            .filter(each -> each.hasKind("Deployment"))
+            .findFirst()
+            .map(each -> Help.steps(List.of(
+                "if you changed the password in the Secret, set it in Kafka by rerunning the"
+                    + " topic provisioner: "
+                    + new PodDeletion(context).restartCommand(each),
+                "restart the client with the password from the Secret")))
+            .orElse("configure the client with the password that Kafka has for its user"));
+    return findClientPod(last)
+        .flatMap(pod -> helpAfterPasswordChange(pod, last.time()))
+        .map(problem::withHelp)
+        .orElse(problem);
+  }
+
+  /**
+   * Returns the help message for a rejected client if the provisioner changed that user's password
+   * in Kafka before the failed connection attempt.
+   */
+  private Optional<String> helpAfterPasswordChange(PodState client, Instant attempt) {
+    String prefix = context.committed().userSecretPrefix();
+    for (String secret : client.requiredObjects("Secret")) {
+      Optional<Instant> set = secret.startsWith(prefix)
+          ? lastPasswordChangeTime(secret.substring(prefix.length())).filter(attempt::isAfter)
+          : Optional.empty();
+      if (set.isPresent()) {
+        String known = "the password in Secret " + secret + " was set in Kafka on "
+            + Timestamps.format(set.get());
+        return Optional.of(
+            client.runningSince().filter(set.get()::isAfter).isPresent()
+                ? "restart the client, because it started before " + known
+                : "check which password the client uses, because " + known
+                    + "\nthe Secret's client.properties may still have the old password. Create the"
+                    + " whole Secret again with mvn kafka-k3s:secrets (docs/security.md, \"Change a"
+                    + " password\")");
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns when the provisioner's last run completed, if that run changed a user's password. */
+  private Optional<Instant> lastPasswordChangeTime(String user) {
+    return context
+        .provisionerPods()
+        .flatMap(pod -> pod.containers().stream()
+            .filter(each ->
+                context.log(pod, each, false).hasMessage(ReleasedMessage.PASSWORD_SET, user)))
+        .flatMap(each ->
+            each.currentTermination().flatMap(ContainerState.Termination::finishedAt).stream())
+        .max(Comparator.naturalOrder());
+  }
+
+  /**
+   * Returns whether the client has probably connected since it was last rejected. This is assumed
+   * if the provisioner has completed since then, or if the client's next failed attempt is overdue.
+   * The expected delay is doubled to allow for the back-off of a crashing pod.
+   */
+  private boolean hasRecovered(List<TimedMatch> attempts) {
+    Instant last = attempts.get(attempts.size() - 1).time();
+    Duration pause = Duration.ZERO;
+    for (int i = 1; i < attempts.size(); i++) {
+      Duration next =
+          Duration.between(attempts.get(i - 1).time(), attempts.get(i).time());
+      pause = next.compareTo(pause) > 0 ? next : pause;
+    }
+    Instant expected = last.plus(pause.multipliedBy(2)).plusSeconds(60);
+    boolean isApplied = context
+        .provisionerPods()
+        .flatMap(pod -> pod.containers().stream())
+        .flatMap(each -> each.currentTermination().stream())
+        .anyMatch(
+            end -> !end.isFailure() && end.finishedAt().filter(last::isBefore).isPresent());
+    return isApplied || attempts.size() > 1 && expected.isBefore(context.time());
+  }
+
+  /** Returns the client's pod name, or its address if the pod is not in this namespace. */
+  private String clientName(TimedMatch attempt) {
+    return findClientPod(attempt)
+        .map(PodState::name)
+        .orElse("the client at " + attempt.match().group(1));
+  }
+
+  private Optional<PodState> findClientPod(TimedMatch attempt) {
+    return context.live().pods().stream()
+        .filter(pod -> pod.statusField("podIP").equals(attempt.match().group(1)))
+        .findFirst();
+  }
+}

@@ -1,0 +1,85 @@
+package io.github.kafkak3s.operations.status.diagnosis.topics;
+
+import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
+
+/** The messages about topics. */
+final class TopicMessages {
+  private TopicMessages() {}
+
+  static Problem missingTopic(String topicsWithVerb, String rerun) {
+    return Problem.error("The " + topicsWithVerb
+            + " not exist in Kafka, although declared in kafka.yaml. Clients cannot"
+            + " produce to or consume from a missing topic")
+        .withHelp("recreating a deleted topic does not bring back its records. To recreate the"
+            + " topic, rerun the topic provisioner: " + rerun);
+  }
+
+  static Problem topicNotDeleted(String topic, String rerun) {
+    return Problem.warning("Topic \"" + topic
+            + "\" still exists, although kafka.yaml declares it with \"state: absent\"")
+        .withHelp(
+            "to keep the topic, remove the declaration from kafka.yaml",
+            "to delete the topic and all its records, first stop any client that"
+                + " recreates it. Then rerun the topic provisioner: " + rerun);
+  }
+
+  static Problem morePartitions(StatusContext context, String topic, int live, int declared) {
+    Advice advice = new Advice(context);
+    return Problem.warning(
+            "Topic \"" + topic + "\" has " + live + " partitions, but kafka.yaml declares "
+                + declared + ". The topic provisioner will fail at its next run")
+        .withHelp(
+            "keep the extra partitions, because Kafka cannot remove them",
+            advice.edit("set topics." + topic + ".partitions to " + live))
+        .withTraits(Trait.EDITS_MANIFESTS);
+  }
+
+  static Problem fewerPartitions(String topic, int live, int declared, String rerun) {
+    return Problem.warning("Topic \"" + topic + "\" has only " + live + " of the " + declared
+            + " partitions that kafka.yaml declares. It was probably deleted and then"
+            + " recreated by a client")
+        .withHelp("add the partitions by rerunning the topic provisioner: " + rerun);
+  }
+
+  static Problem moreReplicas(StatusContext context, String topic, int live, int declared) {
+    Advice advice = new Advice(context);
+    return Problem.warning(
+            "Topic \"" + topic + "\" has " + live + " replicas, but kafka.yaml declares " + declared
+                + ". The topic provisioner will fail at its next run")
+        .withHelp(
+            advice.edit("set topics." + topic + ".replicationFactor to " + live),
+            "if you want fewer replicas, deploy that change first. Then lower"
+                + " replicationFactor in a separate commit")
+        .withTraits(Trait.EDITS_MANIFESTS);
+  }
+
+  static Problem topicConfig(
+      String topic,
+      String setting,
+      String live,
+      String declared,
+      String retentionWarning,
+      String rerun) {
+    return Problem.warning("The setting " + setting + " of topic \"" + topic
+            + "\" was changed by hand. Its value is \"" + live + "\", but kafka.yaml declares \""
+            + declared + "\"")
+        .withHelp(
+            retentionWarning,
+            "to keep the current value, write it into kafka.yaml",
+            "to go back to the value in kafka.yaml, rerun the topic provisioner: " + rerun);
+  }
+
+  static Problem lostRecords(String pod, String partitions, String restoreAdvice) {
+    return Problem.warning(
+            pod + " started with an empty disk. These partitions had no other replica, so"
+                + " their records are lost: " + partitions)
+        .withHelp(
+            restoreAdvice,
+            "restart the consumers of these partitions, because the offsets begin at 0 again",
+            "raise the replication factor to survive the next loss of a disk")
+        .withRule("KK3503");
+  }
+}

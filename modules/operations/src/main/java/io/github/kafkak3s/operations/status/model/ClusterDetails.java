@@ -1,0 +1,40 @@
+package io.github.kafkak3s.operations.status.model;
+
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The facts about a cluster that are slow to collect, and are therefore collected in the background
+ * or on demand. A failed query gives an empty or unknown value.
+ */
+public interface ClusterDetails {
+  /** Returns the state of Kafka, which arrives later than the objects. */
+  CompletableFuture<KafkaState> kafka();
+
+  MountedCertificates certificateFiles();
+
+  FailureLog log(PodState pod, ContainerState container, boolean isPrevious);
+
+  /** Returns the pods for which a log query has timed out so far. */
+  List<String> podsWithLogTimeout();
+
+  /** Returns the error of a log query for which the pod's Kubernetes node did not respond. */
+  Optional<String> kubeletError(String pod);
+
+  CompletableFuture<Optional<CpuStats>> cpuStats(KafkaNode node);
+
+  /** Returns whether a Secret is known to exist. */
+  boolean hasSecret(String name);
+
+  /** Returns the pods and StatefulSets of all namespaces. */
+  Listing allPods();
+
+  Listing certificateRequestsAndIssuers();
+
+  Listing cronJobs();
+
+  /** Returns the report that a backup or restore has left on a broker's volume. */
+  CompletableFuture<BackupReport> backupReport(String pod, String file);
+}

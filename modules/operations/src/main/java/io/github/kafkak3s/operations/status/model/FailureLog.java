@@ -1,0 +1,373 @@
+package io.github.kafkak3s.operations.status.model;
+
+import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.core.diagnostics.SecretMask;
+import io.github.kafkak3s.core.kafka.JsonLog;
+import io.github.kafkak3s.operations.status.text.Timestamps;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the cause of a failure in a container log. The cause is rarely the last line, because Kafka
+ * logs follow-up errors during its orderly shutdown.
+ */
+public final class FailureLog {
+  /** Matches Kafka's log format: {@code [date] ERROR text (logger)}. */
+  private static final Pattern LOG_ENTRY =
+      Pattern.compile("\\[?[0-9]{4}-[0-9]{2}-[0-9]{2}[^A-Z]*\\]? *([A-Z]{4,5})\\b *(.*)");
+
+  private static final Pattern TIME = Pattern.compile("\\[?([0-9-]{10}) ([0-9:]{8})");
+  private static final Pattern LOGGER_NAME_SUFFIX = Pattern.compile(" \\([\\w.$]+\\)$");
+  private static final Pattern STACK_FRAME =
+      Pattern.compile("\\s+(at [^ ]+\\(.*\\)|\\.{3} [0-9]+ (more|common frames omitted))");
+  private static final Pattern EXCEPTION_LINE =
+      Pattern.compile("(?:Caused by: |Exception in thread \"[^\"]*\" |Suppressed: )?"
+          + "((?:[a-z_][\\w$]*\\.)+[\\w$]*(?:Exception|Error|Failure))(?:: (.*))?");
+
+  private static final Pattern KAFKA_EXCEPTION =
+      Pattern.compile("(Caused by: )?org\\.apache\\.kafka\\.[\\w.$]+: .+");
+
+  /** Matches generic exception classes, whose names add no information. */
+  private static final Pattern GENERIC_EXCEPTION = Pattern.compile(
+      "(Runtime|Config|Kafka|IllegalArgument|IllegalState|IO|Execution|Completion)Exception");
+
+  /** Messages that mark a fatal error, most specific first. */
+  private static final List<String> FATAL_MESSAGES = List.of(
+      "Exiting Kafka due to fatal exception",
+      "Fatal error during",
+      "Encountered fatal fault",
+      "Exception in thread \"main\"",
+      "Received a fatal error",
+      "Shutting down because");
+
+  /**
+   * Matches error messages that the JVM, the shell or a start script prints before Kafka starts.
+   */
+  private static final Pattern STARTUP_ERROR = Pattern.compile(
+      "exec format error|Error: (?!Server)|Error occurred during initialization|Unrecognized (VM )?option|Invalid maximum"
+          + "|Conflicting collector|[Nn]o such file or directory|Permission denied|Read-only file system"
+          + "|: not found|is required|not set|FAILED|No space left|OutOfMemoryError|[Cc]annot |must not");
+
+  /**
+   * Matches the generic lines that a JVM prints next to the actual cause when it fails to start.
+   */
+  private static final Pattern GENERIC_JVM_ERROR =
+      Pattern.compile("Error occurred during initialization of VM|Error: (Could not create the"
+          + " Java Virtual Machine|A fatal exception has).*|agent library failed to init.*"
+          + "|^FATAL ERROR in native.*");
+
+  private static final Pattern VOTERS = Pattern.compile("\\bvoters=\\[([0-9, ]+)]");
+
+  private static final Pattern RAFT_TRANSITION =
+      Pattern.compile("Completed transition to (\\w+)\\(");
+  private static final Pattern TLS_ERROR = Pattern.compile("ertificate|SSL|PEM|[Kk]eystore");
+
+  private static final String REJECTED_REGISTRATION =
+      "returned error DUPLICATE_BROKER_REGISTRATION";
+
+  /**
+   * The maximum number of rejected broker registrations that is considered normal. After a crash,
+   * the broker's old session blocks registration for 9 seconds, and the broker retries every 2
+   * seconds.
+   */
+  private static final int MAX_REJECTED_REGISTRATIONS = 7;
+
+  private static final int RECENT_LINES = 400;
+
+  /**
+   * Matches errors that do not go away by themselves: a mismatched cluster id or a duplicate node
+   * id. Kafka logs some of them at INFO level.
+   */
+  private static final Pattern ID_CONFLICT =
+      Pattern.compile("INCONSISTENT_CLUSTER_ID|doesn't match the local key");
+
+  private static final int MIN_REPEATS = 3;
+
+  /**
+   * A message that is ignored as a failure cause: a controller logs it at ERROR level on a busy
+   * machine, but keeps running.
+   */
+  private static final String SLOW_EVENT = "Exceptionally slow controller event";
+
+  /** Matches the API server's response when no log is available. */
+  private static final Pattern LOG_UNAVAILABLE_MESSAGE =
+      Pattern.compile("Error from server.*|unable to retrieve container logs .*");
+
+  /** A pattern match in a log line, with the line's timestamp. */
+  public record TimedMatch(Instant time, MatchResult match) {}
+
+  private final List<String> lines;
+
+  /** Parses a log. Secrets are masked in the error messages that this class returns. */
+  public FailureLog(String text) {
+    this.lines = JsonLog.toText(text)
+        .lines()
+        .filter(line -> !LOG_UNAVAILABLE_MESSAGE.matcher(line).matches())
+        .toList();
+  }
+
+  /** Returns the failure message with its cause, or empty if the log shows no failure. */
+  public Optional<String> findFailureReason() {
+    for (String sign : FATAL_MESSAGES) {
+      Optional<Integer> fatal = indexOfFirstLine(line -> line.contains(sign));
+      if (fatal.isPresent()) {
+        return fatal.map(this::errorMessageAt);
+      }
+    }
+    Predicate<String> isPlainError = line -> !LOG_ENTRY.matcher(line).matches()
+        && (EXCEPTION_LINE.matcher(line).matches()
+            || STARTUP_ERROR.matcher(line).find());
+    return indexOfFirstLine(
+            line -> parseLogLevel(line).matches("ERROR|FATAL") && !line.contains(SLOW_EVENT))
+        .map(this::errorMessageAt)
+        .or(() -> indexOfFirstLine(line -> GENERIC_JVM_ERROR.matcher(line).find())
+            .map(this::jvmStartupCause))
+        .or(() -> indexOfFirstLine(isPlainError).map(this::errorMessageAt));
+  }
+
+  /** Returns the actual cause printed next to a generic JVM startup error. */
+  private String jvmStartupCause(int generic) {
+    String hint = GENERIC_JVM_ERROR.matcher(lines.get(generic)).replaceAll("").strip();
+    int after = generic + 1;
+    boolean isBefore = generic > 0
+        && (after == lines.size() || GENERIC_JVM_ERROR.matcher(lines.get(after)).find());
+    String cause =
+        maskedMessage(lines.get(isBefore ? generic - 1 : Math.min(after, lines.size() - 1)));
+    return hint.startsWith("Did you mean") ? cause + ". " + hint : cause;
+  }
+
+  private Optional<Integer> indexOfFirstLine(Predicate<String> filter) {
+    return lines.stream().filter(filter).findFirst().map(lines::indexOf);
+  }
+
+  public Optional<String> rootCause() {
+    List<String> thrown =
+        lines.stream().filter(line -> EXCEPTION_LINE.matcher(line).matches()).toList();
+    return thrown.stream()
+        .filter(line -> line.startsWith("Caused by: "))
+        .reduce((before, last) -> last)
+        .or(() -> thrown.stream().findFirst())
+        .map(FailureLog::parseExceptionMessage);
+  }
+
+  /** Returns the voter ids that the Kafka node last logged. */
+  public List<Integer> voters() {
+    return lastMatchOf(VOTERS).stream()
+        .flatMap(voters -> Stream.of(voters.split(", ?")))
+        .map(id -> Digits.parseOrMinusOne(id, 9))
+        .toList();
+  }
+
+  /** Returns the pattern matches in lines logged after the given time. */
+  public Stream<TimedMatch> matchesSince(Instant start, Pattern pattern) {
+    return lines.stream()
+        .flatMap(line -> parseTimestamp(line).filter(start::isBefore).stream()
+            .flatMap(
+                time -> pattern.matcher(line).results().map(found -> new TimedMatch(time, found))));
+  }
+
+  /**
+   * Returns whether the Kafka node is the quorum leader. A leader resigns when it loses its
+   * majority.
+   */
+  boolean isLeader() {
+    return lastMatchOf(RAFT_TRANSITION).filter(state -> state.equals("Leader")).isPresent();
+  }
+
+  /**
+   * Returns whether the Kafka node has logged a Raft state transition, which implies that it has
+   * loaded its certificate.
+   */
+  public boolean hasLoggedRaftTransition() {
+    return lastMatchOf(RAFT_TRANSITION).isPresent();
+  }
+
+  /** Returns how many elections the Kafka node has started since the given time. */
+  public long countElectionsSince(Instant start) {
+    return matchesSince(start, RAFT_TRANSITION)
+        .filter(line -> line.match().group(1).matches("(Prospective|Candidate)State"))
+        .count();
+  }
+
+  /** Returns group 1 of the last match of a pattern. */
+  private Optional<String> lastMatchOf(Pattern pattern) {
+    return lines.stream()
+        .flatMap(line -> pattern.matcher(line).results())
+        .reduce((before, last) -> last)
+        .map(found -> found.group(1));
+  }
+
+  /** Returns the timestamp of a log entry, assuming that Kafka logs in UTC. */
+  private static Optional<Instant> parseTimestamp(String line) {
+    Matcher time = TIME.matcher(line);
+    return time.lookingAt()
+        ? Timestamps.parse(time.group(1) + "T" + time.group(2) + "Z")
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether a failure reason is a missing quorum, which is a symptom of another problem.
+   */
+  public static boolean isQuorumFailure(String reason) {
+    return reason.contains("acknowledge that we are caught up")
+        || reason.contains("register with the controller quorum");
+  }
+
+  /** Returns whether a message is about a TLS handshake, a certificate or a key. */
+  public static boolean isTlsError(String message) {
+    return TLS_ERROR.matcher(message).find();
+  }
+
+  /** Returns the level of a log entry, or an empty string if the line does not start an entry. */
+  private static String parseLogLevel(String line) {
+    Matcher entry = LOG_ENTRY.matcher(line);
+    return entry.matches() ? entry.group(1) : "";
+  }
+
+  /** Returns whether the broker has logged that it is recovering from an unclean shutdown. */
+  public boolean isRecovering() {
+    return lines.stream().anyMatch(line -> line.contains("no clean shutdown file was found"));
+  }
+
+  public boolean hasMessage(ReleasedMessage message, String value) {
+    return lines.stream().flatMap(line -> message.valueIn(line).stream()).anyMatch(value::equals);
+  }
+
+  public boolean hasStarted() {
+    return findKafkaStartedLine().isPresent();
+  }
+
+  /** Returns when Kafka finished starting, assuming that it logs in UTC. */
+  public Optional<Instant> startTime() {
+    return findKafkaStartedLine().flatMap(FailureLog::parseTimestamp);
+  }
+
+  private Optional<String> findKafkaStartedLine() {
+    return lines.stream().filter(line -> line.contains("Kafka Server started")).findFirst();
+  }
+
+  /** Returns the last non-blank line that is not a stack frame. */
+  public Optional<String> lastLine() {
+    return lines.stream()
+        .filter(line -> !line.isBlank()
+            && !ReleasedMessage.NOTHING_CHANGED.appearsIn(line)
+            && !STACK_FRAME.matcher(line).matches())
+        .reduce((before, last) -> last)
+        .map(FailureLog::maskedMessage);
+  }
+
+  /**
+   * Returns the exception that follows a line, or the line's own message if no exception follows.
+   */
+  private String errorMessageAt(int start) {
+    String own = maskedMessage(lines.get(start));
+    List<String> thrown = new ArrayList<>();
+    // Prefer the innermost Kafka exception, because wrappers and JDK exceptions are less specific.
+    String ofKafka = "";
+    if (EXCEPTION_LINE.matcher(lines.get(start)).matches()) {
+      thrown.add(parseExceptionMessage(lines.get(start)));
+    }
+    for (int i = start + 1; i < lines.size(); i++) {
+      String line = lines.get(i);
+      if (LOG_ENTRY.matcher(line).matches() || line.startsWith("Exception in thread")) {
+        break;
+      }
+      if (EXCEPTION_LINE.matcher(line).matches()) {
+        thrown.add(parseExceptionMessage(line));
+        ofKafka = KAFKA_EXCEPTION.matcher(line).lookingAt() ? parseExceptionMessage(line) : ofKafka;
+      }
+    }
+    if (thrown.isEmpty()) {
+      return own;
+    }
+    String first = ofKafka.isEmpty() ? thrown.get(0) : ofKafka;
+    String last = thrown.get(thrown.size() - 1);
+    if (first.contains(last) || last.indexOf(' ') < 0 && !ofKafka.isEmpty()) {
+      return first;
+    }
+    return last.contains(first) ? last : first + ", because of " + last;
+  }
+
+  /**
+   * Returns the message of an exception, prefixed with its class name unless the class is generic.
+   */
+  private static String parseExceptionMessage(String line) {
+    Matcher thrown = EXCEPTION_LINE.matcher(line);
+    if (!thrown.matches()) {
+      return line.strip();
+    }
+    String type = thrown.group(1).substring(thrown.group(1).lastIndexOf('.') + 1);
+    String message =
+        thrown.group(2) == null ? "" : SecretMask.mask(thrown.group(2).strip(), "", false);
+    boolean isGeneral = GENERIC_EXCEPTION.matcher(type).matches();
+    return message.isEmpty() ? type : isGeneral ? message : type + ": " + message;
+  }
+
+  private static String maskedMessage(String line) {
+    Matcher entry = LOG_ENTRY.matcher(line);
+    String words = LOGGER_NAME_SUFFIX
+        .matcher(entry.matches() ? entry.group(2) : line.strip())
+        .replaceFirst("");
+    return SecretMask.mask(words, "", false);
+  }
+
+  /** Returns the last message about a cluster id or node id conflict. */
+  public Optional<String> findIdConflict() {
+    List<String> rejected =
+        lines.stream().filter(line -> line.contains(REJECTED_REGISTRATION)).toList();
+    return Stream.concat(
+            lines.stream().filter(line -> ID_CONFLICT.matcher(line).find()),
+            rejected.stream().skip(MAX_REJECTED_REGISTRATIONS))
+        .reduce((before, last) -> last)
+        .map(FailureLog::maskedMessage);
+  }
+
+  /**
+   * Returns the warnings that occur at least three times in the recent lines, and at least once in
+   * the last minute of the log. The most frequent warning comes first.
+   *
+   * @param certificateLoadTime the time at which the pods loaded their current certificates;
+   *     earlier TLS errors are ignored, because they concern pods that have since been replaced
+   */
+  List<String> repeatedWarnings(Instant certificateLoadTime) {
+    Map<String, List<String>> kinds = new LinkedHashMap<>();
+    Map<String, Instant> last = new HashMap<>();
+    Instant end = lines.stream()
+        .flatMap(line -> parseTimestamp(line).stream())
+        .reduce((before, after) -> after)
+        .orElse(Instant.MAX);
+    for (int i = Math.max(0, lines.size() - RECENT_LINES); i < lines.size(); i++) {
+      String level = parseLogLevel(lines.get(i));
+      if (!level.isEmpty()
+          && (!level.matches("INFO|DEBUG|TRACE")
+              || ID_CONFLICT.matcher(lines.get(i)).find())) {
+        String words = errorMessageAt(i);
+        String kind = words.replaceAll("[0-9]+", "0");
+        Instant time = parseTimestamp(lines.get(i)).orElse(end);
+        if (time.isAfter(certificateLoadTime) || !isTlsError(words)) {
+          kinds.computeIfAbsent(kind, each -> new ArrayList<>()).add(words);
+          last.put(kind, time);
+        }
+      }
+    }
+    return kinds.entrySet().stream()
+        .filter(each -> each.getValue().size() >= MIN_REPEATS
+            && last.get(each.getKey()).plusSeconds(60).isAfter(end))
+        .map(Map.Entry::getValue)
+        .sorted(Comparator.comparing(each -> -each.size()))
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,136 @@
+package io.github.kafkak3s.operations.status.model;
+
+import io.github.kafkak3s.core.kubernetes.Quantity;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.PersistentVolume;
+import io.github.kafkak3s.operations.status.text.Timestamps;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The Kubernetes nodes, PersistentVolumes and StorageClasses. Empty if the user lacks permission to
+ * list them.
+ */
+public record KubernetesNodes(LiveObjects objects) {
+  private static final String SELECTED_NODE_ANNOTATION = "volume.kubernetes.io/selected-node";
+
+  public boolean isKnown() {
+    return !objects.ofKind("Node").isEmpty();
+  }
+
+  /** Returns whether a Kubernetes node was removed from the cluster. */
+  public boolean isRemoved(String name) {
+    return isKnown() && objects.find("Node", name).isEmpty();
+  }
+
+  /** Returns whether a Kubernetes node is not ready. */
+  public boolean isDown(String name) {
+    return readyCondition(name)
+        .filter(each -> !each.textAt("status").equals("True"))
+        .isPresent();
+  }
+
+  public boolean isUnreadyButReporting(String name) {
+    return readyCondition(name)
+        .filter(each -> each.textAt("status").equals("False"))
+        .isPresent();
+  }
+
+  /** Returns the transition time and message of a Kubernetes node's {@code Ready} condition. */
+  public String readyMessage(String name) {
+    return readyCondition(name)
+        .map(each -> name + " has been in this state since "
+            + Timestamps.format(Timestamps.parse(each.textAt("lastTransitionTime"))) + ": "
+            + each.textAt("message"))
+        .orElse("");
+  }
+
+  private Optional<YamlNode> readyCondition(String name) {
+    return objects.find("Node", name).flatMap(node -> PodState.condition(node, "Ready"));
+  }
+
+  public List<String> cordonedNodeNames() {
+    return namesOfMatchingNodes(
+        node -> node.node().textAt("spec", "unschedulable").equals("true"));
+  }
+
+  /** Returns the Kubernetes nodes that have the given condition, such as {@code DiskPressure}. */
+  public List<String> nodesWithCondition(String pressure) {
+    return namesOfMatchingNodes(node -> PodState.isConditionTrue(node, pressure));
+  }
+
+  private List<String> namesOfMatchingNodes(Predicate<K8sObject> filter) {
+    return objects.ofKind("Node").stream().filter(filter).map(K8sObject::name).toList();
+  }
+
+  /** Returns the allocatable {@code memory} or {@code cpu} of the largest Kubernetes node. */
+  public Optional<Quantity> maxAllocatable(String resource) {
+    return objects.ofKind("Node").stream()
+        .map(node -> node.node().textAt("status", "allocatable", resource))
+        .flatMap(text -> Quantity.parse(text).stream())
+        .max(Comparator.naturalOrder());
+  }
+
+  public List<String> storageClasses() {
+    return objects.ofKind("StorageClass").stream().map(K8sObject::name).toList();
+  }
+
+  /**
+   * Returns the Kubernetes node that holds a PVC's volume, or empty if the volume is not tied to a
+   * node.
+   */
+  Optional<String> nodeOfPvc(K8sObject claim) {
+    Optional<K8sObject> volume =
+        objects.find("PersistentVolume", claim.node().textAt("spec", "volumeName"));
+    return volume.isPresent()
+        ? new PersistentVolume(volume.get()).pinnedNodeName()
+        : Optional.ofNullable(claim.annotations().get(SELECTED_NODE_ANNOTATION));
+  }
+
+  /** Returns the directory of a PVC's volume on its Kubernetes node, if the volume is local. */
+  public Optional<String> hostDirectoryOfPvc(K8sObject claim) {
+    return objects
+        .find("PersistentVolume", claim.node().textAt("spec", "volumeName"))
+        .map(volume -> volume.node().textAt("spec", "local", "path")
+            + volume.node().textAt("spec", "hostPath", "path"))
+        .filter(path -> !path.isEmpty());
+  }
+
+  /**
+   * Returns the new name of a Kubernetes node that is down, if the same machine has rejoined as a
+   * ready node under another name.
+   */
+  public Optional<String> findRenamedNode(String name) {
+    return objects.find("Node", name).stream()
+        .flatMap(old -> objects.ofKind("Node").stream()
+            .filter(other -> PodState.isConditionTrue(other, "Ready") && isSameMachine(old, other)))
+        .map(K8sObject::name)
+        .filter(other -> !other.equals(name))
+        .findFirst();
+  }
+
+  /**
+   * Returns whether two Kubernetes nodes are the same machine. Machines cloned from one image share
+   * a machine id, so the IP address or the system UUID must match as well.
+   */
+  private static boolean isSameMachine(K8sObject first, K8sObject second) {
+    Predicate<String> shares = field -> {
+      String value = first.node().textAt("status", "nodeInfo", field);
+      return !value.isEmpty() && value.equals(second.node().textAt("status", "nodeInfo", field));
+    };
+    return shares.test("machineID")
+        && (shares.test("systemUUID")
+            || !Collections.disjoint(addresses(first), addresses(second)));
+  }
+
+  private static List<String> addresses(K8sObject node) {
+    return node.node().itemsAt("status", "addresses").stream()
+        .filter(each -> each.textAt("type").equals("InternalIP"))
+        .map(each -> each.textAt("address"))
+        .toList();
+  }
+}

@@ -1,0 +1,82 @@
+package io.github.kafkak3s.operations.status.model;
+
+import io.github.kafkak3s.core.diagnostics.Digits;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The disks of the running brokers. All sizes are in bytes.
+ *
+ * @param disks the working log directories, keyed by broker id
+ */
+public record LogDirs(Map<Integer, List<Disk>> disks) {
+  /**
+   * A log directory.
+   *
+   * @param total the size of its file system; 0 if unknown
+   * @param replicas the size of each replica, keyed by partition name
+   */
+  public record Disk(long total, long free, Map<String, Long> replicas) {
+    /**
+     * Returns how many bytes may be moved to this disk. Like the provisioner, this method allows at
+     * most half of the free space to be used, and keeps 10% of the disk free.
+     */
+    public long usableBytes() {
+      return total == 0 ? Long.MAX_VALUE : Math.max(0, Math.min(free / 2, free - total / 10));
+    }
+  }
+
+  /** Parses a number of bytes; returns 0 if the text is not such a number. */
+  public static long parseBytes(String text) {
+    return Digits.isNumber(text, 18) ? Long.parseLong(text) : 0;
+  }
+
+  private Stream<Disk> disksOf(int broker) {
+    return disks.getOrDefault(broker, List.of()).stream();
+  }
+
+  public long largestReplicaBytes(Partition partition) {
+    return partition.replicas().stream()
+        .mapToLong(id -> replicaBytes(partition, id))
+        .max()
+        .orElse(0);
+  }
+
+  long replicaBytes(Partition partition, int broker) {
+    return disksOf(broker)
+        .mapToLong(disk -> disk.replicas().getOrDefault(partition.name(), 0L))
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns the total size of a broker's replicas. */
+  public long usedBytes(int broker) {
+    return disksOf(broker)
+        .flatMap(disk -> disk.replicas().values().stream())
+        .mapToLong(Long::longValue)
+        .sum();
+  }
+
+  /**
+   * Returns the broker's disk with the least usable space. That disk limits what can be moved to
+   * the broker, because Kafka may place a new replica on any disk.
+   */
+  public Optional<Disk> fullestDisk(int broker) {
+    return disksOf(broker)
+        .filter(disk -> disk.total() > 0)
+        .min(Comparator.comparingLong(Disk::usableBytes));
+  }
+
+  /**
+   * Returns whether a broker has enough disk space for the provisioner to copy a partition to it.
+   * Returns true if the space is unknown.
+   */
+  boolean hasRoom(int broker, Partition partition) {
+    return fullestDisk(broker)
+        .map(disk -> largestReplicaBytes(partition) <= disk.usableBytes())
+        .orElse(true);
+  }
+}

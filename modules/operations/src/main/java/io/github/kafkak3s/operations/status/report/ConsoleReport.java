@@ -1,0 +1,131 @@
+package io.github.kafkak3s.operations.status.report;
+
+import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.operations.status.diagnosis.WriteAvailability;
+import io.github.kafkak3s.operations.status.model.KafkaState;
+import io.github.kafkak3s.operations.status.model.ManifestDrift;
+import io.github.kafkak3s.operations.status.model.PendingMoves;
+import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.text.Lines;
+import io.github.kafkak3s.operations.status.text.NameLists;
+import io.github.kafkak3s.operations.status.text.Timestamps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Formats the overview that precedes the problems on the console. */
+public record ConsoleReport(StatusContext context) {
+  /**
+   * Returns the first line.
+   *
+   * @param source the queried cluster, such as {@code context k3s}; empty for saved output
+   * @param writes whether clients can write; empty if Kafka has not responded yet
+   */
+  public String headline(String source, Optional<WriteAvailability> writes) {
+    int ready = context.kafkaPods(PodState::isReady).size();
+    // More pods can be ready than the manifests declare if the API server rejected a scale-down.
+    int total = Math.max(ready, context.expectedPodCount());
+    return "Cluster " + context.committed().name() + (source.isEmpty() ? "" : " in " + source)
+        + ": " + writes.map(each -> each.text() + ". ").orElse("") + ready + " of " + total
+        + " pods are ready";
+  }
+
+  /** Returns a line about logs that could not be read. Call it after the diagnosis. */
+  public Optional<String> missingLogs() {
+    List<String> pods = context.details().podsWithLogTimeout();
+    return pods.isEmpty()
+        ? Optional.empty()
+        : Optional.of("  the diagnosis may be incomplete, because reading the logs timed out for "
+            + NameLists.joinNames(pods));
+  }
+
+  /** Returns the last line for a cluster without problems. */
+  public String summary() {
+    String name = context.committed().name();
+    if (context.isStopped()) {
+      return name + " is stopped on purpose, as the committed manifests specify";
+    }
+    String match = "and the cluster matches the committed manifests";
+    if (context.kafka().leader().isEmpty()) {
+      return "No problem was found. All pods are ready, " + match;
+    }
+    return name + " is healthy. All pods are ready, "
+        + (context.kafka().partitions().isEmpty() ? "" : "all partitions are in sync, ") + match;
+  }
+
+  public List<String> podTable() {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("pod", "node", "role", "ready since", "restarts"));
+    for (PodState pod : context.kafkaPods()) {
+      rows.add(List.of(
+          pod.name(),
+          pod.nodeName().isEmpty() ? "–" : pod.nodeName(),
+          formatRoles(context.committed().node(pod.name())),
+          pod.isReady() ? Timestamps.format(pod.readySince()) : "not ready",
+          Integer.toString(pod.restarts())));
+    }
+    return Lines.formatTable(rows);
+  }
+
+  public List<String> clusterLines(PendingMoves moves, ManifestDrift differences) {
+    KafkaState kafka = context.kafka();
+    List<String> lines = new ArrayList<>();
+    if (kafka.leader().isPresent()) {
+      lines.add(
+          "  quorum: leader " + context.committed().podNameOf(kafka.leader().getAsInt()) + ", "
+              + kafka.quorum().voters() + (kafka.quorum().voters() == 1 ? " voter" : " voters"));
+    }
+    if (!kafka.query().notQueried().isEmpty()) {
+      lines.add("  quorum: unknown, because the query failed: " + kafka.query().notQueried());
+    }
+    int all = kafka.partitions().size();
+    int outOfSync = kafka.underReplicatedPartitions().size();
+    if (all > 0) {
+      lines.add("  partitions: " + all + ", " + describeSync(all, outOfSync));
+    }
+    if (moves.isPending()) {
+      lines.add("  move: " + moves.describeProgress());
+    }
+    lines.addAll(Lines.formatTable(new BrokerTable(context.committed(), kafka, moves).rows()));
+    if (context.kafkaPods().size() > 1) {
+      context.dns().singleReplicaNotice().ifPresent(notice -> lines.add("  CoreDNS: " + notice));
+    }
+    int changes = differences.all().size();
+    lines.add("  manifests: "
+        + describeDifferences(changes)
+        + context.committed().directory()
+        + (differences.unknownKinds().isEmpty()
+            ? ""
+            : ". These kinds could not be compared: "
+                + NameLists.joinNames(List.copyOf(differences.unknownKinds()))));
+    context.errors().forEach(words -> lines.add("  a kubectl query failed: " + words));
+    return lines;
+  }
+
+  private static String formatRoles(Optional<KafkaNode> node) {
+    return node.filter(each -> !each.roles().isEmpty())
+        .map(each -> Stream.of(Role.values())
+            .filter(each.roles()::contains)
+            .map(Role::configValue)
+            .collect(Collectors.joining(", ")))
+        .orElse("–");
+  }
+
+  private static String describeSync(int partitions, int outOfSync) {
+    if (outOfSync == 0) {
+      return "all in sync";
+    }
+    return (outOfSync == partitions ? "all" : outOfSync) + " under-replicated";
+  }
+
+  private static String describeDifferences(int count) {
+    if (count == 0) {
+      return "the cluster matches ";
+    }
+    return count + (count == 1 ? " difference" : " differences") + " between the cluster and ";
+  }
+}
