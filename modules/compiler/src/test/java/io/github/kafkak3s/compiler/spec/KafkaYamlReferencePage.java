@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -31,8 +32,20 @@ final class KafkaYamlReferencePage {
       are supported; duplicate keys, multiple documents and custom tags are not.
 
       A list of simple values needs no brackets: `reads: orders` means `reads: [orders]`. A topic or user with default settings
-      needs only its name: `topics: [orders, payments]`. Kafka's own config properties whose names end in `.ms`, `.seconds`,
-      `.minutes` or `.hours` also accept [a duration](#types), as in `retention.ms: 7d`.
+      needs only its name: `topics: [orders, payments]`. Inside `{ }`, a list needs its brackets.
+
+      Kafka's own config properties and quotas accept units:
+
+      | value | examples | rejected as ambiguous |
+      |---|---|---|
+      | [a duration](#types) | `retention.ms: 7d`, `log.retention.hours: 2 weeks` | `1y`, and `6m` as a retention |
+      | a size | `retention.bytes: 1Gi`, `max.message.bytes: 5MiB`, `segment.bytes: 1G` (10⁹) | `1GB`, `512m` |
+      | a rate | `producer_byte_rate: 10Mi`, `consumer_byte_rate: 10MiB/s` | `10MB` |
+      | a number | `flush.messages: 100_000` | `100,000` |
+      | no retention limit | `retention.ms: forever`, `retention.bytes: unlimited`, or `-1` | `never`, `none` |
+
+      A number that seems to lack its unit, such as `retention.ms: 7`, gets a warning. The properties of Kafka plugins are
+      passed on unchanged.
 
       `environments` declares variants of the cluster. Each entry is a JSON Merge Patch (RFC 7396) on `metadata` and `spec`.
       If it is present, only the environments are compiled, each into a directory with its name
@@ -67,7 +80,7 @@ final class KafkaYamlReferencePage {
     Map<String, String> types = new TreeMap<>();
     sections.forEach((path, shape) -> {
       if (headings.get(shape).get(0).equals(path)) {
-        appendSection(page, headings.get(shape), shape, types);
+        appendSection(page, headings, shape, types);
       }
     });
     page.append("\n## Types\n\n| type | values |\n|---|---|\n");
@@ -99,17 +112,32 @@ final class KafkaYamlReferencePage {
   }
 
   private static void appendSection(
-      StringBuilder page, List<String> paths, SectionType<?> shape, Map<String, String> types) {
+      StringBuilder page,
+      Map<SectionType<?>, List<String>> headings,
+      SectionType<?> shape,
+      Map<String, String> types) {
+    List<String> paths = headings.get(shape);
     String heading = "`" + String.join("`, `", paths) + "`";
     page.append("\n## ").append(paths.get(0).isEmpty() ? "The file" : heading).append("\n\n");
     page.append("| field | value | default | meaning |\n|---|---|---|---|\n");
     for (Field<?, ?> field : shape.fields()) {
-      page.append("| `").append(field.name()).append("` | ");
+      page.append("| ").append(linkToNestedSection(field, headings)).append(" | ");
       page.append(escapeTableCell(field.type().describeForReferencePage(types))).append(" | ");
       page.append(field.required() ? "**required**" : escapeTableCell(field.defaultDescription()))
           .append(" | ");
       page.append(escapeTableCell(field.doc())).append(" |\n");
     }
+  }
+
+  /** Returns a field's name, as a link if the field's value has a section of its own. */
+  private static String linkToNestedSection(
+      Field<?, ?> field, Map<SectionType<?>, List<String>> headings) {
+    String name = "`" + field.name() + "`";
+    return field.type().nestedSections().values().stream()
+        .findFirst()
+        .map(section -> String.join("-", headings.get(section)).toLowerCase(Locale.ROOT))
+        .map(heading -> "[%s](#%s)".formatted(name, heading.replaceAll("[^a-z0-9-]", "")))
+        .orElse(name);
   }
 
   /** Escapes text for a Markdown table cell. {@code <} needs no escaping inside code spans. */
