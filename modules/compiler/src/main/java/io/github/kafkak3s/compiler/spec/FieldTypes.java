@@ -93,7 +93,7 @@ final class FieldTypes {
 
     @Override
     public Optional<Quantity> parse(YamlScalar scalar, Findings findings) {
-      Optional<Quantity> quantity = Quantity.parse(scalar.text());
+      Optional<Quantity> quantity = Quantity.parse(NumberText.toQuantityNotation(scalar.text()));
       if (quantity.isEmpty() || quantity.get().amount().signum() == 0) {
         return ValueTypes.reportInvalid(
             scalar, description(), suggestKubernetesNotation(scalar.text()), WRONG_TYPE, findings);
@@ -128,7 +128,7 @@ final class FieldTypes {
   }
 
   private record HeapType() implements ValueType.Scalar<Integer> {
-    private static final String SYNTAX = "([0-9]{1,7})([mMgG])";
+    private static final String SYNTAX = "([0-9]{1,7}) ?([mMgG])(?:iB?)?";
 
     @Override
     public Optional<Integer> parse(YamlScalar scalar, Findings findings) {
@@ -139,9 +139,7 @@ final class FieldTypes {
         return ValueTypes.reportInvalid(
             scalar,
             description(),
-            scalar.text().endsWith("i")
-                ? "use the unit \"m\" or \"g\", because the JVM does not accept \"Mi\" or \"Gi\""
-                : "",
+            "write a whole number with the unit m, g, Mi or Gi",
             WRONG_TYPE,
             findings);
       }
@@ -150,7 +148,7 @@ final class FieldTypes {
 
     @Override
     public Map<String, Object> schema(boolean partial) {
-      return Map.of("type", "string", "pattern", "^[0-9]{1,7}[mMgG]$");
+      return Map.of("type", "string", "pattern", "^" + SYNTAX + "$");
     }
 
     @Override
@@ -181,7 +179,7 @@ final class FieldTypes {
         }
         Optional<String> text = readPropertyValue(entry.value(), findings)
             .flatMap(value ->
-                DurationProperties.convert(name, value, entry.value().location(), findings));
+                new ConfigValue(name, value, entry.value().location(), findings).toPropertyText());
         if (text.isPresent()) {
           options.put(
               name, new Option(text.get(), entry.keyLocation(), entry.value().location()));

@@ -91,7 +91,8 @@ public final class KafkaFileReader {
     if (!(root.get() instanceof YamlMap map)) {
       return ValueTypes.reportWrongType(root.get(), "a map that starts with apiVersion", findings);
     }
-    if (!hasSupportedApiVersionAndKind(map, findings)) {
+    SplitValues.reportAll(map, text, findings);
+    if (!hasSupportedApiVersionAndKind(map, findings) || findings.errorCount() > before) {
       return Optional.empty();
     }
     List<KafkaFile> files = new ArrayList<>();

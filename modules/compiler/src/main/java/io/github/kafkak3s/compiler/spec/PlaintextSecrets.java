@@ -32,6 +32,10 @@ public final class PlaintextSecrets {
         root, "", root.location(), findings, Collections.newSetFromMap(new IdentityHashMap<>()));
   }
 
+  static boolean isSecretName(String name) {
+    return SECRET_NAME.matcher(name).matches();
+  }
+
   private static void scanNode(
       YamlNode node,
       String name,
@@ -48,7 +52,7 @@ public final class PlaintextSecrets {
       }
     } else if (node instanceof YamlScalar scalar && !scalar.isNull()) {
       boolean isKey = scalar.text().contains("PRIVATE KEY-----");
-      boolean hasSecretName = SECRET_NAME.matcher(name).matches();
+      boolean hasSecretName = isSecretName(name);
       if (isKey || hasSecretName && !isProviderReferenceOrEmpty(scalar.text())) {
         reportSecret(name, keyLocation, findings);
       } else if (name.isEmpty() && SECRET_ARGUMENT.matcher(scalar.text()).matches()) {

@@ -79,10 +79,10 @@ public final class UserSpec extends SpecSection<UserSpec> {
               "a quota name (producer_byte_rate, consumer_byte_rate, request_percentage or"
                   + " controller_mutation_rate)",
               "producer_byte_rate|consumer_byte_rate|request_percentage|controller_mutation_rate"),
-          ValueTypes.integer(1, Integer.MAX_VALUE)),
+          new QuotaType()),
       Map.of(),
       "none",
-      "Kafka client quotas, such as `{producer_byte_rate: 10485760}`.");
+      "Kafka client quotas, such as `{producer_byte_rate: 10Mi}`. Rates are per second and broker.");
   public static final Field<UserSpec, Boolean> SUPER_USER = SECTION_TYPE.optional(
       "superUser",
       ValueTypes.bool(),

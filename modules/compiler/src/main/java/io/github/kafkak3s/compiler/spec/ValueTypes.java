@@ -121,12 +121,13 @@ final class ValueTypes {
 
     @Override
     public Optional<Integer> parse(YamlScalar scalar, Findings findings) {
-      boolean digits = DIGITS.matcher(scalar.text()).matches();
+      String text = NumberText.withoutGrouping(scalar.text());
+      boolean digits = DIGITS.matcher(text).matches();
       if (!scalar.isPlain() || !digits) {
         return reportInvalid(
             scalar, description(), digits ? "write it without quotes" : "", WRONG_TYPE, findings);
       }
-      long value = Long.parseLong(scalar.text());
+      long value = Long.parseLong(text);
       if (value < min || value > max) {
         return reportInvalid(scalar, description(), "", WRONG_TYPE, findings);
       }
@@ -136,6 +137,11 @@ final class ValueTypes {
     @Override
     public Map<String, Object> schema(boolean partial) {
       Map<String, Object> schema = Json.object("type", "integer", "minimum", min);
+      if (max > 1000) {
+        // Editors parse 10_000 as a string.
+        schema.put("type", List.of("integer", "string"));
+        schema.put("pattern", "^" + NumberText.UNDERSCORE_GROUPS + "$");
+      }
       if (max != Integer.MAX_VALUE) {
         schema.put("maximum", max);
       }
