@@ -67,7 +67,17 @@ final class ClientDeployment {
    */
   static ClientDeployment start(
       TestProject project, TestNamespace namespace, String name, String secret) {
-    String type = ClientProgram.class.getName();
+    return start(project, namespace, name, secret, ClientProgram.class);
+  }
+
+  /** Starts another program, which must consist of one class file. */
+  static ClientDeployment start(
+      TestProject project,
+      TestNamespace namespace,
+      String name,
+      String secret,
+      Class<?> mainClass) {
+    String type = mainClass.getName();
     String path = type.replace('.', '/') + ".class";
     try (InputStream bytes = ClientProgram.class.getResourceAsStream("/" + path)) {
       String program = Base64.getEncoder().encodeToString(bytes.readAllBytes());
@@ -100,6 +110,10 @@ final class ClientDeployment {
       System.out.print(namespace.kubectl("logs", "deployment/" + name, "--tail=20"));
     }
     return counts;
+  }
+
+  String log() {
+    return namespace.kubectl("logs", "deployment/" + name);
   }
 
   void delete() {
