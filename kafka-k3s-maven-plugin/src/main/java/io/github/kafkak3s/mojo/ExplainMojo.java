@@ -2,6 +2,7 @@ package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.tasks.CompileStep;
 import io.github.kafkak3s.tasks.ExplainTask;
+import io.github.kafkak3s.tasks.SchemaTask;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
@@ -31,6 +32,13 @@ public final class ExplainMojo extends AbstractClusterMojo {
   private String page;
 
   /**
+   * The JSON Schema to print for your editor: {@code cluster} for kafka.yaml, or {@code team} for
+   * team files.
+   */
+  @Parameter(property = "schema")
+  private String schema;
+
+  /**
    * The name of the pod that the printed commands should apply to, for example the pod whose disk
    * has failed. Defaults to a controller pod, such as {@code kafka-2}.
    */
@@ -51,6 +59,10 @@ public final class ExplainMojo extends AbstractClusterMojo {
   @Override
   void run() throws TaskExecutionException, TaskFailureException {
     if (isSkippedInAllModules("explain", ExplainMojo.class, goal -> goal.skipExplain)) {
+      return;
+    }
+    if (schema != null && rule == null && page == null) {
+      new SchemaTask(schema).run();
       return;
     }
     new ExplainTask(module(), environment, pod, this::stepsPerModule, this::stepsPerCluster)

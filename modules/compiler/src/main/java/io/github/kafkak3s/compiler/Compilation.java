@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.TeamFile;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.Map;
  * @param bundles one bundle per environment, in file order; a single bundle if there are no
  *     environments
  * @param files the cluster definition of each bundle, by bundle directory
+ * @param allClusters the cluster definitions of all environments, including those without a bundle
  * @param environments the environment names; empty if the file declares none
  * @param images the content of images.txt, which lists the fully qualified images of all bundles,
  *     sorted, one per line
@@ -27,6 +29,7 @@ public record Compilation(
     String text,
     List<Bundle> bundles,
     Map<String, KafkaFile> files,
+    List<KafkaFile> allClusters,
     List<String> environments,
     String images,
     Map<String, String> extraManifestSources,
@@ -35,10 +38,16 @@ public record Compilation(
   public Compilation {
     bundles = List.copyOf(bundles);
     files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
+    allClusters = List.copyOf(allClusters);
     environments = List.copyOf(environments);
     extraManifestSources = Map.copyOf(extraManifestSources);
     notes = List.copyOf(notes);
     environmentConflicts = Collections.unmodifiableMap(new LinkedHashMap<>(environmentConflicts));
+  }
+
+  /** Returns the files that kafka.yaml includes, which are the same for all environments. */
+  public List<TeamFile> teamFiles() {
+    return allClusters.get(0).teamFiles();
   }
 
   /**
@@ -52,6 +61,7 @@ public record Compilation(
             .filter(bundle -> bundle.directory().equals(environment))
             .toList(),
         Map.of(environment, files.get(environment)),
+        allClusters,
         environments,
         images,
         extraManifestSources,

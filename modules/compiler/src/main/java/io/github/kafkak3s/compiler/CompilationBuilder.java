@@ -4,6 +4,7 @@ import io.github.kafkak3s.compiler.render.ImageList;
 import io.github.kafkak3s.compiler.spec.ImageSpec;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.TeamFile;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
 import io.github.kafkak3s.core.diagnostics.Finding;
@@ -45,6 +46,7 @@ final class CompilationBuilder {
     this.clusters = clusters;
     this.advice = new EnvironmentAdvice(
         file,
+        clusters.get(0).teamFiles().stream().map(TeamFile::name).toList(),
         clusters.stream()
             .map(KafkaFile::environment)
             .filter(name -> !name.isEmpty())
@@ -97,6 +99,7 @@ final class CompilationBuilder {
         text,
         bundles,
         sources,
+        clusters,
         advice.environments(),
         String.join("\n", images) + "\n",
         copies,

@@ -3,14 +3,13 @@ package io.github.kafkak3s.compiler;
 import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.yaml.YamlLimits;
-import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.manifests.bundle.OrderedParallel;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,9 +17,10 @@ import java.util.Optional;
  *
  * <pre>
  * kafka.yaml
- *   │ KafkaFileReader     parses one cluster per environment
+ *   │ KafkaFileReader     parses one cluster per environment, with its team files
  *   │ DefaultsSelector    selects the defaults of each cluster's committed bundle
  *   │ RenderedCluster     resolves the cluster and renders its manifests
+ *   │ TeamLimits          checks that each team file keeps to its prefixes
  *   │ ExtraManifests      adds the user's own manifests
  *   │ CompilationBuilder  combines the findings, notes and images of all clusters
  *   ▼
@@ -52,8 +52,7 @@ public final class KafkaCompiler {
    */
   public static Optional<Compilation> compile(
       Path base, Path file, Optional<CommittedBundles> committed, Findings findings) {
-    return YamlSource.read(file, displayNameOf(base, file), YamlLimits.KAFKA_YAML, findings)
-        .flatMap(text -> compile(base, file, text, committed, findings));
+    return compile(new SourceFiles(base, file), committed, findings);
   }
 
   /**
@@ -68,29 +67,30 @@ public final class KafkaCompiler {
    */
   public static Optional<Compilation> compile(
       Path base, Path file, String text, Optional<CommittedBundles> committed, Findings findings) {
+    return compile(new SourceFiles(base, file, Map.of(file, text)), committed, findings);
+  }
+
+  /** Compiles kafka.yaml and its team files. Returns empty if an error was reported. */
+  public static Optional<Compilation> compile(
+      SourceFiles sources, Optional<CommittedBundles> committed, Findings findings) {
     int before = findings.errorCount();
-    String name = displayNameOf(base, file);
-    Optional<List<KafkaFile>> read = KafkaFileReader.read(name, text, findings);
+    Path file = sources.kafkaYaml();
+    Optional<String> text = sources.read(file, findings);
+    Optional<List<KafkaFile>> read =
+        text.flatMap(content -> KafkaFileReader.read(sources, content, findings));
     if (read.isEmpty()) {
       return Optional.empty();
     }
     List<KafkaFile> clusters = read.get();
     DefaultsSelector defaults = new DefaultsSelector(committed, clusters);
-    ExtraManifests extras = new ExtraManifests(base, file.getParent());
-    CompilationBuilder environments = new CompilationBuilder(name, clusters);
+    ExtraManifests extras = new ExtraManifests(sources.base(), file.getParent());
+    CompilationBuilder environments = new CompilationBuilder(sources.nameOf(file), clusters);
     OrderedParallel.mapInOrder(
-        clusters,
-        MIN_ENVIRONMENTS_FOR_PARALLELISM,
-        defaults::render,
-        rendering -> environments.addCluster(rendering, extras.select(rendering)));
-    Compilation compilation = environments.toCompilation(text, findings);
+        clusters, MIN_ENVIRONMENTS_FOR_PARALLELISM, defaults::render, rendering -> {
+          TeamLimits.check(rendering);
+          environments.addCluster(rendering, extras.select(rendering));
+        });
+    Compilation compilation = environments.toCompilation(text.orElseThrow(), findings);
     return findings.errorCount() > before ? Optional.empty() : Optional.of(compilation);
-  }
-
-  private static String displayNameOf(Path base, Path file) {
-    // Keep the absolute path of a file on another Windows drive, which has no relative path.
-    boolean reachable = Objects.equals(base.getRoot(), file.getRoot());
-    String name = (reachable ? base.relativize(file) : file).toString();
-    return name.replace(file.getFileSystem().getSeparator(), "/");
   }
 }

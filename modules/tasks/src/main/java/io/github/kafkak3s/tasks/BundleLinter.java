@@ -2,6 +2,7 @@ package io.github.kafkak3s.tasks;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.TeamFile;
 import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -26,6 +27,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Runs the lint rules on bundles and collects the findings. */
 final class BundleLinter {
@@ -99,9 +101,14 @@ final class BundleLinter {
    */
   LintSettings lintCompiledManifests(
       String fileName, String outputName, Compilation compilation, Map<String, Integer> minIsr) {
-    texts.put(fileName, compilation.text());
-    run.addSuppressionComments(Map.of(fileName, compilation.text()));
-    run.setEnvironmentAdvice(new EnvironmentAdvice(fileName, compilation.environments()));
+    Map<String, String> sources = new TreeMap<>(Map.of(fileName, compilation.text()));
+    compilation.teamFiles().forEach(team -> sources.put(team.name(), team.text()));
+    texts.putAll(sources);
+    run.addSuppressionComments(sources);
+    run.setEnvironmentAdvice(new EnvironmentAdvice(
+        fileName,
+        compilation.teamFiles().stream().map(TeamFile::name).toList(),
+        compilation.environments()));
     LintSettings last = LintSettings.DEFAULT;
     for (Bundle bundle : compilation.bundles()) {
       last = applyFailOnOverride(LintContexts.toLintSettings(

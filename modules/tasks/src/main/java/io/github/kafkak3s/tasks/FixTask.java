@@ -2,6 +2,7 @@ package io.github.kafkak3s.tasks;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -18,13 +19,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** Applies automatic fixes to a kafka.yaml on disk and logs each edit. */
+/** Applies automatic fixes to a kafka.yaml and its team files on disk, and logs each edit. */
 record FixTask(CompileStep step, LintOptions options) {
   /**
    * Returns a function that compiles and lints the given kafka.yaml content, for all environments
@@ -35,64 +38,95 @@ record FixTask(CompileStep step, LintOptions options) {
    */
   static Function<String, LintOutcome> createLinter(
       ProjectPaths paths, LintOptions options, Path file, String outputName) {
-    return text -> {
-      Findings findings = new Findings();
-      Optional<Compilation> compilation = KafkaCompiler.compile(
-          paths.base(),
-          file,
-          text,
-          Optional.of(CommittedBundles.of(paths.base().resolve(outputName), outputName)),
-          findings);
-      if (compilation.isEmpty()) {
-        return new LintOutcome(false, findings.sorted(), Set.of());
-      }
-      BundleLinter lint = new BundleLinter(options, RegisteredRule.all(), Baseline.empty(), false);
-      LintReport report = lint.lintRun()
-          .finish(lint.lintCompiledManifests(
-              paths.relativeToProject(file), outputName, compilation.get(), Map.of()));
-      return new LintOutcome(true, report.findings(), lint.lintRun().unusedSuppressionLocations());
-    };
+    return text ->
+        lint(paths, options, new SourceFiles(paths.base(), file, Map.of(file, text)), outputName);
   }
 
-  /** Fixes the file. Does nothing if the file is missing or cannot be decoded. */
+  private static LintOutcome lint(
+      ProjectPaths paths, LintOptions options, SourceFiles sources, String outputName) {
+    Findings findings = new Findings();
+    Optional<Compilation> compilation = KafkaCompiler.compile(
+        sources,
+        Optional.of(CommittedBundles.of(paths.base().resolve(outputName), outputName)),
+        findings);
+    if (compilation.isEmpty()) {
+      return new LintOutcome(false, findings.sorted(), Set.of());
+    }
+    BundleLinter lint = new BundleLinter(options, RegisteredRule.all(), Baseline.empty(), false);
+    LintReport report = lint.lintRun()
+        .finish(lint.lintCompiledManifests(
+            paths.relativeToProject(sources.kafkaYaml()), outputName, compilation.get(), Map.of()));
+    return new LintOutcome(true, report.findings(), lint.lintRun().unusedSuppressionLocations());
+  }
+
+  /** Fixes kafka.yaml and its team files. Skips files that are missing or cannot be decoded. */
   void run() throws TaskExecutionException {
     if (!Files.isRegularFile(step.file())) {
       return;
     }
-    try {
-      Path file = step.file().toRealPath();
-      byte[] bytes = Files.readAllBytes(file);
-      Optional<String> text = YamlSource.decode(bytes, step.fileName(), new Findings());
-      if (text.isPresent()) {
-        applyFixes(file, bytes, text.get());
-      }
-    } catch (IOException e) {
-      throw new TaskExecutionException(
-          "Cannot fix " + step.kafkaYamlDisplayPath() + ": " + YamlSource.describeError(e), e);
+    List<Path> files = new SourceFiles(step.paths().base(), step.file()).paths();
+    if (!fixFilesWithFindings(files)) {
+      step.log()
+          .info(step.kafkaYamlDisplayPath() + " has no findings that can be fixed automatically");
+      return;
+    }
+    // A fixed compile error in one file can reveal lint findings in the others.
+    if (files.size() > 1) {
+      fixFilesWithFindings(files);
     }
   }
 
-  private void applyFixes(Path file, byte[] bytes, String text) throws IOException {
+  /** Returns whether any file was changed. */
+  private boolean fixFilesWithFindings(List<Path> files) throws TaskExecutionException {
+    Set<String> namesWithFindings = lintWith(Map.of()).findings().stream()
+        .map(finding -> finding.location().file())
+        .collect(Collectors.toSet());
+    boolean isChanged = false;
+    for (Path file : files) {
+      try {
+        if (Files.isRegularFile(file)
+            && namesWithFindings.contains(step.paths().relativeToProject(file))) {
+          isChanged |= fix(file);
+        }
+      } catch (IOException e) {
+        throw new TaskExecutionException(
+            "Cannot fix " + step.paths().displayPath(file) + ": " + YamlSource.describeError(e), e);
+      }
+    }
+    return isChanged;
+  }
+
+  private LintOutcome lintWith(Map<Path, String> unsavedTexts) {
+    SourceFiles sources = new SourceFiles(step.paths().base(), step.file(), unsavedTexts);
+    return lint(step.paths(), options, sources, step.relativeOutputPath());
+  }
+
+  /** Returns whether the file was changed. */
+  private boolean fix(Path file) throws IOException {
     TaskLog log = step.log();
-    KafkaYamlFixer.FixResult fixed = new KafkaYamlFixer(
-            step.fileName(),
-            createLinter(step.paths(), options, step.file(), step.relativeOutputPath()))
-        .fix(text);
+    String name = step.paths().relativeToProject(file);
+    byte[] bytes = Files.readAllBytes(file);
+    Optional<String> text = YamlSource.decode(bytes, name, new Findings());
+    if (text.isEmpty()) {
+      return false;
+    }
+    KafkaYamlFixer.FixResult fixed =
+        new KafkaYamlFixer(name, edited -> lintWith(Map.of(file, edited))).fix(text.get());
     if (fixed.findings().isEmpty()) {
-      log.info(step.kafkaYamlDisplayPath() + " has no findings that can be fixed automatically");
-      return;
+      return false;
     }
     // Add the byte order mark again, because decoding removed it. The file is always written as
     // UTF-8, even if it was UTF-16.
     String mark = YamlSource.byteOrderMarkLength(bytes) > 0 ? "\uFEFF" : "";
-    replaceAtomically(file, (mark + fixed.text()).getBytes(StandardCharsets.UTF_8));
+    replaceAtomically(file.toRealPath(), (mark + fixed.text()).getBytes(StandardCharsets.UTF_8));
     for (Finding finding : fixed.findings()) {
       log.info(
           "Fixed " + finding.rule().id() + " " + finding.rule().slug() + ": " + finding.message());
     }
-    byte[] before = text.getBytes(StandardCharsets.UTF_8);
-    LineDiff.unifiedDiff(step.kafkaYamlDisplayPath(), before, "fixed", fixed.text())
+    byte[] before = text.get().getBytes(StandardCharsets.UTF_8);
+    LineDiff.unifiedDiff(step.paths().displayPath(file), before, "fixed", fixed.text())
         .forEach(log::info);
+    return true;
   }
 
   /** Replaces the file atomically, by renaming a temporary file. */

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.spec;
 
 import io.github.kafkak3s.core.yaml.YamlMap;
+import java.util.List;
 
 /**
  * A cluster as declared in kafka.yaml, with its environment's overrides merged in.
@@ -9,8 +10,11 @@ import io.github.kafkak3s.core.yaml.YamlMap;
  * @param metadata the {@code metadata} section
  * @param spec the {@code spec} section
  * @param tree the merged YAML, in which each value keeps its original source location
+ * @param teamFiles the included files, whose topics and users are part of {@code spec} and
+ *     {@code tree}
  */
-public record KafkaFile(String environment, Metadata metadata, KafkaSpec spec, YamlMap tree) {
+public record KafkaFile(
+    String environment, Metadata metadata, KafkaSpec spec, YamlMap tree, List<TeamFile> teamFiles) {
   /** Returns the cluster's name, which is a DNS label. */
   public String name() {
     return metadata.value(Metadata.NAME);

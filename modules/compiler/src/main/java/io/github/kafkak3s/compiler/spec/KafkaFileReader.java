@@ -18,6 +18,7 @@ import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlScalar;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,6 +64,12 @@ public final class KafkaFileReader {
     private static final Field<Document, KafkaSpec> SPEC =
         SECTION_TYPE.required("spec", KafkaSpec.SECTION_TYPE, "The Kafka cluster's configuration.");
 
+    static final Field<Document, List<Located<IncludeSpec>>> INCLUDE = SECTION_TYPE.optional(
+        "include",
+        ValueTypes.listOf(IncludeSpec.TYPE),
+        "none",
+        "Team files with more topics and users. See [teams.md](teams.md).");
+
     private Document(ParsedEntries values) {
       super(values);
     }
@@ -70,15 +77,21 @@ public final class KafkaFileReader {
 
   private KafkaFileReader() {}
 
+  /** Parses the text of a kafka.yaml whose path is relative to the working directory. */
+  public static Optional<List<KafkaFile>> read(String file, String text, Findings findings) {
+    return read(new SourceFiles(Path.of(""), Path.of(file)), text, findings);
+  }
+
   /**
-   * Parses the text of a kafka.yaml.
+   * Parses the text of a kafka.yaml, and the team files that it includes.
    *
-   * @param file the file's display name
    * @return one cluster per environment in file order, or a single cluster if there are no
    *     environments. The result is empty if there are errors. Plaintext secrets are an exception:
    *     they are reported, but the clusters are still returned
    */
-  public static Optional<List<KafkaFile>> read(String file, String text, Findings findings) {
+  public static Optional<List<KafkaFile>> read(
+      SourceFiles sources, String text, Findings findings) {
+    String file = sources.nameOf(sources.kafkaYaml());
     int before = findings.errorCount();
     List<YamlNode> documents = YamlReader.readAll(file, text, YamlLimits.KAFKA_YAML, findings);
     if (findings.errorCount() > before || reportIfKubernetesManifest(file, documents, findings)) {
@@ -95,17 +108,19 @@ public final class KafkaFileReader {
     if (!hasSupportedApiVersionAndKind(map, findings) || findings.errorCount() > before) {
       return Optional.empty();
     }
+    Teams teams = Teams.read(sources, map, findings);
     List<KafkaFile> files = new ArrayList<>();
     Map<String, YamlMap.Entry> baseEntries = new LinkedHashMap<>(map.byName());
     YamlMap.Entry environments = baseEntries.remove(ENVIRONMENTS);
     YamlMap base = map.withEntries(baseEntries);
     if (environments == null
         || environments.value() instanceof YamlScalar scalar && scalar.isNull()) {
-      parseCluster("", SourceLocation.ofFile(file), base, findings).ifPresent(files::add);
+      YamlMap tree = teams.addTo(base, "", base.emptyMap());
+      parseCluster("", SourceLocation.ofFile(file), tree, teams, findings).ifPresent(files::add);
     } else if (environments.value() instanceof YamlMap named) {
       YamlMap expanded = (YamlMap) Document.SECTION_TYPE.expandNameLists(base);
       for (YamlMap.Entry entry : named.entries()) {
-        parseEnvironment(expanded, entry, findings).ifPresent(files::add);
+        parseEnvironment(expanded, teams, entry, findings).ifPresent(files::add);
       }
       rejectDuplicateClusterIds(files, findings);
       if (named.entries().isEmpty()) {
@@ -153,6 +168,14 @@ public final class KafkaFileReader {
   }
 
   private static boolean hasSupportedApiVersionAndKind(YamlMap map, Findings findings) {
+    if (map.textAt("kind").equals(TeamFile.KIND)) {
+      findings.add(
+          UNSUPPORTED_VERSION,
+          map.locationOf("kind"),
+          "this is a team file, which does not describe a cluster",
+          "use the kafka.yaml that includes this file. If this file is named kafka.yaml, rename it to kafka-team.yaml");
+      return false;
+    }
     return checkHeaderField(map, "apiVersion", API_VERSION, findings)
         && checkHeaderField(map, "kind", KIND, findings);
   }
@@ -215,11 +238,12 @@ public final class KafkaFileReader {
   }
 
   private static Optional<KafkaFile> parseEnvironment(
-      YamlMap base, YamlMap.Entry entry, Findings findings) {
+      YamlMap base, Teams teams, YamlMap.Entry entry, Findings findings) {
     boolean named = FieldTypes.DNS_LABEL.read(entry.key(), findings).isPresent();
+    YamlMap inherited = teams.addTo(base, entry.name(), base.emptyMap());
     if (entry.value() instanceof YamlScalar scalar && scalar.isNull()) {
       return named
-          ? parseCluster(entry.name(), entry.keyLocation(), base, findings)
+          ? parseCluster(entry.name(), entry.keyLocation(), inherited, teams, findings)
           : Optional.empty();
     }
     if (!(entry.value() instanceof YamlMap patch)) {
@@ -227,21 +251,33 @@ public final class KafkaFileReader {
     }
     int before = findings.errorCount();
     UnknownFieldReporter.report(Document.SECTION_TYPE, patch, findings);
-    warnAboutNamesWithoutValue(base, patch, findings);
+    if (patch.get(Document.INCLUDE.name()).isPresent()) {
+      findings.add(
+          TeamRules.INVALID_INCLUDE,
+          patch.keyLocationOf(Document.INCLUDE.name()),
+          "an environment cannot include files",
+          "move \"include\" to the top level. A team file has its own overrides for environments");
+    }
+    warnAboutNamesWithoutValue(inherited, patch, findings);
     YamlMap merged = dropInheritedClusterId(base, patch, MergePatch.apply(base, patch));
     if (findings.errorCount() > before
         || !hasSupportedApiVersionAndKind(merged, findings)
         || !named) {
       return Optional.empty();
     }
-    return parseCluster(entry.name(), entry.keyLocation(), merged, findings);
+    return parseCluster(
+        entry.name(),
+        entry.keyLocation(),
+        teams.addTo(merged, entry.name(), patch),
+        teams,
+        findings);
   }
 
   /**
    * Warns about a name without a value that removes nothing. In the base, such a name declares an
    * entry, so the user probably meant the same in the environment.
    */
-  private static void warnAboutNamesWithoutValue(YamlMap base, YamlMap patch, Findings findings) {
+  static void warnAboutNamesWithoutValue(YamlNode base, YamlMap patch, Findings findings) {
     for (String pointer : List.of("spec/topics", "spec/users", "spec/restore/topics")) {
       String[] path = pointer.split("/", -1);
       for (YamlMap.Entry entry : patch.entriesAt(path)) {
@@ -269,14 +305,14 @@ public final class KafkaFileReader {
    * @param location the source location of the cluster's environment name
    */
   private static Optional<KafkaFile> parseCluster(
-      String environment, SourceLocation location, YamlMap tree, Findings findings) {
+      String environment, SourceLocation location, YamlMap tree, Teams teams, Findings findings) {
     Optional<Document> document = Document.SECTION_TYPE.read(tree, findings);
     if (document.isEmpty()) {
       return Optional.empty();
     }
     Metadata metadata = document.get().value(Document.METADATA);
-    KafkaFile file =
-        new KafkaFile(environment, metadata, document.get().value(Document.SPEC), tree);
+    KafkaFile file = new KafkaFile(
+        environment, metadata, document.get().value(Document.SPEC), tree, teams.files());
     if (file.directory().equals(RESERVED_DIRECTORY)) {
       findings.add(
           INVALID_NAME,

@@ -14,6 +14,11 @@ public final class KafkaYamlSchema {
   /** The name of the schema file next to kafka.yaml. */
   public static final String FILE_NAME = "kafka-k3s.schema.json";
 
+  /** The name of the schema file for team files. */
+  public static final String TEAM_FILE_NAME = "kafka-team.schema.json";
+
+  private static final String DIALECT = "http://json-schema.org/draft-07/schema#";
+
   private KafkaYamlSchema() {}
 
   /** Returns the schema as JSON text with two-space indent and a final newline. */
@@ -37,7 +42,7 @@ public final class KafkaYamlSchema {
         "additionalProperties",
         patch);
     properties.put("environments", environments);
-    Map<String, Object> schema = Json.object("$schema", "http://json-schema.org/draft-07/schema#");
+    Map<String, Object> schema = Json.object("$schema", DIALECT);
     schema.putAll(document);
     schema.put("title", "kafka.yaml of kafka-k3s-maven-plugin");
     schema.put("properties", properties);
@@ -45,6 +50,45 @@ public final class KafkaYamlSchema {
     schema.remove("required");
     schema.put("required", List.of("apiVersion", "kind", "spec"));
     return JsonWriter.write(schema);
+  }
+
+  /** Returns the schema of a team file, in the same format as {@link #generateJson}. */
+  public static String generateTeamJson() {
+    Map<String, Object> environments = Json.object(
+        "description",
+        "Overrides for the environments of kafka.yaml, by name.",
+        "type",
+        List.of("object", "null"),
+        "additionalProperties",
+        mapWithOnly(Json.object("spec", teamSpec(true))));
+    Map<String, Object> schema = Json.object(
+        "$schema",
+        DIALECT,
+        "title",
+        "a team file of kafka-k3s-maven-plugin",
+        "required",
+        List.of("apiVersion", "kind"));
+    schema.putAll(mapWithOnly(Json.object(
+        "apiVersion",
+        Map.of("const", KafkaFileReader.API_VERSION),
+        "kind",
+        Map.of("const", TeamFile.KIND),
+        "spec",
+        teamSpec(false),
+        "environments",
+        environments)));
+    return JsonWriter.write(schema);
+  }
+
+  private static Map<String, Object> teamSpec(boolean partial) {
+    Map<String, Object> fields = propertiesOf(KafkaSpec.SECTION_TYPE.schema(partial));
+    fields.keySet().retainAll(TeamFile.FIELDS.stream().map(Field::name).toList());
+    return mapWithOnly(fields);
+  }
+
+  private static Map<String, Object> mapWithOnly(Map<String, Object> properties) {
+    return Json.object(
+        "type", List.of("object", "null"), "additionalProperties", false, "properties", properties);
   }
 
   // The cast is safe, because "properties" is always a map keyed by field name.

@@ -37,7 +37,7 @@ record UnknownFieldReporter(SectionType<?> shape, YamlMap map, List<String> allo
       "profiles", KafkaFileReader.ENVIRONMENTS);
 
   private static final List<String> TOP_LEVEL_FIELDS =
-      List.of("apiVersion", "kind", "metadata", "spec", KafkaFileReader.ENVIRONMENTS);
+      List.of("apiVersion", "kind", "metadata", "spec", "include", KafkaFileReader.ENVIRONMENTS);
 
   /**
    * Reports the unknown fields. Returns the names of the fields that the user probably meant, so

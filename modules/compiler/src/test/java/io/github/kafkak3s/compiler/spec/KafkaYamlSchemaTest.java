@@ -51,6 +51,23 @@ class KafkaYamlSchemaTest {
     assertFalse(metaSchema.validate("{\"type\": 1}", InputFormat.JSON).isEmpty());
   }
 
+  @Test
+  void teamSchemaAcceptsOnlyTopicsAndUsers() {
+    Schema team = REGISTRY.getSchema(KafkaYamlSchema.generateTeamJson(), InputFormat.JSON);
+    String valid = """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaTeam
+        spec: {topics: [orders], users: {shop: {quotas: {producer_byte_rate: 1Mi}}}}
+        environments: {dev: {spec: {topics: {orders: null}}}}
+        """;
+
+    assertEquals(List.of(), team.validate(valid, InputFormat.YAML));
+    assertFalse(
+        team.validate(valid.replace("topics: [", "drain: ["), InputFormat.YAML).isEmpty());
+    assertFalse(
+        team.validate(valid.replace("topics: {", "config: {"), InputFormat.YAML).isEmpty());
+  }
+
   private static boolean isStructurallyInvalid(Path directory) {
     String name = directory.getFileName().toString();
     return name.startsWith("unknown-field")

@@ -10,6 +10,7 @@ class LanguageFilesTest {
   @Test
   void schemaIsUpToDate() throws IOException {
     assertUpToDate("docs/" + KafkaYamlSchema.FILE_NAME, KafkaYamlSchema.generateJson());
+    assertUpToDate("docs/" + KafkaYamlSchema.TEAM_FILE_NAME, KafkaYamlSchema.generateTeamJson());
   }
 
   @Test

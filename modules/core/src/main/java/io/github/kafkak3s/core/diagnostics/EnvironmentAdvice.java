@@ -9,16 +9,18 @@ import java.util.Optional;
  * for one environment could weaken the others.
  *
  * @param file the display name of kafka.yaml
+ * @param teamFiles the display names of the included files, which have their own overrides
  * @param environments the environment names; empty if the file declares none
  */
-public record EnvironmentAdvice(String file, List<String> environments) {
+public record EnvironmentAdvice(String file, List<String> teamFiles, List<String> environments) {
   /** The instance for manifests that are not generated from a kafka.yaml. */
-  public static final EnvironmentAdvice NONE = new EnvironmentAdvice("", List.of());
+  public static final EnvironmentAdvice NONE = new EnvironmentAdvice("", List.of(), List.of());
 
   private static final String ENVIRONMENT_POINTER_PREFIX = "/environments/";
   private static final int MAX_LISTED_NAMES = 4;
 
   public EnvironmentAdvice {
+    teamFiles = List.copyOf(teamFiles);
     environments = List.copyOf(environments);
   }
 
@@ -31,7 +33,7 @@ public record EnvironmentAdvice(String file, List<String> environments) {
   /** Returns whether a finding points into a kafka.yaml that has several environments. */
   public boolean isInMultiEnvironmentFile(Finding finding) {
     return environments.size() > 1
-        && finding.location().file().equals(file)
+        && (finding.location().file().equals(file) || isInTeamFile(finding))
         && !finding.location().pointer().isEmpty();
   }
 
@@ -46,11 +48,11 @@ public record EnvironmentAdvice(String file, List<String> environments) {
     if (!isInMultiEnvironmentFile(finding) || count >= environments.size()) {
       return finding;
     }
-    String whereToChange =
-        "this problem is in %s, so make the change under environments.%s in kafka.yaml"
-            .formatted(
-                describeEnvironments(affected, count),
-                count > 1 ? "<name>" : affected.iterator().next());
+    String whereToChange = "this problem is in %s, so make the change under environments.%s in %s"
+        .formatted(
+            describeEnvironments(affected, count),
+            count > 1 ? "<name>" : affected.iterator().next(),
+            isInTeamFile(finding) ? finding.location().file() : "kafka.yaml");
     if (!pointsToSharedLine(finding)) {
       // Name the environment in the help, because the help may refer to inherited fields that other
       // environments share.
@@ -69,6 +71,10 @@ public record EnvironmentAdvice(String file, List<String> environments) {
         .withHelp(finding.help().isEmpty() ? help : append(finding.help(), help))
         .withFix(Optional.empty())
         .markedAsInSharedLine();
+  }
+
+  private boolean isInTeamFile(Finding finding) {
+    return teamFiles.contains(finding.location().file());
   }
 
   /** Returns a phrase such as {@code the environments "dev" and "prod"}. */

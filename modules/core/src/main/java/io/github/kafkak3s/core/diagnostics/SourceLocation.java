@@ -1,5 +1,8 @@
 package io.github.kafkak3s.core.diagnostics;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+
 /**
  * A location in a source file.
  *
@@ -20,6 +23,23 @@ public record SourceLocation(String file, int line, int column, String pointer)
     int line = 1 + (int) prefix.chars().filter(c -> c == '\n').count();
     int column = 1 + prefix.codePointCount(prefix.lastIndexOf('\n') + 1, prefix.length());
     return new SourceLocation(file, line, column, "");
+  }
+
+  /**
+   * Returns the path of the file relative to another directory, with {@code ..} segments resolved.
+   *
+   * @param prefix the path from that directory to the project, with a trailing slash; may be empty
+   */
+  public String fileWithPrefix(String prefix) {
+    Deque<String> names = new ArrayDeque<>();
+    for (String name : (prefix + file).split("/", -1)) {
+      if (name.equals("..") && !names.isEmpty() && !names.getLast().equals("..")) {
+        names.removeLast();
+      } else {
+        names.add(name);
+      }
+    }
+    return String.join("/", names);
   }
 
   /** Orders by file, line, column and pointer. */

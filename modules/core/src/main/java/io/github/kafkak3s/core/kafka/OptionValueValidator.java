@@ -206,7 +206,8 @@ final class OptionValueValidator {
     String[] numbers = value.split("\\.");
     int kept = value.startsWith("0.") ? 3 : 2;
     String key = numbers.length <= kept ? value : String.join(".", Arrays.copyOf(numbers, kept));
-    return isOneOfChoices(key, known);
+    // Whitespace in the ignored part would start a new setting or line in the provisioner's state.
+    return isOneOfChoices(key, known) && value.matches("[!-~]+");
   }
 
   private static String quote(String value) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that the advice depends on a finding's location, not on the wording of its help. */
 class EnvironmentAdviceHelpTest {
   private static final EnvironmentAdvice ADVICE =
-      new EnvironmentAdvice("kafka.yaml", List.of("dev", "prod"));
+      new EnvironmentAdvice("kafka.yaml", List.of(), List.of("dev", "prod"));
 
   private static Finding findingLimitedToDev(String pointer, String help) {
     SourceLocation location = new SourceLocation("kafka.yaml", 1, 1, pointer);

@@ -100,6 +100,6 @@ public final class FindingFormatter {
 
   private SourceLocation withPathPrefix(SourceLocation location) {
     return new SourceLocation(
-        prefix + location.file(), location.line(), location.column(), location.pointer());
+        location.fileWithPrefix(prefix), location.line(), location.column(), location.pointer());
   }
 }

@@ -5,8 +5,6 @@ import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintReport;
 import io.github.kafkak3s.lint.RulePages;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,15 +48,7 @@ public record ReportContext(
    * manifests outside the project, are resolved because CI systems do not accept them.
    */
   String repositoryPathOf(SourceLocation location) {
-    Deque<String> names = new ArrayDeque<>();
-    for (String name : (repositoryPrefix + location.file()).split("/")) {
-      if (name.equals("..") && !names.isEmpty() && !names.getLast().equals("..")) {
-        names.removeLast();
-      } else {
-        names.add(name);
-      }
-    }
-    return String.join("/", names);
+    return location.fileWithPrefix(repositoryPrefix);
   }
 
   /** Groups the findings by file path, relative to the repository root. */

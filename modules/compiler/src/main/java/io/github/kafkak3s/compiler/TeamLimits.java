@@ -1,0 +1,207 @@
+package io.github.kafkak3s.compiler;
+
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Security;
+import io.github.kafkak3s.compiler.cluster.User;
+import io.github.kafkak3s.compiler.spec.Field;
+import io.github.kafkak3s.compiler.spec.IncludeSpec;
+import io.github.kafkak3s.compiler.spec.IncludeSpec.Allow;
+import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.TeamFile;
+import io.github.kafkak3s.compiler.spec.TeamRules;
+import io.github.kafkak3s.compiler.spec.UserSpec;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.core.yaml.YamlScalar;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks that a team file keeps to the prefixes that kafka.yaml sets for it. Access is checked on
+ * the resolved ACLs, so the limit covers every field that grants access.
+ */
+final class TeamLimits {
+  private final IncludeSpec include;
+  private final Allow allow;
+  private final List<String> prefixes;
+  private final Findings findings;
+
+  private TeamLimits(IncludeSpec include, Findings findings) {
+    this.include = include;
+    this.allow = include.value(IncludeSpec.ALLOW);
+    this.prefixes = include.value(IncludeSpec.PREFIXES).stream()
+        .map(prefix -> prefix.value().replace("*", ""))
+        .toList();
+    this.findings = findings;
+  }
+
+  /** Adds an error to a cluster's findings for each name or ACL that exceeds its file's limit. */
+  static void check(RenderedCluster rendering) {
+    KafkaFile file = rendering.file();
+    Map<String, TeamLimits> limitsByFile = new HashMap<>();
+    for (TeamFile team : file.teamFiles()) {
+      if (team.include().find(IncludeSpec.PREFIXES).isPresent()) {
+        limitsByFile.put(team.name(), new TeamLimits(team.include(), rendering.findings()));
+      }
+    }
+    for (YamlMap.Entry topic : file.tree().entriesAt("spec", "topics")) {
+      TeamLimits limits = limitsByFile.get(topic.key().file());
+      if (limits != null) {
+        limits.checkTopic(topic);
+      }
+    }
+    for (User user :
+        rendering.cluster().flatMap(Cluster::security).map(Security::users).orElse(List.of())) {
+      Located<UserSpec> declaration = file.spec().value(KafkaSpec.USERS).get(user.name());
+      TeamLimits limits =
+          declaration == null ? null : limitsByFile.get(declaration.location().file());
+      if (limits != null) {
+        limits.checkUser(user, declaration, file.tree().scalarsAt("spec", "users", user.name()));
+      }
+    }
+  }
+
+  private void checkTopic(YamlMap.Entry topic) {
+    if (!hasPrefix(topic.name()) && !isListed(Allow.TOPICS, topic.name())) {
+      report(
+          topic.keyLocation(),
+          "declare the topic " + Texts.quote(topic.name()),
+          "rename the topic",
+          addTo(Allow.TOPICS, topic.name()));
+    }
+  }
+
+  /**
+   * Checks a user's name and ACLs.
+   *
+   * @param values the values in the user's declaration, to locate the source of an ACL
+   */
+  private void checkUser(User user, Located<UserSpec> declaration, List<YamlScalar> values) {
+    if (!isOwnUserName(user.name())) {
+      report(
+          declaration.location(),
+          "declare the user " + Texts.quote(user.name()),
+          "rename the user",
+          addTo(Allow.USERS, user.name()));
+      return;
+    }
+    if (allow.value(Allow.SUPER_USER)) {
+      return;
+    }
+    Located<Boolean> superUser = declaration.value().get(UserSpec.SUPER_USER);
+    if (superUser.value() && !user.isAbsent()) {
+      report(
+          superUser.location(), "declare a super user", "remove superUser", "set allow.superUser");
+      return;
+    }
+    Set<List<String>> reportedResources = new HashSet<>();
+    for (User.Permission permission : user.permissions()) {
+      if (!mayGrant(permission)
+          && reportedResources.add(List.of(permission.resource(), permission.pattern()))) {
+        SourceLocation location = values.stream()
+            .filter(value -> value.text().equals(permission.pattern()))
+            .map(YamlScalar::location)
+            .findFirst()
+            .orElse(declaration.location());
+        reportPermission(permission, location);
+      }
+    }
+  }
+
+  private boolean mayGrant(User.Permission permission) {
+    // A deny ACL restricts only the team's own user.
+    if (permission.isDenied()) {
+      return true;
+    }
+    String pattern = permission.pattern();
+    return switch (permission.resource()) {
+      case "cluster" -> isListed(Allow.CLUSTER, permission.operation());
+      case "group" -> isOwnUserName(pattern) || isListed(Allow.GROUPS, pattern);
+      default ->
+        hasPrefix(pattern)
+            || exceptionsFor(permission).stream().anyMatch(field -> isListed(field, pattern));
+    };
+  }
+
+  /** Returns the fields that can allow an ACL on a named resource, the narrowest first. */
+  private static List<Field<Allow, List<Located<String>>>> exceptionsFor(
+      User.Permission permission) {
+    if (!permission.resource().equals("topic")) {
+      return List.of(permission.resource().equals("group") ? Allow.GROUPS : Allow.TRANSACTIONS);
+    }
+    return switch (permission.operation()) {
+      case "read" -> List.of(Allow.READS, Allow.TOPICS);
+      case "write" -> List.of(Allow.WRITES, Allow.TOPICS);
+      case "describe", "describe-configs" -> List.of(Allow.READS, Allow.WRITES, Allow.TOPICS);
+      default -> List.of(Allow.TOPICS);
+    };
+  }
+
+  /**
+   * Returns whether the team may use a name for a user or group. The prefix "shop." includes
+   * "shop".
+   */
+  private boolean isOwnUserName(String name) {
+    return hasPrefix(name)
+        || isListed(Allow.USERS, name)
+        || Stream.of(".", "-", "_").anyMatch(separator -> prefixes.contains(name + separator));
+  }
+
+  private boolean hasPrefix(String nameOrPattern) {
+    return prefixes.stream().anyMatch(nameOrPattern::startsWith);
+  }
+
+  /** Returns whether one item of a field covers every name that a pattern matches. */
+  private boolean isListed(Field<Allow, List<Located<String>>> field, String nameOrPattern) {
+    return allow.value(field).stream()
+        .map(Located::value)
+        .anyMatch(item -> item.endsWith("*")
+            ? nameOrPattern.startsWith(item.substring(0, item.length() - 1))
+            : nameOrPattern.equals(item));
+  }
+
+  private void reportPermission(User.Permission permission, SourceLocation location) {
+    String operation = permission.operation();
+    String grant = "grant \"%s\" on the %s".formatted(operation, permission.resource());
+    if (permission.resource().equals("cluster")) {
+      report(
+          location,
+          grant,
+          "remove the ACL",
+          Allow.CLUSTER_OPERATIONS.contains(operation)
+              ? addTo(Allow.CLUSTER, operation)
+              : "set allow.superUser");
+      return;
+    }
+    report(
+        location,
+        grant + " " + Texts.quote(permission.pattern()),
+        "remove this access",
+        addTo(exceptionsFor(permission).get(0), permission.pattern()));
+  }
+
+  private static String addTo(Field<Allow, ?> field, String item) {
+    return "add \"%s\" to allow.%s".formatted(item, field.name());
+  }
+
+  private void report(SourceLocation location, String action, String teamFix, String exception) {
+    String limit = prefixes.isEmpty()
+        ? "the names under \"allow\""
+        : "names that start with "
+            + prefixes.stream().map(Texts::quote).collect(Collectors.joining(" or "));
+    findings.add(
+        TeamRules.OUTSIDE_PREFIXES,
+        location,
+        "this file cannot %s, because it is limited to %s".formatted(action, limit),
+        "%s, or %s at %s".formatted(teamFix, exception, include.location()));
+  }
+}

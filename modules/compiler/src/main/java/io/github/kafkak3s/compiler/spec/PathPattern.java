@@ -1,0 +1,80 @@
+package io.github.kafkak3s.compiler.spec;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Expands a glob pattern one path segment at a time, as a shell does. Wildcards skip hidden files,
+ * and {@code **} also skips build output and symbolic links.
+ */
+final class PathPattern {
+  private static final Set<String> BUILD_DIRECTORIES = Set.of("target", "node_modules");
+
+  private PathPattern() {}
+
+  /**
+   * Returns the existing paths that match a pattern.
+   *
+   * @param pattern a relative path with {@code /} as the separator
+   * @throws IllegalArgumentException if the pattern is malformed
+   */
+  static SortedSet<Path> expand(Path directory, String pattern) throws IOException {
+    SortedSet<Path> matches = new TreeSet<>(Set.of(directory));
+    for (String segment : pattern.split("/", -1)) {
+      if (segment.contains("**") && !segment.equals("**")) {
+        throw new IllegalArgumentException("** must be a whole path segment");
+      }
+      SortedSet<Path> next = new TreeSet<>();
+      for (Path parent : matches) {
+        if (Files.isDirectory(parent)) {
+          addMatches(parent, segment, next);
+        }
+      }
+      matches = next;
+    }
+    return matches;
+  }
+
+  private static void addMatches(Path directory, String segment, Set<Path> matches)
+      throws IOException {
+    if (segment.equals("**")) {
+      addDirectoryTree(directory, matches);
+    } else if (segment.matches(".*[*?\\[{].*")) {
+      matches.addAll(list(directory, segment));
+    } else if (Files.exists(directory.resolve(segment), LinkOption.NOFOLLOW_LINKS)) {
+      matches.add(directory.resolve(segment).normalize());
+    }
+  }
+
+  private static void addDirectoryTree(Path directory, Set<Path> matches) throws IOException {
+    if (!matches.add(directory)) {
+      return;
+    }
+    for (Path child : list(directory, "*")) {
+      if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)
+          && !BUILD_DIRECTORIES.contains(child.getFileName().toString())) {
+        addDirectoryTree(child, matches);
+      }
+    }
+  }
+
+  private static List<Path> list(Path directory, String glob) throws IOException {
+    List<Path> children = new ArrayList<>();
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
+      for (Path entry : entries) {
+        if (glob.startsWith(".") || !entry.getFileName().toString().startsWith(".")) {
+          children.add(entry);
+        }
+      }
+    }
+    return children;
+  }
+}
