@@ -180,7 +180,7 @@ class DescriptorTest {
       return STANDARD_SKIP_PROPERTIES.get(name);
     }
     // These properties have no kafka-k3s prefix, because users type them often.
-    if (goal.equals("explain") && List.of("rule", "page", "pod").contains(name)) {
+    if (goal.equals("explain") && List.of("rule", "page", "pod", "schema").contains(name)) {
       return name;
     }
     // A parameter named skipXyz maps to the property kafka-k3s.xyz.skip, even in goals other than

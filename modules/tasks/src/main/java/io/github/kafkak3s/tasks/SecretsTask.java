@@ -4,8 +4,6 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.secrets.SecretDirectory;
 import io.github.kafkak3s.compiler.secrets.UserCertificates;
-import io.github.kafkak3s.compiler.spec.KafkaFileReader;
-import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.File;
@@ -37,13 +35,10 @@ public record SecretsTask(
     }
     List<String> failures = new ArrayList<>();
     // Include the environments that are not selected, because they may share a repository.
-    List<Cluster> withBackups =
-        KafkaFileReader.read(step.fileName(), compilation.get().text(), new Findings())
-            .orElseThrow()
-            .stream()
-            .flatMap(file -> LocalSecrets.resolveCluster(file).stream())
-            .filter(cluster -> cluster.backup().isPresent())
-            .toList();
+    List<Cluster> withBackups = compilation.get().allClusters().stream()
+        .flatMap(file -> LocalSecrets.resolveCluster(file).stream())
+        .filter(cluster -> cluster.backup().isPresent())
+        .toList();
     BackupPasswordStep passwords =
         new BackupPasswordStep(step, withBackups, secretsDirectory, newBackupPassword);
     for (Bundle bundle : compilation.get().bundles()) {
