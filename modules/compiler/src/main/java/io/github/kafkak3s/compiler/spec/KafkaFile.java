@@ -12,9 +12,15 @@ import java.util.List;
  * @param tree the merged YAML, in which each value keeps its original source location
  * @param teamFiles the included files, whose topics and users are part of {@code spec} and
  *     {@code tree}
+ * @param environmentNames all environments of kafka.yaml, in file order; empty if it has none
  */
 public record KafkaFile(
-    String environment, Metadata metadata, KafkaSpec spec, YamlMap tree, List<TeamFile> teamFiles) {
+    String environment,
+    Metadata metadata,
+    KafkaSpec spec,
+    YamlMap tree,
+    List<TeamFile> teamFiles,
+    List<String> environmentNames) {
   /** Returns the cluster's name, which is a DNS label. */
   public String name() {
     return metadata.value(Metadata.NAME);

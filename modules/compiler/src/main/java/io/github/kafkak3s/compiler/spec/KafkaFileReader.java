@@ -312,7 +312,12 @@ public final class KafkaFileReader {
     }
     Metadata metadata = document.get().value(Document.METADATA);
     KafkaFile file = new KafkaFile(
-        environment, metadata, document.get().value(Document.SPEC), tree, teams.files());
+        environment,
+        metadata,
+        document.get().value(Document.SPEC),
+        tree,
+        teams.files(),
+        teams.environments());
     if (file.directory().equals(RESERVED_DIRECTORY)) {
       findings.add(
           INVALID_NAME,

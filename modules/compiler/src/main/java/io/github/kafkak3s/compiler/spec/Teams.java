@@ -14,8 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The team files of a kafka.yaml. Each topic and user belongs to one file, in all environments. */
-record Teams(List<TeamFile> files) {
+/**
+ * The team files of a kafka.yaml. Each topic and user belongs to one file, in all environments.
+ *
+ * @param environments the environments that kafka.yaml declares
+ */
+record Teams(List<TeamFile> files, List<String> environments) {
   /** Reads the files that a kafka.yaml includes, and reports names that two files declare. */
   static Teams read(SourceFiles sources, YamlMap kafkaYaml, Findings findings) {
     List<String> environments = kafkaYaml.entriesAt(KafkaFileReader.ENVIRONMENTS).stream()
@@ -35,7 +39,7 @@ record Teams(List<TeamFile> files) {
       reportDuplicates(documents, KafkaSpec.TOPICS, "topic", findings);
       reportDuplicates(documents, KafkaSpec.USERS, "user", findings);
     }
-    return new Teams(List.copyOf(files));
+    return new Teams(List.copyOf(files), environments);
   }
 
   private static void reportDuplicates(
